@@ -93,7 +93,7 @@ def _beside(path: Path) -> Path:
 
 
 def _free(path: Path) -> None:
-    if path.suffix not in {".yaml", ".yml"}:
+    if path.suffix.lower() not in {".yaml", ".yml"}:
         raise ReadingError(str(path), [(0, Problem((), "must end in .yaml"))])
     if path.exists():
         raise ReadingError(str(path), [(0, Problem((), "is there already: name another file"))])

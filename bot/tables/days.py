@@ -8,11 +8,17 @@ from datetime import date, datetime
 from bot.rules.typed.days import day_typed
 
 _BEFORE = re.compile(r"^(?:(?:since|from|as of|on|ers|o|the|y)\s+)+", re.IGNORECASE)
+_FIGURES = re.compile(r"(?<![\d/.-])(\d{1,2})([/.-])(\d{1,2})(?=\2\d)")
 
 
 def read_day(text: str) -> date | None:
     """The one day that is meant; None for anything else, also for a day without its year or with a wrong weekday."""
     return day_typed(_BEFORE.sub("", text.strip()))
+
+
+def month_first(text: str) -> date | None:
+    """The day that is meant if figures have the month first, as a spreadsheet set up for America writes them."""
+    return read_day(_FIGURES.sub(r"\3\2\1", text))
 
 
 def iso_day(cell: object) -> str:

@@ -22,7 +22,7 @@ def read_terms_document(name_or_path: str, relative_to: Path | None = None) -> D
     if name_or_path in SHIPPED:
         text = resources.files("bot.terms").joinpath(f"{name_or_path}.yaml").read_text("utf-8")
         return read_yaml(text, f"{name_or_path}.yaml")
-    if not name_or_path.endswith((".yaml", ".yml")):
+    if not name_or_path.lower().endswith((".yaml", ".yml")):
         problem = Problem((), "are neither shipped terms nor a .yaml file", name_or_path, near(name_or_path, SHIPPED))
         raise ReadingError("terms", [(0, problem)])
     path = Path(name_or_path) if relative_to is None else relative_to / name_or_path

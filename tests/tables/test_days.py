@@ -6,7 +6,10 @@ from datetime import date, datetime
 
 import pytest
 
+from bot.services.tables.reading import read_roster
 from bot.tables.days import iso_day, read_day
+from bot.terms.reading import load_terms
+from storage.facts import Person
 
 FIRST = date(2025, 4, 1)
 
@@ -60,3 +63,10 @@ def test_what_is_no_day_or_could_be_two_is_none(text):
 def test_a_cell_of_a_sheet_keeps_its_time_only_where_it_has_one():
     assert iso_day(datetime(2025, 4, 1)) == "2025-04-01"  # noqa: DTZ001 - a sheet knows no zone
     assert iso_day(datetime(2025, 4, 1, 14, 30)) == "2025-04-01 14:30"  # noqa: DTZ001
+
+
+@pytest.mark.parametrize(("other", "asked"), [("3/12/2025", []), ("13/3/2025", []), ("3/13/2025", ["day.2", "day.3"])])
+def test_one_day_with_its_month_first_puts_the_others_in_doubt(other, asked):
+    people = [Person(team="T1", id=f"U{n}", name=name) for n, name in enumerate(("Ann Lee", "Bob Ray", "Cai Huws"))]
+    listed = f"Role,Name,Since\nlead,Ann Lee,4/1/2025\ngp,Bob Ray,{other}\ndental,Cai Huws,2025-04-01"
+    assert [one.field for one in read_roster(listed, load_terms("cluster"), people).doubts] == asked

@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Finding
 from bot.services.tables.known import KnownPeople, KnownPlaces
 from bot.services.tables.rosters import NOBODY, OUTSIDE, Doubt, Entry, Place, Roster, may_sit
 from bot.tables.columns import Columns, columns_of
-from bot.tables.days import read_day
+from bot.tables.days import month_first, read_day
 from bot.tables.people import addresses_in, apart, is_nobody
 from bot.tables.rows import Row, read_rows
 from storage.facts import PlaceKind
@@ -42,6 +42,7 @@ def read_roster(
         lambda cell: bool(reader.people.called(cell)),
     )
     reader.roster.unused, reader.roster.names = columns.unused, reader.people.names
+    reader.turned = any(month_first(row[columns.since]) and not read_day(row[columns.since]) for row in rows)
     for row in rows:
         reader.read(row, columns)
     return reader.roster
@@ -55,6 +56,8 @@ class _Reader:
     people: KnownPeople
     said: Mapping[str, str]
     now: str
+    turned: bool = False
+    """Some day in the list has its month first, so 4/1/2025 can mean two."""
     roster: Roster = field(default_factory=Roster)
     free: dict[Place, Iterator[Place]] = field(default_factory=dict)
     """Of seats that are all alike, those that no row has yet; by the first of them."""
@@ -116,7 +119,7 @@ class _Reader:
         if is_nobody(cell):
             return ""
         day = read_day(cell)
-        if day is None:
+        if day is None or (self.turned and month_first(cell) not in (None, day)):
             return self._doubtful(str(row), "day", (), code="row-day-unreadable", name=cell)
         if self.now and day.isoformat() > self.now:
             return self._doubtful(str(row), "day", (), code="row-day-ahead", day=day.isoformat())

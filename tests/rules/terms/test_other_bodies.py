@@ -33,3 +33,8 @@ def test_each_body_has_a_case_on_either_side(path):
 def test_terms_survive_being_frozen(path):
     terms = load_terms(str(path))
     assert canonical(from_canonical(canonical(terms))) == canonical(terms)
+
+
+def test_the_ending_of_a_file_may_be_in_capitals(tmp_path):
+    (tmp_path / "RULES.YAML").write_bytes((HERE / "jury.yaml").read_bytes())
+    assert load_terms(str(tmp_path / "RULES.YAML")).id == "jury"
