@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+from functools import cache
 from pathlib import Path
 
 PARTS = (
@@ -37,6 +38,7 @@ from __future__ import annotations
 _TAIL = '\n\nif __name__ == "__main__":\n    sys.exit(main())\n'
 
 
+@cache
 def verifier() -> str:
     """The text of `verify.py`."""
     imports: dict[str, set[str]] = {}

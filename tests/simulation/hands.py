@@ -30,6 +30,9 @@ OFTEN_IS = 0.6
 VERBS = [verb for group in GROUPS.values() for verb in group]
 LEAD, LEADS = "U0LEAD", 0.25
 """Whoever presides does more than others."""
+GOES_ON, MEMBERS = 0.85, 0.8
+"""Whoever has a window open mostly goes on in it; most is done by those who belong to the cluster."""
+AT_HOME = ("Cluster members", "Officers")
 LATEST = 6
 """Messages of a conversation that people still look at."""
 
@@ -41,11 +44,17 @@ class Hands:
         self.slack, self.dice, self.now = slack, dice, now
         self.people = sorted(user for user, one in slack.world.people.items() if one.kind not in {"bot", "deactivated"})
         self.did: list[str] = []
-        self.refused = 0
+        self.refused, self.last = 0, LEAD
+        self.members = [user for user in self.people if slack.world.people[user].group in AT_HOME]
 
     async def act(self) -> None:
         """Somebody does something that they could do."""
         user = LEAD if self.dice.random() < LEADS else self.dice.choice(self.people)
+        if self.slack.view(self.last) is not None and self.dice.random() < GOES_ON:
+            user = self.last
+        elif user != LEAD and self.dice.random() < MEMBERS:
+            user = self.dice.choice(self.members)
+        self.last = user
         if self.slack.view(user) is not None:
             await self._tried(self._form, user)
         elif self.dice.random() < 0.25:
@@ -95,13 +104,26 @@ class Hands:
             self.did.append(f"{user} closes {view['callback_id']}")
             await self.slack.close(user)
             return
+        if not view.get("submit"):
+            await self._page(user, view)
+            return
         values: dict[str, Any] = {}
         for block in view["blocks"]:
             for _, element in elements_of(block):
-                if block["type"] == "input" and element["type"] != "file_input" and self.dice.random() < 0.8:
+                spare = block.get("optional") or any(name.startswith("initial_") for name in element)
+                fills = self.dice.random() < (0.2 if spare else 0.97)
+                if block["type"] == "input" and element["type"] != "file_input" and fills:
                     values.setdefault(block["block_id"], {})[element["action_id"]] = self._value(element)
         self.did.append(f"{user} sends {view['callback_id']} {values}")
         await self.slack.submit(user, values)
+
+    async def _page(self, user: str, view: Any) -> None:
+        if (chosen := self._button(view["blocks"])) is None:
+            await self.slack.close(user)
+            return
+        block, element = chosen
+        self.did.append(f"{user} taps {element['action_id']} in {view['callback_id']}")
+        await self.slack.press_view(user, element["action_id"], self._value(element), block_id=block)
 
     def _button(self, blocks: list[Any]) -> tuple[str, Any] | None:
         """Rather one by which something is done than one that opens a page to read."""

@@ -14,19 +14,21 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from pathlib import Path
 from random import Random
+from unittest.mock import patch
 
 import aiohttp
 from slack_sdk.errors import SlackClientError
 from structlog.testing import capture_logs
 
 from bot.app import Quorate
+from bot.delivery import outbox, pace
 from bot.site.rehearsal_clock import PATH
 from tests.databases import new_database
 from tests.simulation.hands import Hands
 from tests.simulation.truths import broken, recorded
 from tests.stories.theatre import Theatre, open_theatre
 
-ACTS = 40
+ACTS = 60
 LONGEST = 120
 """Seconds, on a busy machine too, after which something hangs."""
 WEATHER = (
@@ -41,6 +43,11 @@ WEATHER = (
     {"on": "delivery", "kind": "duplicate", "times": 2, "probability": 0.5},
     {"on": "delivery", "kind": "drop", "method": "events_api", "probability": 0.3},
     {"on": "delivery", "kind": "wrong_signature", "probability": 0.2},
+    {"kind": "latency", "seconds": 0.05, "probability": 0.3},
+    {"kind": "double_accept", "method": "chat.update", "probability": 0.3},
+    {"on": "delivery", "kind": "delay", "seconds": 0.05, "probability": 0.3},
+    {"on": "delivery", "kind": "reorder", "seconds": 0.05, "probability": 0.3},
+    {"on": "delivery", "kind": "skewed_timestamp", "probability": 0.2},
     {"on": "form", "kind": "sent_again", "probability": 0.5},
 )
 OURS = {"incident", "sweep", "outbox", "undeliverable", "not ended in time"}
@@ -61,7 +68,8 @@ class Told:
 async def live(seed: int, database: str, folder: Path) -> Told:
     """The same seed throws the same dice; who is first where two do something at once is not drawn by it."""
     told, dice = Told(), Random(seed)
-    with capture_logs() as logs:
+    unpaced = patch.multiple(pace, A_SECOND=1e6, AT_A_STRETCH=1e6, REDRAWN=10**6)
+    with capture_logs() as logs, unpaced, patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0):
         async with open_theatre(database) as theatre, AsyncExitStack() as later:
             theatre.slack.weather.seed = seed
             theatre.slack.deliveries.retry_scale = 0.001  # Slack waits for minutes before it repeats an event

@@ -9,13 +9,14 @@ from datetime import timedelta
 import pytest
 
 from tests.databases import new_database
-from tests.proofs import parts, prove
+from tests.proofs import prove, tries
 from tests.simulation.play import live
 from tests.simulation.truths import broken
 from tests.storage.raw import execute
 from tests.stories.theatre import open_theatre
 
 pytestmark = pytest.mark.long
+A_PART = 10
 
 
 def _lives(folder, kind: str, first: int, number: int) -> dict[str, int]:
@@ -30,10 +31,10 @@ def _lives(folder, kind: str, first: int, number: int) -> dict[str, int]:
     return dict(total)
 
 
-@pytest.mark.parametrize(("part", "lives"), parts(10, 10_000, 50))
-@pytest.mark.parametrize("kind", ["sqlite", "postgres"])
-def test_whatever_people_do_and_whatever_fails_the_record_is_whole(tmp_path, kind, part, lives):
-    prove(f"lives-{kind}", part, lambda: _lives(tmp_path, kind, 1 + 50 * part, lives))
+@pytest.mark.parametrize("part", range(tries(200, 10_000) // A_PART))
+def test_whatever_people_do_and_whatever_fails_the_record_is_whole(tmp_path, part):
+    kind = "postgres" if part % 5 == 4 else "sqlite"
+    prove(f"lives-{kind}", part, lambda: _lives(tmp_path, kind, 1 + A_PART * part, A_PART))
 
 
 async def test_a_record_that_is_not_whole_is_told(tmp_path):
