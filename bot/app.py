@@ -55,7 +55,7 @@ REACH_SECONDS = 5.0
 """To reach Slack at all. What has not by then surely was not sent; what has, and is not answered, may have been."""
 GARBAGE = (20_000, 20, 50)
 """Objects made before a look at the youngest, and looks before one at the older: a vote leaves few behind."""
-SWITCH_SECONDS = 0.0005
+SWITCH_SECONDS = 0.0001
 """After which a thread that draws a message makes way for the loop, where votes wait."""
 
 
@@ -129,11 +129,7 @@ class Quorate:
         self._at_the_end(FINISH_SECONDS, _cancel, offering)
         self._alarm = Alarm(self.sweep, self.settings.quorate_sweep_seconds)
         self._at_the_end(FINISH_SECONDS, self._alarm.silence, PART_SECONDS)
-        gc.collect()
-        gc.freeze()
-        gc.enable()
-        gc.set_threshold(*GARBAGE)
-        sys.setswitchinterval(SWITCH_SECONDS)
+        tune_python()
 
     async def stop(self) -> None:
         """Take nothing new, finish what is in flight, and close, within ten seconds; what hangs is left undone."""
@@ -239,3 +235,12 @@ async def _cancel(task: asyncio.Task[None]) -> None:
     task.cancel()
     with contextlib.suppress(asyncio.CancelledError):
         await task
+
+
+def tune_python() -> None:
+    """Once everything is loaded: that is never looked through for garbage again, and threads make way soon."""
+    gc.collect()
+    gc.freeze()
+    gc.enable()
+    gc.set_threshold(*GARBAGE)
+    sys.setswitchinterval(SWITCH_SECONDS)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import bindparam, select
+from sqlalchemy import bindparam, or_, select, text
 
 from bot.rules.terms.titles import Title
 from storage import tables as t
@@ -42,6 +42,16 @@ _s = SITTINGS.table.c
 _IN_STATE = Prepared(
     select(_s.meeting).where(_s.team == bindparam("team"), _s.body == bindparam("body"), _s.state == bindparam("state"))
 )
+LATELY = timedelta(days=400)
+_m = MEETINGS.table.c
+_ours = (_m.body == bindparam("body"), _m.earlier.is_(None))
+_its = (_s.team == _m.team) & (_s.meeting == _m.id)
+_stands = or_(_s.state.is_(None), text("sittings.state <> 'stood-down'"))
+_standing = MEETINGS.select().outerjoin(SITTINGS.table, _its).where(*_ours, _stands).order_by(_m.held_at, _m.id)
+_at_hand = or_(_m.held_at > bindparam("after"), text("sittings.minutes <> 'approved'"))
+_STANDING, _STANDING_AFTER = Prepared(_standing), Prepared(_standing.where(_m.held_at > bindparam("after")))
+_MEETINGS_AT_HAND = Prepared(_standing.where(_at_hand))
+_SITTINGS_AT_HAND = Prepared(SITTINGS.select().join(MEETINGS.table, _its).where(*_ours, _at_hand))
 _LOCK = Prepared(MEETINGS.select().where(MEETINGS.table.c.id == bindparam("by")).with_for_update())
 
 
@@ -50,12 +60,20 @@ class Gathering(Following):
 
     def meetings(self, body: str, after: datetime | None = None) -> tuple[Meeting, ...]:
         """The body's meetings, or those held after a moment; the earliest first, without those stood down."""
-        found = super().meetings(body, after)
-        if not found:
-            return found
-        rows = self._link.rows(_IN_STATE, team=self.team, body=body, state="stood-down")
-        gone = {meeting for (meeting,) in rows}
-        return tuple(meeting for meeting in found if meeting.id not in gone) if gone else found
+        if after is None:
+            return self._all(MEETINGS, _STANDING, body=body)
+        if not self._link.remembers:
+            return self._all(MEETINGS, _STANDING_AFTER, body=body, after=after)
+        known = self.meetings_at_hand(body) if after >= self.now() - LATELY else self.meetings(body)
+        return tuple(one for one in known if one.held_at > after)
+
+    def meetings_at_hand(self, body: str) -> tuple[Meeting, ...]:
+        """Those of `LATELY` and to come, and older ones whose minutes were never approved; the earliest first."""
+        return self._all(MEETINGS, _MEETINGS_AT_HAND, body=body, after=self.now() - LATELY)
+
+    def sittings_at_hand(self, body: str) -> tuple[Sitting, ...]:
+        """How those stand."""
+        return self._all(SITTINGS, _SITTINGS_AT_HAND, body=body, after=self.now() - LATELY)
 
     def lock_meeting(self, meeting: str) -> Meeting | None:
         """As it is, while nobody else acts upon it: lock it before the decisions that are put to it."""

@@ -14,7 +14,7 @@ from bot.terms.reading import load_terms
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
 
-GOAL = 100
+GOAL = 150
 ROUNDS = 9
 SIZES = ((12, 1000), (1_000, 20), (100_000, 1))
 """Seats, and how often they are decided in a round."""

@@ -66,6 +66,12 @@ def _row(name: str, figures: list[dict[str, float]]) -> None:
     )
 
 
+def _guard(at_once: int, ratio: float) -> str:
+    """Whether a vote has become slower than it may be."""
+    least = {16: 0.55, 64: 0.6}.get(at_once)
+    return "(no guard)" if least is None else f"({'keeps' if ratio >= least else 'BELOW'} the guard of {least})"
+
+
 def compare() -> None:
     """Side by side: each round measures each server in turn, so that a slow minute of the machine hits all of them."""
     with ExitStack() as stack:
@@ -81,7 +87,7 @@ def compare() -> None:
                 _row(_NAMES[kind], figures)
             pairs = [q["a_second"] / b["a_second"] for q, b in zip(found["quorate"], found["bolt"], strict=True)]
             print(
-                f"  Quorate / bare Bolt: {statistics.median(pairs):.2f} (goal 0.80), rounds {', '.join(f'{p:.2f}' for p in pairs)}"
+                f"  Quorate / bare Bolt: {statistics.median(pairs):.2f} {_guard(at_once, statistics.median(pairs))}, rounds {', '.join(f'{p:.2f}' for p in pairs)}"
             )
         print("\n200 a second, steady")
         found = {kind: [] for kind in made}

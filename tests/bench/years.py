@@ -12,6 +12,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from sqlalchemy import select
 
+from bot.app import tune_python
 from bot.services.briefs.register import RegisterQuery, register
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
@@ -31,7 +32,8 @@ from tests.services.years import double_bodies, double_years
 YEARS = {"a year": 4, "ten years": 7}
 """How often what has been done in a body doubles: 16 meetings and 64 decisions, or 128 and 512."""
 meetings, sittings = t.table_of(t.Meetings), t.table_of(t.Sittings)
-BODIES = 32
+BODIES = 20
+"""Of the 32 in the workspace."""
 READERS = 1_000
 LINE = 1.0
 ASKED = {
@@ -90,7 +92,13 @@ async def _lived(world: World, doubled: int) -> None:
     world.now = START
     await busy(world)
     await world.do(enter_reminders, EnterReminders, "", "", body=world.body, since=START)
-    double_bodies(world, BODIES.bit_length() - 1)
+    double_bodies(world, BODIES.bit_length())
+    officers = t.table_of(t.Offices)
+    with world.store._engine.database.begin() as connection:
+        others = sorted({*connection.scalars(select(officers.c.body))})[BODIES:]
+        connection.execute(officers.delete().where(officers.c.body.in_(others), officers.c.person == SECRETARY))
+        if connection.dialect.name == "postgresql":
+            connection.exec_driver_sql("ANALYZE")  # as it does by itself over the years
 
 
 def _spread(world: World) -> None:
@@ -105,6 +113,7 @@ def _spread(world: World) -> None:
 
 
 async def _waits(world: World, said: str) -> None:
+    tune_python()
     found = [f"{name} {await _middle(world, *asked):.0f}" for name, asked in ASKED.items()]
     print(f"  {said:<34}{'   '.join(found)}", flush=True)
 

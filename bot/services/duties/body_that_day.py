@@ -12,11 +12,12 @@ from bot.rules.calendar.duties import ladder_of
 from bot.rules.days.local_times import day_of, ends
 from bot.services.duties.duty import NO_DAY, Owed
 from bot.services.duties.owners import BodyPeople
+from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.parents import goes_up
-from storage.facts import Sitting
+from storage.facts import Sitting, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -37,7 +38,7 @@ class BodyThatDay(BodyPeople):
     now: datetime
     until: datetime
     meetings: tuple[Meeting, ...]
-    """All but those stood down, the earliest first."""
+    """All but those stood down or settled long ago, the earliest first."""
     sittings: Mapping[str, Sitting]
     done: frozenset[str]
     """The keys of duties of which somebody said that they are done."""
@@ -60,6 +61,12 @@ class BodyThatDay(BodyPeople):
     def ahead(self) -> tuple[Meeting, ...]:
         """Meetings that are still to come."""
         return tuple(one for one in self.meetings if one.held_at > self.now)
+
+    @property
+    def held(self) -> tuple[Meeting, ...]:
+        """Meetings that were held and closed."""
+        closed = {ident for ident, one in self.sittings.items() if one.state is SittingState.CLOSED}
+        return tuple(one for one in self.meetings if one.id in closed)
 
     def day(self, at: datetime) -> date:
         """The local day of a moment."""
@@ -173,6 +180,7 @@ def on_decision(decision: Decision) -> dict[str, object]:
 
 def body_that_day(tx: Transaction, body: Body, now: datetime, until: datetime) -> BodyThatDay:
     """The body as its duties are worked out from."""
+    meetings, sittings = meetings_that_matter(tx, body)
     return BodyThatDay(
         tx=tx,
         body=body,
@@ -180,7 +188,7 @@ def body_that_day(tx: Transaction, body: Body, now: datetime, until: datetime) -
         now=now,
         until=until,
         holders=tx.holders(body.id),
-        meetings=tx.meetings(body.id),
-        sittings={one.meeting: one for one in tx.sittings(body.id)},
+        meetings=meetings,
+        sittings=sittings,
         done=tx.duties_said(body.id),
     )

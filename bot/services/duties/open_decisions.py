@@ -44,10 +44,11 @@ def _votes(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Ow
     name = "consent" if facts.consenting else "vote"
     said = terms.consensus if facts.consenting else terms.ballots
     clause = "" if said is None else said.clause
-    ladder = _ladder(here, terms, facts)
+    on, act = here.last_day(closes), act_owed(terms, facts)
+    alike = {**on_decision(decision), "since": decision.opened_at, "due": closes, "subject": decision.id}
+    alike |= {"clause": clause, "ladder": _ladder(here, terms, facts)}
     for seat, person in owing(terms, facts):
-        one = _made(here, facts, name, (person,), closes, about=seat, clause=clause, subject=decision.id)
-        yield replace(one, ladder=ladder, act=act_owed(terms, facts))
+        yield here.owed(name, f"{decision.id}:{seat}", on, (person,), act, **alike)
     if facts.objecting and (presiding := presider(here.tx, decision, terms)) is not None:
         yield _made(here, facts, "move-to-vote", (presiding.person,), closes, clause=clause, subject=decision.id)
 

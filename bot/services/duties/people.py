@@ -121,8 +121,7 @@ def _vacancies(here: BodyThatDay) -> Iterator[Owed]:
 
 def _no_meeting(here: BodyThatDay) -> Iterator[Owed]:
     """Where the terms set no rhythm: whoever presides hears once that the body has not met for three months."""
-    past = [here.day(one.held_at) for one in here.meetings]
-    last = past[-1] if past else _begun(here)
+    last = here.day(here.meetings[-1].held_at) if here.meetings else _begun(here)
     if last is None or here.ahead or here.today <= (on := months_after(last, LONG)):
         return
     given = {"subject": here.body.id, "title": here.body.name, "since": here.end(on)}

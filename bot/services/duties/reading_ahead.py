@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.acts.together import read_bodies, read_decisions
-from storage.facts import DecisionState, MinutesState
+from storage.facts import DecisionState, MinutesState, SittingState
+from storage.queries.meetings import LATELY
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
-    from storage.facts import Body
+    from storage.facts import Body, Meeting, Sitting
     from storage.transaction import Transaction
 
 LATEST = 2
@@ -27,13 +28,28 @@ def read_ahead(tx: Transaction, bodies: Collection[Body]) -> None:
     tx.together("people", [tx.act.person, *seated, *declared])
 
 
+def meetings_that_matter(tx: Transaction, body: Body) -> tuple[tuple[Meeting, ...], dict[str, Sitting]]:
+    """A body's meetings with how they stand, but for those that were settled long ago.
+
+    Duties look back over some meetings; of a body that has not held so many lately, all are read.
+    """
+    terms, now = tx.terms(body.terms), tx.now()
+    meetings, sittings = tx.meetings_at_hand(body.id), {one.meeting: one for one in tx.sittings_at_hand(body.id)}
+    lately = (one for one in meetings if now - LATELY < one.held_at <= now and one.id in sittings)
+    held = [one.kind for one in lately if sittings[one.id].state is SittingState.CLOSED]
+    back = max(LATEST + terms.meetings.absences, *(one.due.meetings_missed or 0 for one in terms.duties), 0)
+    rhythm = terms.meetings.rhythm
+    if len(held) >= back and (rhythm is None or rhythm.kind in held):
+        return meetings, sittings
+    return tx.meetings(body.id), {one.meeting: one for one in tx.sittings(body.id)}
+
+
 def _meetings(tx: Transaction, body: Body) -> Iterator[str]:
     """Meetings that may ask something of somebody: to come, latest, unfinished, or since a decision to be ratified."""
     now = tx.now()
     closed = [one.closed_at for one in tx.unsettled(body.id) if one.state is DecisionState.CLOSED and one.closed_at]
     since = min(closed, default=now)
-    sittings = {one.meeting: one for one in tx.sittings(body.id)}
-    meetings = tx.meetings(body.id)
+    meetings, sittings = meetings_that_matter(tx, body)
     past = sum(one.held_at <= now for one in meetings) - LATEST - tx.terms(body.terms).meetings.absences
     for place, meeting in enumerate(meetings):
         sitting = sittings.get(meeting.id)

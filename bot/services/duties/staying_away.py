@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import reached
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
-from bot.services.people.came import Came, came, held, seated_since
+from bot.services.people.came import Came, came, seated_since
 from bot.services.people.missed import missed_by
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import PresenceState
@@ -67,7 +67,7 @@ def _taken_up(here: BodyThatDay) -> Iterator[Owed]:
     rules = [one for one in here.terms.meetings.missed if one.then == "taken-up"]
     if not rules:
         return
-    last = held(here.tx, here.body.id)
+    last = here.held
     for seat, missed in missed_by(here.tx, here.body.id, here.terms, here.now).items():
         rule = next((one for one in reached(here.terms, missed) if one.then == "taken-up"), None)
         key = f"{seat}:{last[-1].id if last else ''}"
@@ -80,7 +80,7 @@ def _taken_up(here: BodyThatDay) -> Iterator[Owed]:
 
 def _noted(here: BodyThatDay) -> list[tuple[Meeting, dict[str, Came]]]:
     """The last meetings at which anybody was noted as being there; where nobody was, nobody stayed away."""
-    last = held(here.tx, here.body.id)[-here.terms.meetings.absences - 1 :]
+    last = here.held[-here.terms.meetings.absences - 1 :]
     found = [(meeting, came(here.tx, meeting.id)) for meeting in last]
     return [(meeting, one) for meeting, one in found if {Came.MEMBER, Came.ALTERNATE} & set(one.values())]
 
@@ -90,7 +90,7 @@ def _places_in_attendance(here: BodyThatDay) -> Iterator[Owed]:
     form = here.form("missed-meetings")
     if form is None or form.due.meetings_missed is None:
         return
-    last_ones = held(here.tx, here.body.id)[-form.due.meetings_missed :]
+    last_ones = here.held[-form.due.meetings_missed :]
     if len(last_ones) < form.due.meetings_missed:
         return
     there = {

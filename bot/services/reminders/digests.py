@@ -170,14 +170,13 @@ def _owed_in(tx: Transaction, bodies: Collection[Body]) -> Iterator[tuple[Body, 
     now = tx.now()
     read_bodies(tx, bodies)
     kept = {body.id: _still_so(tx.kept_for(body.id), now) for body in bodies}
-    if None in kept.values():
-        read_ahead(tx, bodies)
-    for body in bodies:
-        owed = kept[body.id]
-        if owed is None:
-            owed = owed_now(tx, body, now)
-            tx.keep_for(body.id, (now, owed))
-        yield body, owed
+    if changed := [body for body in bodies if kept[body.id] is None]:
+        read_ahead(tx, changed)
+        for body in changed:
+            kept[body.id] = owed_now(tx, body, now)
+            tx.keep_for(body.id, (now, kept[body.id]))
+        read_bodies(tx, bodies)
+    return ((body, kept[body.id] or ()) for body in bodies)
 
 
 def _still_so(kept: tuple[datetime, tuple[Owed, ...]] | None, now: datetime) -> tuple[Owed, ...] | None:

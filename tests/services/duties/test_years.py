@@ -6,14 +6,17 @@ from collections import Counter
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 
 from bot.services.briefs.register import RegisterQuery, register
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
+from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.my_votes import VotesQuery, my_votes
+from storage import tables as t
 from storage.database.link import Link
 from tests.services.alternates.test_alternates import nominate
 from tests.services.conflicts.test_conflicts import declare
@@ -107,3 +110,32 @@ async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, 
         assert await either.ask(query, kind, person, **more)
         again = [f"{count}: {sql}" for sql, count in Counter(statements).most_common(8)]
         assert len(statements) <= MOST, "\n".join(again)
+
+
+@pytest.mark.parametrize(("apart", "fewer"), [(30, True), (90, True), (110, False)])
+async def test_the_same_is_owed_without_reading_meetings_that_were_settled_long_ago(either, monkeypatch, apart, fewer):
+    """The minutes of the very first were never approved."""
+    await called(either)
+    double_years(either, 4)
+    meetings, sittings = t.table_of(t.Meetings), t.table_of(t.Sittings)
+    with either.store._engine.database.begin() as connection:
+        for number, ident in enumerate(connection.scalars(select(sittings.c.meeting)).all(), 1):
+            at = START - timedelta(days=apart * number)
+            connection.execute(meetings.update().where(meetings.c.id == ident).values(held_at=at))
+            over = {
+                "state": "closed",
+                "began_at": at,
+                "closed_at": at,
+                "minutes": "approved" if number < 16 else "draft",
+            }
+            over["minutes_approved_at"] = at if number < 16 else None
+            connection.execute(sittings.update().where(sittings.c.meeting == ident).values(**over))
+
+    def read(tx):
+        return len(meetings_that_matter(tx, tx.body(either.body))[0]) < len(tx.meetings(either.body))
+
+    assert await either.look(read) is fewer
+    found = await owed(either, DEADLINE + timedelta(days=90))
+    assert f"minutes-approval:{ident}" in found
+    monkeypatch.setattr("storage.queries.meetings.LATELY", timedelta(days=10_000))
+    assert await owed(either, DEADLINE + timedelta(days=90)) == found
