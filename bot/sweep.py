@@ -20,12 +20,15 @@ from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.practice import EndPractice, end_practice
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force
 from bot.services.decisions.closing import CloseDecision, CloseEarly, close_early
+from bot.services.decisions.discussing import BeginVoting, begin_voting
 from bot.services.decisions.urgent_signature import AskAgain, ask_again
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.drafts.offers import OfferTerms, offer_terms
-from bot.services.duties.settled_decisions import SettleDecision, settle_decision
+from bot.services.duties.settled_decisions import SettleDecision
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.meetings.ratification import PromptRatification, prompt_ratification
+from bot.services.other_bodies.referring import settle_and_refer
+from bot.services.other_bodies.vetoes import EndVeto, end_veto
 from bot.services.reminders.next_look import Look, LookAt, Looked, look, look_again, looked
 from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
@@ -130,6 +133,8 @@ async def _do(store: Store, act: Act, found: Look) -> bool:
     """All that a look found; False where a part of it failed."""
     body = found.body
     done = [await _step(store, close_early, CloseEarly(act=act, decision=one)) for one in found.early]
+    done += [await _step(store, begin_voting, BeginVoting(act=act, decision=one)) for one in found.discussed]
+    done += [await _step(store, end_veto, EndVeto(act=act, decision=one)) for one in found.unopposed]
     done += [await _step(store, remind, Remind(act=act, decision=one)) for one in found.remind]
     done += [await _step(store, ask_again, AskAgain(act=act, decision=one)) for one in found.unsigned]
     if found.ratify:
@@ -149,7 +154,7 @@ async def _do(store: Store, act: Act, found: Look) -> bool:
         done.append(await _step(store, tell_of_meetings, TellOfMeetings(act=act, body=body, since=found.since)))
     if found.told:
         done.append(await _step(store, redraw_digests, RedrawDigests(act=act, body=body)))
-    done += [await _step(store, settle_decision, SettleDecision(act=act, decision=one)) for one in found.settled]
+    done += [await _step(store, settle_and_refer, SettleDecision(act=act, decision=one)) for one in found.settled]
     return all(done)
 
 

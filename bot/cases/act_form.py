@@ -47,6 +47,7 @@ class OpenWith(Form):
     class_: Seat = Field(alias="class")
     channel: Channel = Channel.MEETING
     reason: str = ""
+    consulted: str = ""
     consensus_tried: bool = True
     seconded_by: tuple[Seat, ...] | None = None
 

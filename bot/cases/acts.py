@@ -22,6 +22,7 @@ from bot.cases.act_form import (
 from bot.cases.outcomes import local
 from bot.rules.conduct import meetings, votes
 from bot.rules.conduct.acting import may_send, named_until
+from bot.rules.conduct.consulting import unconsulted
 from bot.rules.conduct.support import Asked, may_stop
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Alternate
@@ -35,7 +36,7 @@ def act(terms: Terms, case: ActCase[Any]) -> Finding:
 
 
 def _open(terms: Terms, by: str, facts: OpenWith) -> Finding:
-    return votes.may_open(
+    found = votes.may_open(
         terms,
         by=by,
         decision_class=facts.class_,
@@ -44,6 +45,7 @@ def _open(terms: Terms, by: str, facts: OpenWith) -> Finding:
         consensus_tried=facts.consensus_tried,
         seconded_by=None if facts.seconded_by is None else (by, *facts.seconded_by),
     )
+    return (unconsulted(terms, facts.class_, facts.channel, facts.consulted) if found.met else None) or found
 
 
 def _cast(terms: Terms, by: str, facts: CastWith) -> Finding:

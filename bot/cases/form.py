@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from datetime import date, datetime
 from typing import Annotated, Literal, Self
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, PlainValidator, model_validator
 
+from bot.cases.values import read_clause, read_day, read_moment
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 
@@ -30,36 +30,11 @@ Name = Annotated[str, Field(min_length=1, max_length=300)]
 Seat = Annotated[str, Field(min_length=1, max_length=60)]
 
 
-def _clause(value: object) -> str:
-    if isinstance(value, str):
-        return value
-    if isinstance(value, int) and not isinstance(value, bool):
-        return str(value)
-    raise ValueError("must be a clause's number")
+Clause = Annotated[str, PlainValidator(read_clause)]
 
 
-Clause = Annotated[str, PlainValidator(_clause)]
-
-
-def _moment(value: object) -> datetime:
-    """A local moment: a day and a time, without an offset."""
-    try:
-        return datetime.fromisoformat(value if isinstance(value, str) and LOCAL.fullmatch(value) else "")
-    except ValueError:
-        raise ValueError("must be a local moment such as 2026-03-02T10:00") from None
-
-
-def _day(value: object) -> date:
-    try:
-        return date.fromisoformat(value if isinstance(value, str) and DAY.fullmatch(value) else "")
-    except ValueError:
-        raise ValueError("must be a day such as 2026-03-02") from None
-
-
-DAY = re.compile(r"(19\d{2}|2\d{3})-\d{2}-\d{2}")
-LOCAL = re.compile(r"(19\d{2}|2\d{3})-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?")
-Moment = Annotated[datetime, BeforeValidator(_moment)]
-Day = Annotated[date, BeforeValidator(_day)]
+Moment = Annotated[datetime, BeforeValidator(read_moment)]
+Day = Annotated[date, BeforeValidator(read_day)]
 
 
 class Form(BaseModel):
@@ -231,6 +206,7 @@ class DecisionCase(Case):
     ballots: dict[Seat, Choice] = Field(default_factory=dict)
     casting: Choice | None = None
     signed: bool | None = None
+    unopposed: bool = False
     ratified: bool | None = None
     expect: DecisionExpectation
 

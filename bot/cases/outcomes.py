@@ -7,6 +7,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from bot.cases.form import DecisionCase
+from bot.rules.conduct.periods import voting_begins
 from bot.rules.conduct.votes import open_long_enough
 from bot.rules.decision.missed import Missed, lapses, without_lapsed
 from bot.rules.doubts.decide import decide
@@ -55,6 +56,10 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
     """
     span = (case.decision.opened, case.decision.closed)
     opened, closed = (None if one is None or terms is None else local(terms, one) for one in span)
+    if terms is not None and opened is not None:
+        kind, off = terms.decision_class(case.decision.class_), bank_holidays(terms.holidays, opened.year)
+        second = case.decision.attempt > 1
+        opened = opened if second else voting_begins(terms, kind, case.decision.channel, opened, off)
     told = Record(
         decision_class=case.decision.class_,
         channel=case.decision.channel,
@@ -84,6 +89,7 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         ),
         casting=case.casting,
         signed=case.signed,
+        unopposed=case.unopposed,
         ratified=case.ratified,
     )
     missed = {seat: Missed(**one.model_dump()) for seat, one in case.missed.items()}

@@ -91,7 +91,7 @@ def history(tx: Transaction, query: PastQuery) -> History | None:
     if body is None:
         return None
     closed = tx.decisions(body=body.id, state=DecisionState.CLOSED, limit=ALL)
-    shown = [decision for decision in closed if tx.terms(decision.terms).ballots.shown != "never"]
+    shown = [decision for decision in closed if tx.terms_on(decision).ballots.shown != "never"]
     past = tuple(
         Past(
             ref=decision.ref,

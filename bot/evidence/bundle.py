@@ -112,7 +112,7 @@ def _write(tx: Transaction, body: Body, file: ZipFile) -> None:
 
 def _shown(tx: Transaction, decision: Decision) -> bool:
     """Whether it may be told how people voted on it."""
-    return decision.state is DecisionState.CLOSED and tx.terms(decision.terms).ballots.shown != "never"
+    return decision.state is DecisionState.CLOSED and tx.terms_on(decision).ballots.shown != "never"
 
 
 def _electorates(tx: Transaction, decisions: Iterable[str], people: set[str]) -> Iterator[dict[str, object]]:

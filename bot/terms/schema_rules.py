@@ -36,6 +36,8 @@ _NOTICE: Part = {
     ]
 }
 """A notice is counted in one way."""
+_DISCUSSION: Part = {"oneOf": [{"required": ["for_days"]}, {"required": ["for_hours"]}]}
+_VETO: Part = {"dependentSchemas": {"within_days": {"required": ["veto"], "properties": {"veto": {"const": True}}}}}
 _QUORUM: Part = {
     "oneOf": [{"anyOf": [{"required": ["to_meet"]}, {"required": ["to_decide"]}]}, {"required": ["none"]}],
 }
@@ -53,6 +55,8 @@ def together(parts: dict[str, Part], whole: Part) -> None:
     for name in ("RuleForm", "FallbackForm"):
         parts[name] |= _QUOTED
     parts["QuorumForm"] |= _QUORUM
+    parts["DiscussionForm"] |= _DISCUSSION
+    parts["SignatureForm"] |= _VETO
     parts["TieForm"] |= _TIE
     parts["DutyForm"] |= _DUTY
     parts["MeetingKind"] |= _NOTICE
@@ -114,4 +118,9 @@ def _channel(channel: Channel) -> Part:
         "required": ["opened_by", "alone"] if alone else ["opened_by"],
         "properties": {"opened_by": {"minItems": 1}, "alone": {"const": alone}},
     }
-    return {"$ref": "#/$defs/ChannelForm", "anyOf": [{"properties": {"allowed": {"const": False}}}, allowed]}
+    remote = () if channel is Channel.REMOTE else ("seconded", "stopped", "discussion", "amended")
+    return {
+        "$ref": "#/$defs/ChannelForm",
+        "properties": dict.fromkeys(remote, _LEFT_OUT),
+        "anyOf": [{"properties": {"allowed": {"const": False}}}, allowed],
+    }

@@ -112,6 +112,8 @@ class Words(Tongue):
     def result(self, outcome: Outcome) -> str:
         """How it ended and what it still waits for, in one sentence."""
         waits = self.waits(outcome.waiting_for)
+        if any(one.code == "veto" for one in outcome.findings):
+            waits = tuple(self.say("waits-veto") if one == self.say("waits-signature") else one for one in waits)
         if not waits:
             return self.say(f"result-{outcome.result}")
         return self.say(f"result-{outcome.result}-waiting", waits=self.listing(waits))

@@ -122,6 +122,14 @@ class Decision:
     """The reference under which it was opened again with a mistake put right, before anybody had voted."""
     extended_at: datetime | None = None
     """When its deadline was put off, once, because there was no quorum; None: it was not."""
+    votes_from: datetime | None = None
+    """When the time for discussion ends; None: the terms give none."""
+    asked_at: datetime | None = None
+    """When members were asked to vote, after the time for discussion."""
+    veto_until: datetime | None = None
+    """Until when those who were asked can veto it; None: nobody is asked, or the terms set no time."""
+    unopposed_at: datetime | None = None
+    """When that time was found to have passed without a veto."""
     edition: int = EDITION
     """By which rules of counting it is judged: those of the day on which it opened."""
     translated: Mapping[str, Mapping[str, str]] | None = None
@@ -129,6 +137,10 @@ class Decision:
 
     The store keeps this: whoever asks for the decision gets words that know their translations (see `Title`).
     """
+
+    def discussed_at(self, now: datetime) -> bool:
+        """Whether it is still being discussed, so that nobody votes yet."""
+        return self.votes_from is not None and now < self.votes_from
 
     @property
     def judged_as(self) -> str:

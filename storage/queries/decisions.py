@@ -39,15 +39,14 @@ _LISTED = {
     for body in (False, True)
     for state in (False, True)
 }
+_newest_first = (_table.c.opened_at.desc(), _table.c.id.desc())
+_ids_in = select(_table.c.id).where(_table.c.team == bindparam("team"), among(_table.c.body)).order_by(*_newest_first)
+_IDS = Prepared(_ids_in)
 _LATEST = {
-    state: Prepared(
-        DECISIONS.select()
-        .where(among(_table.c.body), *([_table.c.state == bindparam("state")] if state else []))
-        .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
-        .limit(bindparam("most"))
-    )
-    for state in (False, True)
+    state: Prepared(DECISIONS.select().where(_table.c.id.in_(ids.limit(bindparam("most")))).order_by(*_newest_first))
+    for state, ids in ((False, _ids_in), (True, _ids_in.where(_table.c.state == bindparam("state"))))
 }
+"""The newest are chosen in an index, and only their rows are read."""
 _SAID = Prepared(
     select(_table.c.id, _table.c.ref, _table.c.title, _table.c.text, _table.c.translated)
     .where(_table.c.team == bindparam("team"), among(_table.c.body))
@@ -154,6 +153,10 @@ class Deciding(Peopled):
         """The newest of all decisions of these bodies, the newest first."""
         found = self._all(DECISIONS, _LATEST[state is not None], alike=listed(bodies), state=state, most=limit)
         return self._in_languages(found)
+
+    def decision_ids(self, body: str) -> list[str]:
+        """Of all decisions of a body, the newest first: for whoever goes through them one by one."""
+        return [ident for (ident,) in self._link.rows(_IDS, team=self.team, alike=listed([body]))]
 
     def said_in_decisions(self, bodies: Iterable[str]) -> list[tuple[str, ...]]:
         """Id, reference, title and text, in all languages, of all decisions of these bodies, the newest first."""

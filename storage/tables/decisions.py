@@ -50,6 +50,10 @@ class Decisions(Row, table=True):
     reminded_at: datetime | None = column(Instant(), nullable=True)
     corrected_as: str | None
     extended_at: datetime | None = column(Instant(), nullable=True)
+    votes_from: datetime | None = column(Instant(), nullable=True)
+    asked_at: datetime | None = column(Instant(), nullable=True)
+    veto_until: datetime | None = column(Instant(), nullable=True)
+    unopposed_at: datetime | None = column(Instant(), nullable=True)
     edition: int = Field(sa_column=Column(Integer, nullable=False, server_default="1"))
     """Of what opened before there was another edition it is the first."""
     translated: Mapping[str, Mapping[str, str]] | None = column(Document(), nullable=True)
@@ -69,6 +73,7 @@ class Decisions(Row, table=True):
         where("unsettled", "ix_decisions_unsettled", "team", "body"),
         Index(None, "team", "body", "opened_at"),
         Index(None, "team", "again_of"),
+        Index("ix_decisions_newest", "team", "body", "state", "opened_at", "id"),
     )
 
 

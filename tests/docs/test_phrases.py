@@ -10,10 +10,12 @@ import yaml
 
 from bot.cases.answers import answer
 from bot.cases.form import DecisionCase
+from bot.rules.conduct.consulting import unconsulted
 from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.conduct.support import enough_ask
 from bot.rules.form.form import TermsForm
-from bot.rules.form.slots import QuorumForm
+from bot.rules.form.slots import ChannelForm, QuorumForm
+from bot.rules.terms.by_class import as_for
 from bot.rules.terms.reading import read_terms
 from bot.rules.terms.supporting import MEETING, STOP, VOTE
 from tests.docs.pages import ROOT, text_of
@@ -180,5 +182,35 @@ def test_so_many_members_have_it_done_where_the_page_says_so(phrase):
     assert found == [False, True, True]
 
 
+def ends(terms, **facts):
+    return decided(terms, **{"ballots": dict.fromkeys(SEATS[:5], "for"), **facts})
+
+
+A_DAY = {"channel": "remote", "opened": "2026-03-02T10:00", "closed": "2026-03-03T10:00"}
+AROUND = {
+    "a week of discussion before the vote": lambda terms: ends(terms, decision=A_DAY)["result"] == "undetermined",
+    "the period starts again when the text changes": lambda terms: terms.channels["remote"].amended,
+    "the Chair acts after consulting two members": lambda terms: unconsulted(terms, "one", "remote", ""),
+    "it needs the Board's consent": lambda terms: ends(terms, unopposed=True)["waiting_for"],
+    "the Board may veto or override it within ten days": lambda terms: ends(terms, signed=False)["result"] == "vetoed",
+    "without a quorum the Board decides": lambda terms: "4" in ends(terms, ballots={})["cites"],
+    "between meetings the officers decide together": lambda terms: ends(terms)["for"] == 2,
+    "a recorded vote, or a ballot, if a member asks for it": lambda terms: (
+        as_for(terms, "one").ballots.shown == "never"
+    ),
+}
+
+
+@pytest.mark.parametrize("phrase", AROUND)
+def test_what_comes_around_a_vote_holds_with_the_words_of_the_page_and_not_without(phrase):
+    data = committee(quorum={"count": "present", "at_least": 5})
+    assert not AROUND[phrase](read_terms(data))
+    places = {TermsForm: data, QuorumForm: data["quorum"], ChannelForm: data["channels"]["remote"]}
+    for slots in (yaml.safe_load(code) for code in ELSEWHERE[phrase] if ": " in code):
+        fitting = (place for form, place in places.items() if slots.keys() <= form.model_fields.keys())
+        next(fitting, data["classes"][0]).update(slots)
+    assert AROUND[phrase](read_terms(data))
+
+
 def test_every_phrase_is_tried():
-    assert ELSEWHERE.keys() == {*FOUND, *TOGETHER, SHARED, "no other business may be decided"}
+    assert ELSEWHERE.keys() == {*FOUND, *TOGETHER, *AROUND, SHARED, "no other business may be decided"}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from bot.cases.outcomes import local
+from bot.cases.outcomes import local, record_of
 from bot.rules.decision.missed import Missed, lapses
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
 from bot.services.people.room import Room
@@ -66,6 +66,8 @@ def on_record(terms, case):
             channel=about.channel,
             attempt=about.attempt,
             opened_at=opened,
+            votes_from=record_of(case, terms).opened_at,
+            unopposed_at=closed if case.unopposed else None,
             closes_at=closed,
             closed_at=closed,
         ),

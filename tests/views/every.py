@@ -7,8 +7,9 @@ from itertools import chain
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
-from bot.services.briefs.decision import OpeningBrief, RegisterLine
+from bot.services.briefs.decision import RegisterLine
 from bot.services.briefs.explanation import Explanation
+from bot.services.decisions.proposal import OpeningBrief
 from bot.services.duties.names import SETTLED_BY
 from bot.services.record.signatories import Naming
 from bot.text import words
@@ -216,10 +217,8 @@ def views(own: str):
         for noted in (True, False):
             asked = b.asked(noted=noted)
             yield f"ratify {ratified}, {noted}", decision_forms.ratify(over, SAY, ratified=ratified, asked=asked)
-    opening = OpeningBrief(
-        body=b.body(name=own), terms=b.terms(), may_open=Finding(code="in-order", met=True), earliest=b.CLOSES,
-        zone="Europe/London",
-    )  # fmt: skip
+    allowed = {"may_open": Finding(code="in-order", met=True), "earliest": b.CLOSES, "zone": "Europe/London"}
+    opening = OpeningBrief(body=b.body(name=own), terms=b.terms(), **allowed)
     yield "opening", opening_form.opening([opening], SAY)
     other = dataclasses.replace(opening, body=b.body(id="B1", name=own), may_open=NO_VOTE)
     entered = {"class": "planned", "title": own, "text": own, "amount": own, "plan_line": own, "body": "B1"}

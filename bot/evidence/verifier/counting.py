@@ -179,6 +179,9 @@ def follows(terms: Terms, record: Any, kind: Any, ended: Ended, *, voted: bool, 
         if record["ratified"] is False:
             return ended._replace(result="not-ratified")
         waiting |= {"ratification"} if record["ratified"] is None else set()
-    if kind.get("needs_signature") and terms.form.get("signature") and record["signed"] is not True:
-        waiting.add("signature")
+    signature = terms.form.get("signature")
+    if kind.get("needs_signature") and signature and record["signed"] is not True:
+        if signature.get("veto") and record["signed"] is False:
+            return ended._replace(result="vetoed")
+        waiting |= set() if signature.get("within_days") and record.get("unopposed") else {"signature"}
     return ended._replace(waiting=frozenset(waiting))

@@ -11,8 +11,8 @@ from bot.handlers.desk.naming import no_extension, on_decision
 from bot.handlers.desk.taps import Tap
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
+from bot.services.agenda.correcting import CorrectDecision, MistakeCorrected, correct_decision
 from bot.services.briefs.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
-from bot.services.decisions.correcting import CorrectDecision, MistakeCorrected, correct_decision
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.opening import WithdrawDecision, check_opening, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision

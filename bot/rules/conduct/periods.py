@@ -10,7 +10,7 @@ from bot.rules.days.dates import DAY, after_clear_days, after_working_days, is_w
 from bot.rules.days.local_times import begins, moment_at
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import EDITION, FIRST, Channel, Record
-from bot.rules.form.period_slots import OpenFor
+from bot.rules.form.period_slots import DiscussionForm, OpenFor
 from bot.rules.form.slots import SilenceForm
 from bot.rules.terms.parts import DecisionClass, Terms
 
@@ -42,6 +42,22 @@ def earliest_close(terms: Terms, said: OpenFor, opened: datetime, holidays: Cont
         return begins(after_clear_days(local.date(), said.at_least_days), zone).astimezone(zone)
     day = after_working_days(local.date(), said.at_least_days, terms.meetings.off(holidays))
     return moment_at(day, local.time(), zone).astimezone(zone)
+
+
+def discussion(terms: Terms, kind: DecisionClass, channel: Channel) -> DiscussionForm | None:
+    """What the terms say of a time for discussion; a meeting discusses aloud."""
+    return kind.discussion or terms.channels[channel].discussion if channel is Channel.REMOTE else None
+
+
+def voting_begins(
+    terms: Terms, kind: DecisionClass, channel: Channel, opened: datetime, holidays: Container[date] = ()
+) -> datetime:
+    """From when members vote on what is put at a moment (aware): at once, or after the time for discussion."""
+    said = discussion(terms, kind, channel)
+    if said is None:
+        return opened
+    span = OpenFor(at_least_days=said.for_days or 0, at_least_hours=said.for_hours, days=said.days)
+    return earliest_close(terms, span, opened, holidays)
 
 
 def usual_close(terms: Terms, earliest: datetime, opened: datetime, holidays: Container[date] = ()) -> datetime:

@@ -12,7 +12,8 @@ from bot.rules.facts.conditions import weigh
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.facts.sets import HEADS, VOTES
-from bot.rules.terms.parts import Rule, Terms
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.requirements import Rule
 from bot.rules.terms.supporting import MEETING, STOP
 
 _NOBODY: frozenset[str] = frozenset()

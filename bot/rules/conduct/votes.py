@@ -6,7 +6,7 @@ from collections.abc import Collection, Container, Mapping
 from datetime import date, datetime
 
 from bot.rules.conduct.actors import IN_ORDER, is_one_of, named, not_met, outsider
-from bot.rules.conduct.periods import earliest_close, latest_close, open_for
+from bot.rules.conduct.periods import discussion, earliest_close, latest_close, open_for, voting_begins
 from bot.rules.conduct.support import enough_ask
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import Alternate, Channel
@@ -60,7 +60,9 @@ def may_open(
     if support is not None and seconded_by is not None and not (found := enough_ask(terms, support, seconded_by)).met:
         return found
     if closes_at is not None and now is not None:
-        return open_long_enough(terms, kind, channel, (now, closes_at), holidays)
+        return open_long_enough(
+            terms, kind, channel, (voting_begins(terms, kind, channel, now, holidays), closes_at), holidays
+        )
     return IN_ORDER
 
 
@@ -83,6 +85,8 @@ def open_long_enough(
     """Whether a vote that is open from one moment to another (aware) is open neither too short nor too long a time."""
     now, closes_at = span
     said, how = terms.channels[channel], open_for(terms, kind, channel)
+    if closes_at <= now and (talk := discussion(terms, kind, channel)) is not None:
+        return not_met("closes-in-discussion", talk, earliest=now.isoformat())
     if closes_at <= now:
         return not_met("closes-in-the-past", said, closes_at=closes_at.isoformat())
     earliest, latest = earliest_close(terms, how, now, holidays), latest_close(how, now)

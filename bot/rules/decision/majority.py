@@ -11,7 +11,8 @@ from bot.rules.facts.conditions import weigh
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import EDITION, FIRST
 from bot.rules.facts.sets import Sets
-from bot.rules.terms.parts import Rule, Terms
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.requirements import Rule
 
 _ONE = 1
 """The fewest votes for that carry anything, whatever a share of nothing comes to."""

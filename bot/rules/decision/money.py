@@ -26,7 +26,7 @@ def class_for_money(terms: Terms, *, opened_as: str, judged_as: str, channel: Ch
     return money_class(terms, opened_as, channel) or not_met("no-money-class", terms.membership)
 
 
-_AFTERWARDS = frozenset({"ratification", "signature"})
+_AFTERWARDS = frozenset({"ratification", "signature", "veto"})
 
 
 def money_class(terms: Terms, opened_as: str, channel: Channel) -> DecisionClass | None:

@@ -116,12 +116,19 @@ def _hindered(case: _Case) -> _Ended | None:
 
 
 def _missed(case: _Case) -> tuple[Finding, ...]:
-    """What the terms say of a vote between meetings that missed its quorum."""
+    """What the terms say of a vote between meetings that missed its quorum; the body above takes a meeting's too."""
     said = case.terms.quorum_of(case.kind, case.record.channel).missed
-    if said is None or case.record.channel is not Channel.REMOTE or case.rules.quorum.met is not False:
+    if said is None or case.rules.quorum.met is not False:
+        return ()
+    if case.record.channel is not Channel.REMOTE and said.then != "above":
         return ()
     facts: dict[str, Fact] = {"then": said.then, "attempt": case.record.attempt}
     return (Finding(code="quorum-missed", clause=said.clause, facts=facts, reading=said.reading),)
+
+
+def goes_above(outcome: Outcome) -> bool:
+    """Whether the body above decides it instead."""
+    return any(one.code == "quorum-missed" and one.facts["then"] == "above" for one in outcome.findings)
 
 
 def _by_consensus(case: _Case) -> _Ended:

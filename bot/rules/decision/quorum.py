@@ -10,7 +10,8 @@ from bot.rules.facts.conditions import Answer, all_of, counts, weigh
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import EDITION, FIRST, Channel, Record
 from bot.rules.facts.sets import Sets
-from bot.rules.terms.parts import DecisionClass, Fallback, Quorums, Rule, Terms
+from bot.rules.terms.parts import DecisionClass, Terms
+from bot.rules.terms.requirements import Fallback, Quorums, Rule
 
 
 class Quorum(NamedTuple):

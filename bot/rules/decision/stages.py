@@ -9,7 +9,8 @@ from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Fact, Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Choice, Record
 from bot.rules.form.after_slots import RatificationForm, SignatureForm
-from bot.rules.terms.parts import DecisionClass, Rule, Terms
+from bot.rules.terms.parts import DecisionClass, Terms
+from bot.rules.terms.requirements import Rule
 
 Judged = tuple[Result, frozenset[Waiting], tuple[Finding, ...]]
 """How a decision ends, what it waits for, and why."""
@@ -76,7 +77,9 @@ def after(terms: Terms, record: Record, kind: DecisionClass, *, voted: bool, rat
             waiting.add(Waiting.RATIFICATION)
     if kind.needs_signature and terms.signature is not None:
         found += _signature(terms.signature, record)
-        if record.signed is not True:
+        if record.signed is False and terms.signature.veto:
+            return Result.VETOED, frozenset(), (found[-1],)
+        if record.signed is not True and not (record.unopposed and terms.signature.within_days):
             waiting.add(Waiting.SIGNATURE)
     return Result.CARRIED, frozenset(waiting), tuple(found)
 
@@ -93,6 +96,10 @@ def _signature(said: SignatureForm, record: Record) -> list[Finding]:
     alone = record.channel is Channel.URGENT and bool(said.alone.clause)
     clause = said.alone.clause if alone else said.clause
     facts: dict[str, Fact] = {"office": said.office, "body": said.of_body}
+    if said.veto and record.signed is False:
+        return [Finding(code="veto", clause=clause, met=False, reading=said.reading)]
+    if said.within_days and record.signed is None:
+        return [Finding(code="veto", clause=clause, met=record.unopposed or None, reading=said.reading)]
     met = True if record.signed else None
     found = [Finding(code="signature", clause=clause, met=met, facts=facts, reading=said.reading)]
     if record.signed is False:

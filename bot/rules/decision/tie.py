@@ -10,7 +10,8 @@ from bot.rules.facts.conditions import AllOf, AnyOf, Condition, NotOf, counts, w
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import FIRST, Choice, Record
 from bot.rules.facts.sets import HEADS, VOTES, Sets
-from bot.rules.terms.parts import Rule, Terms
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.requirements import Rule
 
 CASTING = "a casting vote"
 """A vote that no seat has: in every set it counts one."""

@@ -7,7 +7,8 @@ from functools import lru_cache
 
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.sets import SUM
-from bot.rules.terms.parts import Quorums, Rule, Terms
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.requirements import Quorums, Rule
 
 NOBODY: Mapping[str, str] = {"recused_in": "neither", "vacant_in": "no", "lodged_in": "no", "tie_is": ""}
 """What is said where no terms are at hand."""

@@ -17,6 +17,7 @@ from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.decision.outcome import decide_certain
 from bot.rules.decision.sufficiency import missing_facts
 from bot.rules.doubts.alike import marks, selections
+from bot.rules.doubts.ends import each_end_once
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Alternate, Proxy, Record, Weighed
 from bot.rules.form.basics import Said
@@ -43,8 +44,11 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
     terms.decision_class(record.decision_class)  # an unknown class is an error, whatever else is missing
     if gaps := missing_facts(terms, record):
         return Outcome(result=Result.UNDETERMINED, findings=gaps)
-    certain = _each_end_once(terms)
-    outcome = _whatever_is_answered(terms, record, _QUESTIONS, _tries(terms, record, certain), certain)
+    if not (record.unsure or record.unruled or record.alternates or record.proxies):
+        outcome = decide_certain(terms, record)  # nobody of whom an answer could be missing
+    else:
+        certain = each_end_once(terms)
+        outcome = _whatever_is_answered(terms, record, _QUESTIONS, _tries(terms, record, certain), certain)
     if record.closes_at is not None and at is not None and at < record.closes_at:
         found = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
         return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=found)
@@ -60,20 +64,6 @@ def missing_answers(record: Record) -> int:
 def however_ruled(terms: Terms, record: Record) -> Iterator[Record]:
     """The record as each way of ruling on declared interests would leave it; first as if all took part."""
     return _ways(terms, record, _MAY_VOTE)
-
-
-def _each_end_once(terms: Terms) -> _Certain:
-    """Decides certain records, and keeps the first two: where much is in doubt, the two ends are asked for again."""
-    ends: list[tuple[Record, Outcome]] = []
-
-    def certain(record: Record) -> Outcome:
-        known = next((outcome for end, outcome in ends if end == record), None)
-        outcome = known or decide_certain(terms, record)
-        if known is None and not ends[1:]:
-            ends.append((record, outcome))
-        return outcome
-
-    return certain
 
 
 def _whatever_is_answered(

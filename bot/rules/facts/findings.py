@@ -22,6 +22,7 @@ class Result(StrEnum):
     DISPUTED = "disputed"
     DEFERRED = "deferred"
     NOT_RATIFIED = "not-ratified"
+    VETOED = "vetoed"
     UNDETERMINED = "undetermined"
 
 
@@ -155,6 +156,7 @@ CODES: Mapping[str, str] = {
     # Afterwards
     "ratification": "The next meeting ratifies: met True, refused: False, not yet: None. facts: none",
     "signature": "The signatory signs: met True, not yet: None. facts: office, body",
+    "veto": "Another body can still veto it, let the time for that pass, or has vetoed it. met; facts: none",
     "signature-declined": "The signatory declined to sign; the signature is still needed. facts: office, body",
     # Is this act in order? Each is a reason why not.
     "in-order": "The act is in order. facts: none",
@@ -179,6 +181,8 @@ CODES: Mapping[str, str] = {
     "closes-in-the-past": "The deadline is past. facts: closes_at",
     "open-too-long": "Open for too long a time. facts: closes_at, days, latest",
     "ballot-stands": "A ballot stands once it is handed in. facts: by",
+    "closes-in-discussion": "It would close before anybody may vote. facts: earliest",
+    "consultation-needed": "Nobody has said who was consulted. facts: whom",
     "not-ratified-yet": "The meeting is too early, or too late, to ratify. facts: earliest, latest",
     "early-close": "May close before its deadline. met; facts: why",
     "open-few-hours": "Open for too few hours. facts: closes_at, hours, earliest",

@@ -154,6 +154,8 @@ class Record:
     casting: Choice | None = None
     signed: bool | None = None
     """True: the signatory signed; False: declined; None: not yet."""
+    unopposed: bool = False
+    """The days in which it could be vetoed have passed."""
     ratified: bool | None = None
     opened_at: datetime | None = None
     closes_at: datetime | None = None

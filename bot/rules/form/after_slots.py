@@ -6,7 +6,7 @@ from typing import Literal, Self
 
 from pydantic import model_validator
 
-from bot.rules.form.basics import Actor, Id, Said, Small
+from bot.rules.form.basics import Actor, Id, Positive, Said, Small
 from bot.rules.form.rule_slots import WhoForm
 
 Step = Literal["lost", "referred", "deferred", "disputed"]
@@ -19,11 +19,22 @@ class AloneForm(Said):
 
 
 class SignatureForm(Said):
-    """Somebody in another body, or that body, must concur. `alone`: what the terms say where one decided alone."""
+    """Somebody in another body, or that body, must concur. `alone`: what the terms say where one decided alone.
+
+    `veto`: a refusal ends the decision. `within_days`: it takes effect unless they refuse so soon after being asked.
+    """
 
     office: Id = "signatory"
     of_body: Id
     alone: AloneForm = AloneForm()
+    veto: bool = False
+    within_days: Positive | None = None
+
+    @model_validator(mode="after")
+    def _of_a_veto(self) -> Self:
+        if self.within_days is not None and not self.veto:
+            raise ValueError("within_days goes with veto: true")
+        return self
 
 
 class RatificationForm(Said):

@@ -1,4 +1,4 @@
-"""The part of the form that is about time for voting: how long a vote stays open."""
+"""The part of the form that is about time for voting: how long a matter is discussed, and a vote stays open."""
 
 from __future__ import annotations
 
@@ -32,3 +32,20 @@ class OpenFor(Said):
     def least(self) -> timedelta:
         """How long it is open at the least, where neither weekends nor midnights count."""
         return timedelta(days=self.at_least_days, hours=self.at_least_hours or 0)
+
+
+class DiscussionForm(Said):
+    """So long a matter is discussed before anybody votes on it outside a meeting. The time for voting begins then.
+
+    `days`: of 24 hours (`calendar`), or `working` days, or `clear` days, which leave out the first and the last.
+    """
+
+    for_days: Positive | None = None
+    for_hours: Positive | None = None
+    days: Literal["calendar", "working", "clear"] = "calendar"
+
+    @model_validator(mode="after")
+    def _one_way(self) -> Self:
+        if (self.for_days is None) is (self.for_hours is None):
+            raise ValueError("must say for_days or for_hours, and not both")
+        return self

@@ -85,15 +85,15 @@ class MissedQuorumForm(Said):
     """What follows where a vote between meetings misses its quorum.
 
     `extended`: it stays open for so many `days` more, once; `again`: a second vote is held for so many days; `neither`:
-    it is neither accepted nor rejected, and can be put again.
+    it is neither accepted nor rejected, and can be put again; `above`: the body above decides instead.
     """
 
-    then: Literal["extended", "again", "neither"]
+    then: Literal["extended", "again", "neither", "above"]
     days: Positive | None = None
 
     @model_validator(mode="after")
     def _with_days(self) -> Self:
-        if (self.then == "neither") is (self.days is not None):
+        if (self.then in ("neither", "above")) is (self.days is not None):
             raise ValueError("days goes with then: extended or again, and only there")
         return self
 

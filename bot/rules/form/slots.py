@@ -21,7 +21,7 @@ from bot.rules.form.basics import (
     Weight,
     Words,
 )
-from bot.rules.form.period_slots import OpenFor
+from bot.rules.form.period_slots import DiscussionForm, OpenFor
 from bot.rules.form.rule_slots import QuorumForm, RuleForm, WhoForm
 
 
@@ -111,12 +111,19 @@ class EarlyCloseForm(Said):
     after_days: Small = 0
 
 
+class ConsultForm(Said):
+    """Nothing is put, or decided alone, before these were consulted. `whom`: in words, "two other members"."""
+
+    whom: Words
+
+
 class ClassForm(Said):
     """A class of decisions, and what carries one. `vote_by_channel` replaces `vote` in a channel.
 
     `quorum` and `open_for` replace those of the body and of the channel; `silence`: nobody need vote for it;
     `needs_ratification`: a later meeting must decide the same again. `voters`: only these have a vote on it;
-    `consensus`: instead of the body's, or in this class alone.
+    `consensus`: instead of the body's, or in this class alone. `discussion` and `consult` replace those of the
+    channel; `shown`: when others' choices are seen, instead of what `ballots` says.
     """
 
     id: Id
@@ -128,6 +135,9 @@ class ClassForm(Said):
     voters: WhoForm | None = None
     consensus: ConsensusForm | None = None
     open_for: OpenFor | None = None
+    discussion: DiscussionForm | None = None
+    consult: ConsultForm | None = None
+    shown: Literal["as-cast", "after-the-close", "never"] | None = None
     silence: SilenceForm | None = None
     needs_signature: bool = False
     needs_ratification: bool = False
@@ -152,6 +162,7 @@ class ChannelForm(Said):
 
     `alone`: whoever opens it decides it, and nobody votes. `in_person`: through no alternate. `quorum`: instead of the
     body's. `seconded` (`remote` only): how many members must support a decision before the vote opens.
+    `amended` (`remote` only): the words of an open vote can be changed, and then it starts again.
     """
 
     allowed: bool
@@ -161,6 +172,9 @@ class ChannelForm(Said):
     needs_reason: bool = False
     seconded: RuleForm | None = None
     stopped: StopForm | None = None
+    discussion: DiscussionForm | None = None
+    amended: Said | None = None
+    consult: ConsultForm | None = None
     needs_ratification: bool = False
     open_for: OpenFor = OpenFor()
     early_close: EarlyCloseForm | None = None

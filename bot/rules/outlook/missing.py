@@ -9,7 +9,7 @@ from typing import Literal
 from bot.rules.facts.comparing import Count, Weighed
 from bot.rules.facts.conditions import AllOf, Condition, NotOf, weigh
 from bot.rules.facts.sets import Sets
-from bot.rules.terms.parts import Quorums
+from bot.rules.terms.requirements import Quorums
 
 Kind = Literal["heads", "office", "class", "organisation", "seats"]
 

@@ -12,7 +12,8 @@ from bot.rules.facts.sets import HEADS, VOTES, Sets, is_of_heads
 from bot.rules.form.basics import ALL, TABLE, BlankRef, Office
 from bot.rules.form.rule_slots import ConditionForm, QuorumForm, RuleForm, WhoForm
 from bot.rules.form.slots import ClassForm, OrganisationForm
-from bot.rules.terms.parts import DecisionClass, Fallback, Quorums, Rule
+from bot.rules.terms.parts import DecisionClass
+from bot.rules.terms.requirements import Fallback, Quorums, Rule
 from bot.rules.terms.seats import Seat
 
 
@@ -204,6 +205,9 @@ def build_class(form: ClassForm, ground: Ground, own: str | None = None) -> Deci
         needs_ratification=form.needs_ratification,
         voters=among(form.voters, "seats", ground),
         consensus=form.consensus,
+        discussion=form.discussion,
+        consult=form.consult,
+        shown=form.shown,
     )
 
 

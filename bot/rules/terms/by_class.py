@@ -1,4 +1,4 @@
-"""The terms as they hold for decisions of one class: who has a vote on it, and whether agreement is sought first."""
+"""The terms as they hold for decisions of one class: who votes, whether agreement comes first, who sees votes."""
 
 from __future__ import annotations
 
@@ -9,7 +9,10 @@ from bot.rules.terms.parts import Terms
 
 
 def as_for(terms: Terms, *names: str) -> Terms:
-    """The terms for a decision of this class; of two, because it commits money, whoever votes on either has a vote."""
+    """The terms for a decision of this class; of two, because it commits money, whoever votes on either has a vote.
+
+    Votes are shown as the last one says, under which it was opened: people have voted on that promise.
+    """
     if not terms.told_apart or terms.told_apart.isdisjoint(names):
         return terms
     return _narrowed(terms, tuple(name for name in dict.fromkeys(names) if name))
@@ -19,6 +22,8 @@ def as_for(terms: Terms, *names: str) -> Terms:
 def _narrowed(terms: Terms, names: tuple[str, ...]) -> Terms:
     kinds = [terms.decision_class(name) for name in names]
     consensus = next((kind.consensus for kind in kinds if kind.consensus is not None), terms.consensus)
+    if kinds[-1].shown is not None:
+        terms = replace(terms, ballots=terms.ballots.model_copy(update={"shown": kinds[-1].shown}))
     if any(kind.voters is None for kind in kinds):
         return replace(terms, consensus=consensus)
     voters = terms.voters & frozenset[str]().union(*(kind.voters or () for kind in kinds))

@@ -225,6 +225,8 @@ def _quorum(path: Path, form: QuorumForm, ratification: RatificationForm | None)
 def _channels(form: TermsForm) -> Iterator[Problem]:
     for channel, one in form.channels.items():
         path: Path = ("channels", channel.value)
+        said = (name for name in ("discussion", "amended") if getattr(one, name) and channel is not Channel.REMOTE)
+        yield from (Problem((*path, name), "may stand only under channels.remote") for name in said)
         if one.allowed:
             if not one.opened_by:
                 yield Problem(path, "must say who opens a decision here")

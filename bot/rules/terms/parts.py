@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 from bot.rules.days.ladder import Ladder
-from bot.rules.facts.conditions import Condition
 from bot.rules.facts.problems import near
 from bot.rules.facts.record import Channel
 from bot.rules.form.after_slots import AbsenceForm, FailureForm, RatificationForm, SignatureForm, TieForm
@@ -16,56 +15,11 @@ from bot.rules.form.duty_slots import DutyForm
 from bot.rules.form.guidance_slots import GuidanceForm
 from bot.rules.form.meeting_slots import MeetingsForm
 from bot.rules.form.people_slots import AlternatesForm, BallotsForm, ConflictsForm, ProxiesForm, VacanciesForm
-from bot.rules.form.period_slots import OpenFor
-from bot.rules.form.rule_slots import MissedQuorumForm
-from bot.rules.form.slots import ChannelForm, ConsensusForm, SilenceForm
+from bot.rules.form.period_slots import DiscussionForm, OpenFor
+from bot.rules.form.slots import ChannelForm, ConsensusForm, ConsultForm, SilenceForm
 from bot.rules.terms.blanks import Blank
+from bot.rules.terms.requirements import Quorums, Rule
 from bot.rules.terms.seats import Attendee, Seat
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Rule:
-    """A condition with the clause, the words and the named reading that it stands on."""
-
-    condition: Condition
-    clause: str = ""
-    words: str = ""
-    reading: str = ""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Fallback:
-    """What is enough where there is no quorum, from which attempt on, and with which vote (None: the same)."""
-
-    rule: Rule
-    from_attempt: int
-    vote: Rule | None
-    needs_ratification: bool
-    at_next_meeting: bool = False
-
-    def holds_at(self, attempt: int, channel: Channel) -> bool:
-        """Whether it is enough at this attempt: for some only at a meeting to which the matter comes again."""
-        if self.at_next_meeting and (channel is not Channel.MEETING or attempt == 1):
-            return False
-        return attempt >= self.from_attempt
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Quorums:
-    """What a quorum needs: every one of these rules. Without any, the terms ask for none. `without`: what is lost.
-
-    `to_go_on`: what is enough once a meeting has had its quorum.
-    """
-
-    rules: tuple[Rule, ...]
-    without: Said
-    fallback: Fallback | None = None
-    to_go_on: Rule | None = None
-    missed: MissedQuorumForm | None = None
-
-    def once_begun(self) -> Quorums:
-        """What keeps a meeting able to decide that has had its quorum."""
-        return self if self.to_go_on is None else replace(self, rules=(self.to_go_on,))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,6 +50,10 @@ class DecisionClass:
     """The seats that alone have a vote on it; None: all that have one."""
     consensus: ConsensusForm | None = None
     """Replaces the body's."""
+    discussion: DiscussionForm | None = None
+    consult: ConsultForm | None = None
+    shown: str | None = None
+    """Replaces when the body sees how others voted."""
 
     def vote_in(self, channel: Channel) -> Rule:
         """What carries a vote in this channel."""
@@ -191,13 +149,13 @@ class Terms:
     seat_ids: frozenset[str] = field(init=False)
     unit_ids: frozenset[str] = field(init=False)
     told_apart: frozenset[str] = field(init=False)
-    """Classes of decisions with an electorate of their own, or on which agreement is sought in another way."""
+    """Classes of decisions with an electorate of their own, or another way to seek agreement or to show votes."""
 
     def __post_init__(self) -> None:
         """Seats and units as sets, which a decision of a large body would otherwise make anew."""
         object.__setattr__(self, "seat_ids", frozenset(self.seat_by_id))
         object.__setattr__(self, "unit_ids", frozenset(self.units))
-        apart = {name for name, kind in self.classes.items() if kind.voters is not None or kind.consensus is not None}
+        apart = {name for name, kind in self.classes.items() if kind.voters is not None or kind.consensus or kind.shown}
         object.__setattr__(self, "told_apart", frozenset(apart))
 
     def seat(self, name: str) -> Seat:

@@ -10,7 +10,7 @@ from bot.rules.form.form import TermsForm
 from bot.rules.form.rule_slots import ConditionForm, RuleForm
 from bot.rules.terms.building import Ground, build_rule
 from bot.rules.terms.checking_rules import parts_of
-from bot.rules.terms.parts import Rule
+from bot.rules.terms.requirements import Rule
 
 MEETING = "meeting"
 """The name of the rule by which members have a meeting called."""

@@ -29,6 +29,9 @@ AROUND_MATTERS: Mapping[str, str] = {
     "no-meeting-on-request": "The terms do not let members have a meeting called.",
     "petition-over": "What was asked for was done, or is not wanted any more.",
     "joined-already": "Whoever acts has asked for it already.",
+    # --- times before and after a vote ---------------------------------------------------------------------
+    "still-discussed": "The time for discussion has not ended. Facts: ref, earliest.",
+    "veto-too-late": "The time in which it could be vetoed has passed. Facts: ref.",
     # --- kept among the members ----------------------------------------------------------------------
     "not-your-item": "Only whoever brought the item, or runs the meeting, keeps it confidential.",
 }

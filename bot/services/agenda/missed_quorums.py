@@ -11,6 +11,7 @@ from bot.rules.doubts.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.services.acts.messages import refresh_card, tell_the_members
+from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft
@@ -79,7 +80,10 @@ def _vote_again(tx: Transaction, earlier: Decision, days: int) -> None:
     closes = _after(tx, earlier, days)
     entered = f"{closes.astimezone(ZoneInfo(earlier.zone)):%Y-%m-%dT%H:%M}"
     draft = Draft(**{name: getattr(earlier, name) for name in (*same, *kept)}, closes_at=closes, entered=entered)
+    if (funding := tx.funding(earlier)) is not None:
+        draft = replace(draft, budget=funding.budget or "", project=funding.project)
     decision = enter(tx, body, draft, tx.now(), attempt=earlier.attempt + 1, after=earlier.id)
+    bring_along(tx, earlier, decision)
     ask_to_vote(tx, decision)
 
 

@@ -6,11 +6,13 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
+from bot.services.record.periods import NO_PERIODS, Periods
+
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
-    from bot.rules.facts.findings import Finding, Outcome
+    from bot.rules.facts.findings import Outcome
     from bot.rules.facts.record import Channel, Choice, Ruling
     from bot.rules.outlook.standing import Outlook
     from bot.rules.terms.parts import Terms
@@ -18,7 +20,7 @@ if TYPE_CHECKING:
     from bot.services.decisions.money import MoneyBrief
     from bot.services.people.room import Room
     from bot.services.record.awaited_rulings import Answered
-    from bot.services.record.budgets import BudgetBrief, FundingBrief
+    from bot.services.record.budgets import FundingBrief
     from bot.services.record.disputes import Dispute
     from bot.services.record.signatories import Naming
     from storage.facts import (
@@ -190,8 +192,7 @@ class DecisionBrief:
     papers: str | None = None
     check: str = ""
     """Once it is closed: four words by which an alteration of the record would be seen."""
-    extended: bool = False
-    """Its deadline was put off because there was no quorum."""
+    periods: Periods = NO_PERIODS
     corrected_as: str | None = None
     """Under which reference it stands corrected, where it was withdrawn for a mistake."""
     withheld: bool = False
@@ -228,23 +229,3 @@ class RegisterLine:
     closed_at: datetime | None = None
     dispute: Dispute | None = None
     corrected_as: str | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class OpeningBrief:
-    """What a form for a new decision needs, and whether this reader may open one."""
-
-    body: Body
-    terms: Terms
-    may_open: Finding
-    earliest: datetime
-    """The first deadline that the terms allow for any decision opened now (UTC)."""
-    zone: str
-    earliest_of: Mapping[str, datetime] = field(default_factory=dict)
-    """By class of decisions: the first deadline that the terms allow (UTC)."""
-    usual: datetime | None = None
-    """The deadline with which the form begins (UTC); None where the terms allow no such day for some class."""
-    budgets: tuple[BudgetBrief, ...] = ()
-    """Those out of which money can be decided on today."""
-    proposes: bool = False
-    """The reader is a member who may open none outside a meeting, and can propose one to those who may."""

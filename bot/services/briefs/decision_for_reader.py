@@ -26,6 +26,7 @@ from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import dispute_of
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.outcomes import opened_again, outcome_now
+from bot.services.record.periods import periods_of
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.rules_input import load_facts, record_of
 from bot.services.record.signatories import naming_of
@@ -55,8 +56,7 @@ def brief_of(
     names = names or reckon or decision.state is DecisionState.CLOSED
     reckon = reckon and decision.state is DecisionState.OPEN
     facts, body, terms = load_facts(tx, decision), body_of(tx, decision), tx.terms_on(decision)
-    outcome = outcome_now(tx, facts)
-    presiding, recorded = presider(tx, decision, terms), _recorded(tx, facts, reader)
+    outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
     signing = _signing(tx, facts, terms, outcome)
     brief = DecisionBrief(
         **_as_opened(tx, decision, terms),
@@ -88,6 +88,7 @@ def brief_of(
         dispute=dispute_of(tx, facts),
         **signing,
         room=facts.room,
+        periods=periods_of(tx, decision, outcome, now),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
 
@@ -137,7 +138,6 @@ def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, A
         "consulted": decision.consulted,
         "papers": decision.papers,
         "corrected_as": decision.corrected_as,
-        "extended": decision.extended_at is not None,
         "approvals": approvals_missing(tx, decision),
         "opened_by": decision.opened_by,
         "opened_at": decision.opened_at,

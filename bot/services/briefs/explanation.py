@@ -33,6 +33,7 @@ if TYPE_CHECKING:
 ALL = 1_000_000
 CAST = frozenset({"slack:ballot:cast", "slack:ballot:recorded"})
 CLOSED = "clock:decision:closed"
+UNOPPOSED = "clock:veto:lapsed"
 MONEY = frozenset({"slack:money:said", "slack:money:taken-back"})
 RATIFIED = {"slack:ratification:recorded": False, "slack:ratification:awaits-ruling": True}
 """What a meeting answered, and whether that waited for a ruling."""
@@ -109,8 +110,9 @@ def verify(tx: Transaction, query: VerifyQuery) -> VerifyReport:
         found = verify_chain(through.log(), origin=tx.origin(body.id), size=size, leaf=leaf)
         problems += [f"{body.key}: {problem}" for problem in found]
         events += through.events
-        kept = tx.decisions(body=body.id, limit=ALL)
-        decisions += len(kept)
+        idents = tx.decision_ids(body.id)
+        decisions += len(idents)
+        kept = filter(None, map(tx.decision, idents))
         problems += [f"{d.ref}: {problem}" for d in kept for problem in _problems(tx, d, through.about(d.id))]
     earlier = sum(len(tx.earlier_decisions(body.id)) for body in bodies)
     said = tuple(problems)
@@ -145,6 +147,8 @@ def _problems(tx: Transaction, decision: Decision, events: list[Mapping[str, Any
         yield f"the log closes it {len(closings)} times"
     yield from _outcome_problems(tx, facts, closings)
     yield from _signature_problems(tx, decision, [event["data"] for event in events if event["type"] in SIGNED])
+    if (decision.unopposed_at is not None) is not any(event["type"] == UNOPPOSED for event in events):
+        yield "whether the time for a veto has passed is not what the log says"
     yield from _ratification_problems(tx, facts, [event for event in events if event["type"] in RATIFIED])
 
 
@@ -154,6 +158,8 @@ def _money_problems(tx: Transaction, facts: DecisionFacts, logged: list[Mapping[
     words = tx.money_words(decision.id)
     told = [(data.get("seat"), data.get("person"), data.get("commits", True)) for data in logged]
     now = money.on_record(decision, words[-1]) if words else {}
+    if words and decision.extended_at is not None and decision.extended_at > words[-1].at:
+        del now["closes_at"]  # it was put off since, for want of a quorum
     if told != [(one.seat, one.person, one.commits) for one in words] or any(
         logged[-1].get(name) != now[name] for name in now
     ):

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import stands_down
 from bot.services.acts.authority import TABLE
 from bot.services.acts.roles import Role
-from bot.services.decisions.correcting import may_correct
+from bot.services.agenda.correcting import may_correct
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.people.at_meeting import roles_at, unfit_at

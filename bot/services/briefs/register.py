@@ -6,14 +6,15 @@ from dataclasses import dataclass
 from datetime import UTC, timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.periods import earliest_close, latest_close, open_for, usual_close
+from bot.rules.conduct.periods import earliest_close, latest_close, open_for, usual_close, voting_begins
 from bot.rules.facts.record import Channel
 from bot.services.acts.looking import known_to
 from bot.services.acts.together import read_decisions
-from bot.services.briefs.decision import DecisionBrief, OpeningBrief, RegisterLine
+from bot.services.briefs.decision import DecisionBrief, RegisterLine
 from bot.services.briefs.decision_for_reader import brief_of
 from bot.services.briefs.search import decisions_with
 from bot.services.decisions.form import actors, zone_of
+from bot.services.decisions.proposal import OpeningBrief
 from bot.services.decisions.proposals import may_open_some
 from bot.services.decisions.vote_reminders import reminder_times
 from bot.services.people.confidence import decision_told
@@ -210,13 +211,16 @@ def may_open_in(tx: Transaction, body: Body, person: str, way: Channel) -> Findi
 
 def _usual(terms: Terms, soonest: datetime, now: datetime) -> datetime | None:
     """The deadline with which the form begins: one that the terms allow for every class."""
-    usual = usual_close(terms, soonest, now, bank_holidays(terms.holidays, now.year))
-    ends = (latest_close(open_for(terms, kind, Channel.REMOTE), now) for kind in terms.classes.values())
+    off = bank_holidays(terms.holidays, now.year)
+    begins = [(kind, voting_begins(terms, kind, Channel.REMOTE, now, off)) for kind in terms.classes.values()]
+    usual = usual_close(terms, soonest, max(at for _, at in begins), off)
+    ends = (latest_close(open_for(terms, kind, Channel.REMOTE), at) for kind, at in begins)
     return usual if all(end is None or usual <= end for end in ends) else None
 
 
 def _soonest(terms: Terms, name: str, now: datetime) -> datetime:
     """The first whole minute at which a decision of this class, opened within the next one, may close."""
-    how = open_for(terms, terms.classes[name], Channel.REMOTE)
-    first = earliest_close(terms, how, now, bank_holidays(terms.holidays, now.year))
+    kind, off = terms.classes[name], bank_holidays(terms.holidays, now.year)
+    begins = voting_begins(terms, kind, Channel.REMOTE, now, off)
+    first = earliest_close(terms, open_for(terms, kind, Channel.REMOTE), begins, off)
     return (first + timedelta(minutes=1)).astimezone(UTC).replace(second=0, microsecond=0)

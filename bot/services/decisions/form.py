@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.consulting import unconsulted
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
@@ -46,12 +47,13 @@ FIELD_OF = {
     "open-few-hours": "date",
     "open-many-hours": "date",
     "closes-in-the-past": "date",
+    "closes-in-discussion": "date",
     "reason-needed": "reason",
     "plan-not-alone": "class",
 }
 """Refusals of the rules that one field can mend; all others concern the person or the channel."""
 
-TOO_SHORT = frozenset({"open-too-short", "open-few-hours"})
+TOO_SHORT = frozenset({"open-too-short", "open-few-hours", "closes-in-discussion"})
 """What no earlier deadline of the same day would mend."""
 BESIDES = {
     "reason": ("reason", REASON_LIMIT),
@@ -74,10 +76,10 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     title, text = in_both(form, title, text, errors)
     _note(errors, "plan_line", check_words(plan_line, name="plan-line", limit=TITLE_LIMIT, required=False))
     besides = _besides(form, errors)
+    _note(errors, "consulted", unconsulted(terms, form.decision_class, form.channel, besides["consulted"]))
     amount = class_and_amount(terms, form, _said_before(tx, body, form, now), errors)
     budget = budget_named(tx, body, form, amount)
-    if isinstance(budget, Finding):
-        errors["budget"] = budget
+    _note(errors, "budget", budget if isinstance(budget, Finding) else None)
     zone = form.zone or zone_of(tx, terms, form.act.person)
     deadline = _deadline(terms, form, zone, now, errors)
     if deadline is not None and "date" not in errors:

@@ -109,7 +109,7 @@ def say_money(tx: Transaction, command: SayMoney) -> MoneySaid | Refusal | Field
         errors["amount"] = amount
     if errors or isinstance(amount, Finding):
         return FieldErrors(errors=errors)
-    return _judge(
+    return judge_as(
         tx, decision, terms, kind, _word(tx, decision, right.seat, reason, commits=True, amount=amount or None)
     )
 
@@ -138,7 +138,7 @@ def take_money_back(tx: Transaction, command: TakeMoneyBack) -> MoneySaid | Refu
 
     seat = words[-1].seat if own or presiding is None else presiding.seat
     kind = terms.decision_class(decision.decision_class)
-    return _judge(tx, decision, terms, kind, _word(tx, decision, seat, reason, commits=False))
+    return judge_as(tx, decision, terms, kind, _word(tx, decision, seat, reason, commits=False))
 
 
 def may_rule(tx: Transaction, decision: Decision) -> bool:
@@ -177,7 +177,7 @@ def _word(
     )
 
 
-def _judge(tx: Transaction, decision: Decision, terms: Terms, kind: DecisionClass, said: MoneyWord) -> MoneySaid:
+def judge_as(tx: Transaction, decision: Decision, terms: Terms, kind: DecisionClass, said: MoneyWord) -> MoneySaid:
     """Keep what was said, judge the decision by this class from now on, and tell everybody."""
     judged = replace(decision, money_class=kind.id, closes_at=_deadline(terms, kind, decision, said.at))
     tx.update_decision(decision.id, money_class=judged.money_class, closes_at=judged.closes_at)
@@ -218,7 +218,9 @@ def _deadline(terms: Terms, kind: DecisionClass, decision: Decision, now: dateti
         return None
     how = open_for(terms, kind, decision.channel)
     off = bank_holidays(terms.holidays, now.year)
-    return put_off(terms, how, decision.closes_at, now, zone=decision.zone, holidays=off)
+    return put_off(
+        terms, how, decision.closes_at, max(now, decision.votes_from or now), zone=decision.zone, holidays=off
+    )
 
 
 def _tell(tx: Transaction, decision: Decision, terms: Terms, said: MoneyWord, data: Mapping[str, object]) -> None:

@@ -14,6 +14,7 @@ from bot.services.acts.messages import announce, refresh_card, tell_the_members
 from bot.services.acts.refusals import refuse, refuse_in, unknown
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.decisions.closing import settle
+from bot.services.decisions.discussing import ask_members, with_discussion
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.funding import keep_funding
 from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
@@ -27,11 +28,10 @@ from bot.services.decisions.reopening import (
 )
 from bot.services.decisions.retired_messages import retire
 from bot.services.decisions.urgent import bring_own, kept_from, same_matter, told_before
-from bot.services.decisions.vote_reminders import ask_to_vote
 from bot.services.interests.suggestions import suggest_on
 from bot.services.people.on_decision import offices
 from bot.services.record.dispute_stage import still_in_dispute
-from bot.services.record.frozen import electorate_digest, text_digest
+from bot.services.record.frozen import electorate_digest, opening_on_record, text_digest
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.seconding import ToBeSeconded, await_seconders
 from storage.facts import Act, Decision, DecisionState, Elector
@@ -131,7 +131,7 @@ def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
     now, draft = tx.now(), found.draft
     decision = enter(tx, found.body, draft, now, after=command.after)
     take_up(tx, command.proposal, decision)
-    ask_to_vote(tx, decision)
+    ask_members(tx, decision)
     if draft.closes_at is None:
         bring_own(tx, decision, found.before, now)
         settle(tx, decision, now)
@@ -153,9 +153,10 @@ def enter(
     decision, electorate = _frozen(tx, body, draft, now)
     earlier = again_of(tx, decision, after, under)
     decision = replace(decision, attempt=attempt, again_of=earlier.id if earlier else None)
+    decision = with_discussion(tx, decision)
     tx.add_decision(decision, electorate)
     again = {"after": earlier.id} if earlier else {}
-    tx.log(body.id, "slack:decision:opened", {**_on_record(tx, decision), **again}, decision=decision.id)
+    tx.log(body.id, "slack:decision:opened", {**opening_on_record(tx, decision), **again}, decision=decision.id)
     tx.checkpoint(body.id)
     keep_funding(tx, body, decision, draft)
     if earlier is not None:
@@ -201,24 +202,6 @@ def _frozen(tx: Transaction, body: Body, draft: Draft, now: datetime) -> tuple[D
         zone=draft.zone,
     )
     return replace(decision, text_sha=text_digest(decision)), electorate
-
-
-def _on_record(tx: Transaction, decision: Decision) -> dict[str, object]:
-    """What the audit log keeps of the opening: hashes and numbers, and the free text by its commitment alone."""
-    return {
-        "decision": decision.id,
-        "ref": decision.ref,
-        "class": decision.decision_class,
-        "channel": decision.channel.value,
-        "amount_pence": decision.amount_pence,
-        "closes_at": decision.closes_at.isoformat() if decision.closes_at else None,
-        "zone": decision.zone,
-        "terms": decision.terms,
-        "text_sha": decision.text_sha,
-        "electorate_sha": decision.electorate_sha,
-        "title": tx.text(decision.title),
-        "text": tx.text(decision.text),
-    }
 
 
 def withdraw_decision(tx: Transaction, command: WithdrawDecision) -> Withdrawn | Refusal | FieldErrors:

@@ -1,8 +1,8 @@
-"""A decision as somebody proposes it: the form as it was sent, and as it was read."""
+"""A decision as somebody proposes it: the form as it is offered, as it was sent, and as it was read."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Channel
@@ -11,6 +11,11 @@ from storage.facts import Act
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
+
+    from bot.rules.facts.findings import Finding
+    from bot.rules.terms.parts import Terms
+    from bot.services.record.budgets import BudgetBrief
+    from storage.facts import Body
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -101,3 +106,23 @@ def as_kept(form: OpenDecision) -> dict[str, object]:
 def as_typed(kept: Mapping[str, Any], act: Act) -> OpenDecision:
     """The form that was kept, for whoever `act` names."""
     return OpenDecision(**{**kept, "act": act, "channel": Channel(kept["channel"])})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpeningBrief:
+    """What a form for a new decision needs, and whether this reader may open one."""
+
+    body: Body
+    terms: Terms
+    may_open: Finding
+    earliest: datetime
+    """The first deadline that the terms allow for any decision opened now (UTC)."""
+    zone: str
+    earliest_of: Mapping[str, datetime] = field(default_factory=dict)
+    """By class of decisions: the first deadline that the terms allow (UTC)."""
+    usual: datetime | None = None
+    """The deadline with which the form begins (UTC); None where the terms allow no such day for some class."""
+    budgets: tuple[BudgetBrief, ...] = ()
+    """Those out of which money can be decided on today."""
+    proposes: bool = False
+    """The reader is a member who may open none outside a meeting, and can propose one to those who may."""

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import GROUP, may_sign
+from bot.rules.days.dates import later
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.acts.authority import not_met, unfit
@@ -133,7 +134,8 @@ def signatories(tx: Transaction, terms: Terms, facts: DecisionFacts) -> tuple[st
 def ask_signatories(tx: Transaction, facts: DecisionFacts) -> None:
     """Owe each signatory who may sign a request, where the outcome waits for a signature and is not disputed.
 
-    Where there is none, whoever presides and those who name signatories hear of it, once.
+    Where there is none, whoever presides and those who name signatories hear of it, once. The days for a veto run from
+    when somebody is asked.
     """
     if Waiting.SIGNATURE not in waits_for(tx, facts):
         return
@@ -142,6 +144,9 @@ def ask_signatories(tx: Transaction, facts: DecisionFacts) -> None:
     asked = signatories(tx, terms, facts)
     for person in asked:
         tell(tx, REQUEST, decision, person, decision.id)
+    days = terms.signature.within_days if terms.signature else None
+    if asked and days and decision.veto_until is None:
+        tx.update_decision(decision.id, veto_until=later(tx.now(), days))
     if not asked:
         body, presiding = body_of(tx, decision), presider(tx, decision, terms)
         people = {*naming_of(tx, body, terms).people, *([presiding.person] if presiding else [])}
@@ -169,6 +174,8 @@ def _bar(tx: Transaction, facts: DecisionFacts, person: str, now: datetime) -> F
         return finding
     if facts.signature is not None and facts.signature.signed:
         return not_met(terms, "already-signed", "signature", person=facts.signature.person)
+    if facts.signature is None and decision.veto_until is not None and now >= decision.veto_until:
+        return not_met(terms, "veto-too-late", "signature", ref=decision.ref)
     outcome = outcome_now(tx, facts)
     if outcome is None or Waiting.SIGNATURE not in outcome.waiting_for:
         result = outcome.result.value if outcome else ""
@@ -185,6 +192,12 @@ def _tell(tx: Transaction, facts: DecisionFacts, data: Mapping[str, object], now
     person = seated_under(tx, decision.body, terms).get(terms.chair) if terms.chair else None
     if person is not None and person != tx.act.person:
         tell(tx, "signature-given", decision, person, about, data=data)
+    redraw_signing(tx, facts)
+
+
+def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:
+    """Have everything drawn anew that asks for its signature, or says that it waits for one."""
+    decision = facts.decision
     for asked in signatories(tx, tx.terms_on(decision), facts):
         retell(tx, REQUEST, decision, asked, decision.id)
         for again in range(1, REPEATED + 1):

@@ -110,7 +110,7 @@ def reminder_times(terms: Terms, decision: Decision) -> tuple[tuple[str, datetim
     days = sorted((reminder.days_before for reminder in rule.reminders), reverse=True)
     off = days_off(terms, decision.closes_at)
     slots = ((f"{ahead}d", (local - timedelta(days=ahead)).astimezone(UTC)) for ahead in days)
-    return tuple((slot, by_day(at, zone, off, after=decision.opened_at)) for slot, at in slots)
+    return tuple((slot, by_day(at, zone, off, after=decision.votes_from or decision.opened_at)) for slot, at in slots)
 
 
 def due_slot(terms: Terms, decision: Decision, now: datetime) -> str | None:
@@ -125,7 +125,7 @@ def due_slot(terms: Terms, decision: Decision, now: datetime) -> str | None:
     for slot, at in reversed(reminder_times(terms, decision)):
         if at <= now:
             on_time = now <= at + max(LEAST_TOLERANCE, (closes - at) * 3 // 4)
-            return slot if on_time and at > decision.opened_at else None
+            return slot if on_time and at > (decision.votes_from or decision.opened_at) else None
     return None
 
 

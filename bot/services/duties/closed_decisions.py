@@ -49,7 +49,7 @@ def on_closed(here: BodyThatDay) -> Iterator[Owed]:
 def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Owed]:
     decision = facts.decision
     waiting = waits_for(here.tx, facts)
-    if Waiting.SIGNATURE in waiting:
+    if Waiting.SIGNATURE in waiting and decision.veto_until is None:  # nobody owes a veto
         yield _signature(here, terms, facts)
     hanging = answered(here.tx, facts)
     for conflict in awaited(here.tx, facts):

@@ -162,8 +162,8 @@ def send_up(tx: Transaction, command: SendUp) -> WentUp | Refusal | FieldErrors:
         sent_by=command.act.person,
         at=now,
     )
-    _keep(tx, body, sent, duty)
-    held_at = _arrive(tx, body, to.here, sent) if to.here else None
+    keep_sent(tx, body, sent, duty)
+    held_at = arrive(tx, body, to.here, sent) if to.here else None
     _hand_out(tx, body, to.here, sent)
     return WentUp(
         sent=sent.id,
@@ -177,7 +177,7 @@ def send_up(tx: Transaction, command: SendUp) -> WentUp | Refusal | FieldErrors:
     )
 
 
-def _keep(tx: Transaction, body: Body, sent: SentUp, duty: Owed | None) -> None:
+def keep_sent(tx: Transaction, body: Body, sent: SentUp, duty: Owed | None) -> None:
     """On record, and the duty that asked for it is done."""
     tx.add_sent_up(sent)
     data = {"sent": sent.id, "asks": sent.asks.value, "title": tx.text(sent.title), "text": tx.text(sent.words)}
@@ -230,7 +230,7 @@ def _wrong(command: SendUp, title: str, words: str) -> FieldErrors | None:
     return wrong_fields(errors)
 
 
-def _arrive(tx: Transaction, body: Body, parent: Body, sent: SentUp) -> datetime | None:
+def arrive(tx: Transaction, body: Body, parent: Body, sent: SentUp) -> datetime | None:
     """Those in charge there are told; the next meeting that is called has it. When that is held; None: none is."""
     held_at = None
     if sent.asks is not Asks.NOTHING and (house := next_after(tx, parent.id, tx.now())) is not None:

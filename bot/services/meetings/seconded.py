@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.conduct.periods import open_for, put_off
+from bot.rules.conduct.periods import open_for, put_off, voting_begins
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import moment_at
 from bot.rules.facts.findings import Finding
@@ -62,6 +62,8 @@ def _later(tx: Transaction, body: Body, form: OpenDecision, since: datetime) -> 
     clock = ZoneInfo(zone)
     typed = deadline.instant.astimezone(clock)
     closes = moment_at(typed.date() + (now - since).days * DAY, typed.time(), clock)
-    closes = put_off(terms, open_for(terms, kind, form.channel), closes, now, zone=zone, holidays=days_off(terms, now))
+    off = days_off(terms, now)
+    begins = voting_begins(terms, kind, form.channel, now, off)
+    closes = put_off(terms, open_for(terms, kind, form.channel), closes, begins, zone=zone, holidays=off)
     local = closes.astimezone(clock)
     return replace(form, date=local.date().isoformat(), time=f"{local:%H:%M}", zone=zone)

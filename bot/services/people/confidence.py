@@ -38,7 +38,9 @@ def to_everybody(decision: Decision) -> Decision:
     """A decision as it may stand anywhere: in reminders and calendars, too, which leave the room."""
     if decision.confidential is None:
         return decision
-    return replace(decision, title=WITHHELD, text="", reason="", plan_line="", papers=None, amount_pence=None)
+    return replace(
+        decision, title=WITHHELD, text="", reason="", plan_line="", papers=None, amount_pence=None, consulted=None
+    )
 
 
 def item_told(tx: Transaction, item: AgendaItem, person: str) -> AgendaItem:

@@ -78,6 +78,8 @@ class DecisionFacts:
     fallen: bool = False
     """Its ratification does not stand: some who were counted there say that it was not so."""
     weighed: Weighed = Weighed.ALL
+    discussing: bool = False
+    """Nobody votes yet."""
     wants_reasons: bool = False
     """A vote against counts only with its reason."""
 

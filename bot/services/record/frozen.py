@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from storage.facts import Decision, Elector
+    from storage.transaction import Transaction
 
 
 def text_digest(decision: Decision) -> str:
@@ -41,3 +42,22 @@ def electorate_digest(electorate: Iterable[Elector]) -> str:
 def _digest(data: object) -> str:
     written = json.dumps(data, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
     return hashlib.sha256(written.encode()).hexdigest()
+
+
+def opening_on_record(tx: Transaction, decision: Decision) -> dict[str, object]:
+    """What the audit log keeps of the opening: hashes and numbers, and the free text by its commitment alone."""
+    return {
+        "decision": decision.id,
+        "ref": decision.ref,
+        "class": decision.decision_class,
+        "channel": decision.channel.value,
+        "amount_pence": decision.amount_pence,
+        "closes_at": decision.closes_at.isoformat() if decision.closes_at else None,
+        "zone": decision.zone,
+        "terms": decision.terms,
+        "text_sha": decision.text_sha,
+        "electorate_sha": decision.electorate_sha,
+        **({"votes_from": decision.votes_from.isoformat()} if decision.votes_from else {}),
+        "title": tx.text(decision.title),
+        "text": tx.text(decision.text),
+    }

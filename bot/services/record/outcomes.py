@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
-SETTLED = frozenset({Result.CARRIED, Result.LOST, Result.TIED, Result.DISPUTED, Result.NOT_RATIFIED})
+SETTLED = frozenset({Result.CARRIED, Result.LOST, Result.TIED, Result.DISPUTED, Result.NOT_RATIFIED, Result.VETOED})
 """Results after which a matter is no longer for a meeting to decide."""
 A_WORD = frozenset({Waiting.RULING, Waiting.MEMBER, Waiting.CASTING_VOTE})
 """What makes another result of the one that was announced, once it is given."""

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 def unused_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
     """The free proxies that are carried and still wait for their holder's choice."""
-    if facts.consenting:
+    if facts.consenting or facts.discussing:
         return ()
     return tuple(
         proxy
@@ -44,6 +44,8 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
 
     At a meeting, of those who are there. None whose organisation has voted, so that theirs would change nothing.
     """
+    if facts.discussing:
+        return ()
     settled = facts.responded | facts.recused | {proxy.grantor for proxy in _good_for_a_vote(facts)}
     settled |= spoken_for(terms, facts)
     if facts.room is not None:

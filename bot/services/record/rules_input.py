@@ -61,6 +61,7 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         signature=tx.signature(decision.id),
         ratification=answer,
         fallen=answer is not None and fallen(tx, decision, answer),
+        discussing=decision.votes_from is not None and decision.discussed_at(tx.now()),
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
     facts = _as_weighed(_on_whose_word(facts, terms), terms)
@@ -83,7 +84,7 @@ def record_of(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         opened_as=decision.decision_class if decision.said_money else "",
         channel=decision.channel,
         attempt=decision.attempt,
-        opened_at=decision.opened_at,
+        opened_at=decision.votes_from or decision.opened_at,
         closes_at=decision.closed_at or decision.closes_at,
         decided_by=facts.alone,
         vacant=frozenset(seat for seat, person in seats.items() if person is None) | doubled,
@@ -107,6 +108,7 @@ def record_of(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         casting=casting.choice if casting else None,
         signed=facts.signature.signed if not at_close and facts.signature else None,
         ratified=facts.ratification.ratified if not at_close and facts.ratification and not facts.fallen else None,
+        unopposed=not at_close and decision.unopposed_at is not None,
         weighed=facts.weighed,
         edition=decision.edition,
     )

@@ -112,6 +112,8 @@ def _outcome(tx: Transaction, decision: Decision) -> Outcome | None:
     if refused or announced.result is not Result.CARRIED or announced.waiting_for - FOLLOWING or _doubted(tx, decision):
         return outcome_now(tx, load_facts(tx, decision))
     signature = tx.signature(decision.id)
+    if decision.unopposed_at is not None or (signature is not None and not signature.signed):
+        return outcome_now(tx, load_facts(tx, decision))
     given = {Waiting.SIGNATURE} if signature is not None and signature.signed else set()
     given |= {Waiting.RATIFICATION} if answer is not None else set()
     return replace(announced, waiting_for=announced.waiting_for - given)

@@ -13,12 +13,14 @@ from bot.services.alternates.applied_mandates import beginnings, begun_since
 from bot.services.bodies.holders import SettlePlaces, next_change
 from bot.services.bodies.terms_versions import changes_due
 from bot.services.decisions.closing import CloseEarly, may_close_now
+from bot.services.decisions.discussing import voting_due
 from bot.services.decisions.urgent_signature import due_steps, steps_of
 from bot.services.decisions.vote_reminders import due_slot, reminder_times
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.duties.settled_decisions import is_settled
 from bot.services.interests.confirmation_rounds import AskYearly, next_yearly, yearly_due
 from bot.services.meetings.ratification import PromptRatification, ratification_due
+from bot.services.other_bodies.vetoes import veto_over
 from bot.services.record.checkpoints import check_daily, next_check
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming
@@ -51,7 +53,8 @@ class LookAt:
 class Look:
     """What there is to do now, and when to look again (UTC) if nobody does anything meanwhile.
 
-    `early`, `remind`, `unsigned`, `settled`: decisions. `size`: of the log as it was seen; `since`: the last look.
+    `discussed`, `unopposed`, `early`, `remind`, `unsigned`, `settled`: decisions.
+    `size`: of the log as it was seen; `since`: the last look.
     """
 
     body: str
@@ -71,6 +74,8 @@ class Look:
     meetings: bool
     settled: tuple[str, ...]
     next: datetime
+    discussed: tuple[str, ...] = ()
+    unopposed: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,6 +103,8 @@ def look(tx: Transaction, query: LookAt) -> Look | None:
         size=size,
         at=now,
         since=since,
+        discussed=tuple(one.id for one in opened if voting_due(one, now)),
+        unopposed=tuple(one.id for one in tx.unsettled(body.id) if veto_over(one, now)),
         early=early,
         remind=tuple(d.id for d in opened if d.id not in early and due_slot(tx.terms_on(d), d, now)),
         unsigned=tuple(one.id for one in tx.unsettled(body.id) if due_steps(tx, one)),
@@ -143,6 +150,7 @@ def _coming(tx: Transaction, body: Body, opened: tuple[Decision, ...], now: date
     for decision in opened:
         yield from _of_decision(tx, decision)
     yield from (step.at for decision in tx.unsettled(body.id) for step in steps_of(tx, decision))
+    yield from (decision.veto_until for decision in tx.unsettled(body.id))
     yield from (meeting.held_at for meeting in tx.meetings(body.id, after=now)[:1])
     yield from (at for at, _ in mornings_before(tx, body, now))
     yield from (version.holds_from for version in tx.versions(body.id))
@@ -155,11 +163,12 @@ def _coming(tx: Transaction, body: Body, opened: tuple[Decision, ...], now: date
 
 def _of_decision(tx: Transaction, decision: Decision) -> Iterator[datetime]:
     """Reminders of an open decision, and from when on it may close early; its deadline has an index of its own."""
-    terms = tx.terms_on(decision)
+    terms, begins = tx.terms_on(decision), decision.votes_from or decision.opened_at
+    yield begins
     yield from (at for _, at in reminder_times(terms, decision))
     early = terms.channels[decision.channel].early_close
     if early is not None:
-        yield later(decision.opened_at, early.after_days)
+        yield later(begins, early.after_days)
         silence = terms.decision_class(decision.judged_as).silence
         if silence is not None:
-            yield later(decision.opened_at, silence.after_days)
+            yield later(begins, silence.after_days)

@@ -19,6 +19,7 @@ from bot.services.people.on_decision import Right, right_to_vote, without_author
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import not_in_the_room
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.discussion import still_discussed
 from storage.facts import Act, CastBallotFact
 from storage.queries.inbox import answerable
 
@@ -76,7 +77,8 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
         return refuse(tx, "ballot", right, decision)
     before, elsewhere = tx.ballots_met(decision.id, right.seat, person)
     own = before is not None and before.cast_by == person
-    bar = untimely("ballot", decision, now) or _bar(tx, decision, terms, right, person, voted=own)
+    bar = untimely("ballot", decision, now) or still_discussed(tx, terms, decision)
+    bar = bar or _bar(tx, decision, terms, right, person, voted=own)
     in_the_way = elsewhere if before is None or own else before
     if bar is None and in_the_way is not None:
         bar = _taken(terms, right, in_the_way)

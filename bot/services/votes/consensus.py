@@ -20,6 +20,7 @@ from bot.services.people.on_decision import Right, right_to_vote, without_author
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.discussion import still_discussed
 from bot.services.record.facts import CONSENSUS
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
@@ -82,7 +83,8 @@ def answer_consensus(tx: Transaction, command: AnswerConsensus) -> ConsensusAnsw
     right = right_to_vote(tx, decision, terms, command.act.person, None)
     if isinstance(right, Finding):
         return refuse(tx, "consensus", right, decision)
-    finding = untimely("consensus", decision, now) or _bar(tx, decision, terms, right, command)
+    finding = untimely("consensus", decision, now) or still_discussed(tx, terms, decision)
+    finding = finding or _bar(tx, decision, terms, right, command)
     if finding is not None:
         return refuse(tx, "consensus", finding, decision)
     words = clean_text(command.words, lines=True)
@@ -168,7 +170,7 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
     finding = unfit("vote-opening", roles, decision=decision, terms=terms, now=now, presiding=asked)
     if finding is None and not at_consensus(tx, terms, decision):
         finding = not_met(terms, "no-consensus-sought", "consensus", ref=decision.ref)
-    finding = finding or _too_late(terms, decision, now)
+    finding = finding or still_discussed(tx, terms, decision) or _too_late(terms, decision, now)
     if finding is not None or presiding is None:
         return refuse(
             tx, "vote-opening", finding or not_met(terms, "not-moving-on", "consensus", presiding=""), decision

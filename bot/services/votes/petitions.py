@@ -12,7 +12,8 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.rules.facts.findings import Finding
-    from bot.rules.terms.parts import Rule, Terms
+    from bot.rules.terms.parts import Terms
+    from bot.rules.terms.requirements import Rule
     from storage.facts import Body
     from storage.transaction import Transaction
 

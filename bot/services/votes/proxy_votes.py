@@ -14,6 +14,7 @@ from bot.services.acts.refusals import refuse, unknown
 from bot.services.acts.roles import Role
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
+from bot.services.record.discussion import still_discussed
 from bot.services.votes.proxies import found_proxy
 from storage.facts import Act, OfferState, ProxyVote
 from storage.queries.inbox import answerable
@@ -103,6 +104,7 @@ def _objection(tx: Transaction, proxy: LodgedProxy, decision: Decision, now: dat
     terms = tx.terms_on(decision)
     roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == tx.act.person else ())
     finding = unfit("proxy-vote", roles, decision=decision, terms=terms, now=now)
+    finding = finding or still_discussed(tx, terms, decision)
     if finding is not None:
         return finding
     if proxy.state is OfferState.OFFERED:

@@ -15,6 +15,7 @@ from bot.services.acts.refusals import refuse, unknown
 from bot.services.people.on_decision import offices, sitting_in
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
+from bot.services.record.discussion import still_discussed
 from bot.services.votes.ballots import reason_of
 from storage.facts import Act, CastBallotFact, ReceivedBy, RecordedVote
 from storage.queries.inbox import answerable
@@ -102,6 +103,8 @@ def _bar(tx: Transaction, decision: Decision, terms: Terms, command: RecordVote,
         return not_met(terms, "nobody-in-seat", "membership", seat=command.seat)
     if holder == command.act.person:
         return not_met(terms, "own-vote-recorded", "membership", seat=command.seat)
+    if (early := still_discussed(tx, terms, decision)) is not None:
+        return early
     if at_consensus(tx, terms, decision):
         return not_met(terms, "vote-comes-later", "consensus", ref=decision.ref)
     barred = recusals_on(tx, decision.id).barred({command.seat: holder})

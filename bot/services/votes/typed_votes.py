@@ -135,5 +135,7 @@ def _may_vote(tx: Transaction, decision: Decision, person: str) -> str:
     closes = decision.closes_at
     if decision.state is not DecisionState.OPEN or (closes is not None and tx.now() >= closes):
         return ""
+    if decision.discussed_at(tx.now()):
+        return ""
     right = right_to_vote(tx, decision, tx.terms_on(decision), person, None)
     return "" if isinstance(right, Finding) else right.seat

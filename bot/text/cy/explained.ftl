@@ -114,6 +114,7 @@ finding-quorum-fallback = { $met ->
  }
 finding-quorum-missed = { $then ->
     [extended] Heb gworwm, rhoddir rhagor o amser i bleidlais, unwaith
+    [above] Heb gworwm, y corff uwch sy’n penderfynu
     [again] Heb gworwm, cynhelir pleidlais eto, unwaith
    *[other] Heb gworwm, nid yw’n cael ei dderbyn na’i wrthod, a gellir ei gynnig eto
  }

@@ -122,6 +122,7 @@ finding-quorum-fallback = { $met ->
  }
 finding-quorum-missed = { $then ->
     [extended] Without a quorum a vote is given more time, once
+    [above] Without a quorum the body above decides instead
     [again] Without a quorum a vote is held again, once
    *[other] Without a quorum it is neither accepted nor rejected, and can be put again
  }

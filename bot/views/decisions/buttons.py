@@ -21,6 +21,8 @@ def voting(brief: DecisionBrief, words: Words, *others: Block) -> Block:
 
     What the plan agreed is carried without a vote, and one in favour would put it to all: that is asked about first.
     """
+    if brief.periods.discussed_until:
+        return actions("vote", *(others or [needed(brief, words)]))
     made = choosing(brief.id, brief.ref, words)
     if brief.terms.classes[brief.decision_class].ratification_only:
         made = [_putting_to_the_vote(one, words) if one["action_id"] != "vote.against" else one for one in made]

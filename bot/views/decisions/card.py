@@ -12,12 +12,13 @@ from bot.views.decisions.details import by_when, in_place_of, kept, to_read
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.hindrances import ending, hindrances
 from bot.views.decisions.money import said_by
+from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import so_far
 from bot.views.decisions.result import choices
 from bot.views.decisions.rule import must
 from bot.views.decisions.tallies import ratified_how
 from bot.views.decisions.titles import by_names, heading, some
-from bot.views.decisions.wording import quorum_so_far, withdrawn
+from bot.views.decisions.wording import quorum_so_far, until, withdrawn
 from bot.views.pieces.blocks import Block, Message, header, message, paragraph, quote, rich, spaced
 
 if TYPE_CHECKING:
@@ -51,7 +52,7 @@ def _open(brief: DecisionBrief, words: Words) -> Message:
         *told,
         own(brief.text, TEXT_SHORT),
         to_read(brief, words),
-        how,
+        "" if brief.periods.discussed_until else how,
     ]
     return message(text, blocks)
 
@@ -74,6 +75,8 @@ def _opened(brief: DecisionBrief, words: Words) -> str:
 
 def standing(brief: DecisionBrief, words: Words) -> list[str]:
     """What carries it and how many have voted; whether there is a quorum; while agreement is sought, who is against."""
+    if brief.periods.discussed_until:
+        return [words.say("discussion-then", moment=until(brief, words)), must(brief, words)]
     said = [f"{must(brief, words)} {so_far(brief, words)}".strip(), quorum_so_far(brief, words)]
     return [*deadline_words(brief, words)[:1], *concerns(brief, words), *said] if brief.consenting else said
 
@@ -95,7 +98,7 @@ def _rarer(brief: DecisionBrief, words: Words) -> list[str]:
     """What members must know before they vote, where there is any of it."""
     said = [kept(brief, words), in_place_of(brief, words), *_conflicts(brief, words)]
     said.append(many_recused(brief, words))
-    if brief.extended:
+    if brief.periods.extended:
         said.append(words.say("card-extended"))
     if (word := said_by(brief)) is not None:
         said.append(words.say("card-money", who=by_names(brief, [word.person], words)))
@@ -129,9 +132,11 @@ def history(brief: DecisionBrief, words: Words) -> list[str]:
     """What was done about it since the close: the casting vote, the chair's word, signature, ratification."""
     said: list[str] = steps_taken(brief, words)
     if brief.signature is not None:
-        done = "card-signed" if brief.signature.signed else "card-not-signed"
+        done = "card-signed" if brief.signature.signed else "card-vetoed" if is_veto(brief) else "card-not-signed"
         when = words.date(brief.signature.at, brief.zone)
         said.append(words.say(done, who=by_names(brief, [brief.signature.person], words), date=when))
+    if brief.periods.unopposed:
+        said.append(words.say("card-unopposed"))
     if brief.ratification is not None:
         done = "card-ratified" if brief.ratification.ratified else "card-not-ratified"
         when = words.say(done, date=words.date(brief.ratification.at, brief.zone))

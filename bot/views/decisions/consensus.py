@@ -32,7 +32,7 @@ def answering(brief: DecisionBrief, words: Words, *others: Block) -> Block:
 
 def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
     """Everything by which a member can vote or answer, or have somebody else do it."""
-    row = answering if brief.consenting else buttons.voting
+    row = answering if brief.consenting and not brief.periods.discussed_until else buttons.voting
     return [row(brief, words, *buttons.further(brief, words)), *buttons.by_others(brief, words)]
 
 
@@ -195,7 +195,7 @@ def to_next_agenda(brief: DecisionBrief, words: Words) -> list[Block]:
     """
     outcome, reader = brief.outcome, brief.reader
     inquorate = outcome is not None and outcome.result is Result.INQUORATE and not outcome.waiting_for
-    if not inquorate or brief.channel != "remote" or brief.approvals or in_dispute(brief):
+    if not inquorate or brief.periods.sent_above or brief.channel != "remote" or brief.approvals or in_dispute(brief):
         return []
     offices = reader is not None and (reader.is_chair or reader.is_secretariat or reader.attendee is not None)
     if reader is not None and not (offices or reader.seats or reader.acting_for):

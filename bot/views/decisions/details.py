@@ -9,6 +9,7 @@ from bot.text import Words, linked, own, own_lines
 from bot.views.decisions.consensus import deadline_words
 from bot.views.decisions.consulted import consulted
 from bot.views.decisions.funding import paid_from
+from bot.views.decisions.periods import discussed
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import FIRST_WORDS, kind, may_change, reason_kept, secrecy, until
 from bot.views.pieces.blocks import Block, Message, message, paragraph, quote, rich, spaced
@@ -75,6 +76,8 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
 
 def by_when(brief: DecisionBrief, words: Words) -> str:
     """Until when, by the clock of the body."""
+    if brief.periods.discussed_until:
+        return discussed(brief, words)
     if brief.closes_at is None:
         return words.say("card-at-the-meeting" if brief.channel == "meeting" else "card-no-deadline")
     return words.say("card-answer-by-text" if brief.consenting else "card-vote-by-text", moment=until(brief, words))

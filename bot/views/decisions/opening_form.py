@@ -20,7 +20,7 @@ from bot.views.pieces.form import Field, question
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
-    from bot.services.briefs.decision import OpeningBrief
+    from bot.services.decisions.proposal import OpeningBrief
 
 TITLE, TEXT, REASON, AMOUNT = 150, 2900, 500, 30
 FORMS = {
@@ -63,11 +63,14 @@ def opening(
             blocks.append(rich(paragraph(words.finding(wrong[name], body.terms), bold=True)))
     if body.terms.channels[way].alone:
         blocks.insert(0, rich(paragraph(_alone(body, words, way))))
+    if form_of == "mistake" and (amended := body.terms.channels[way].amended) is not None:
+        form_of = "amend"
+        blocks.insert(0, rich(paragraph(words.say("amend-intro", cited=words.cited(amended.clause)))))
     return form.modal(
         callback,
         words.say(f"title-{form_of}"),
         blocks,
-        submit=words.say(f"submit-{form_of if form_of in ('urgent', 'mistake') else 'opening'}"),
+        submit=words.say(f"submit-{form_of if form_of in ('urgent', 'mistake', 'amend') else 'opening'}"),
         close=words.say("close-form"),
         about=f"{body.body.id} {after} {proposal}".strip(),
     )
@@ -104,7 +107,7 @@ def _questions(
     ]
     asked += _money(body, words, typed)
     asked += _plan(body, words, typed, way)
-    asked += [("consulted", one) for one in consulted.asked(body.terms, words, typed.get("consulted", ""))]
+    asked += [("consulted", one) for one in consulted.asked(body.terms, words, typed.get("consulted", ""), way)]
     why = question("confidential", "open-confidential", words, optional=True)
     asked.append(("confidential", form.typed(why, entered=typed.get("confidential", ""), most=REASON)))
     return asked if body.terms.channels[way].alone else [*asked, *_deadline(body, words, typed)]

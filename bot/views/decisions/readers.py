@@ -79,6 +79,8 @@ def _vote(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[str]:
             if _sends(brief)
             else said
         )
+    if brief.periods.discussed_until and lodged(brief) is None:
+        return [words.say("discussion-you")]
     if brief.consenting:
         return [_answer(brief, reader, words)]
     if reader.my_ballot is not None:

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 TEXT, LONGEST_TITLE = 2900, 90
 CHOICES = ("for", "against", "abstain")
-SAYS_SO = frozenset({"inquorate", "no-vote-for", "ratification", "signature-declined", "channel-not-allowed"})
+SAYS_SO = frozenset({"inquorate", "no-vote-for", "ratification", "signature-declined", "veto", "channel-not-allowed"})
 """Findings whose own sentence says that it failed: "not met" before them would say it twice."""
 
 HEADS = "quorum-heads"

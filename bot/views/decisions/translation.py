@@ -14,7 +14,7 @@ from bot.views.pieces.form import question
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.services.briefs.decision import OpeningBrief
+    from bot.services.decisions.proposal import OpeningBrief
     from bot.text import Words
     from bot.views.pieces.blocks import Block
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Outcome, Waiting
 from bot.text import Words, body_words, holder_of, own, stress, title_of
 from bot.views.decisions.hindrances import in_dispute, nobody_signs, objections
+from bot.views.decisions.periods import left_to_above, veto_open
 from bot.views.decisions.titles import by_names, presiding
 
 if TYPE_CHECKING:
@@ -138,7 +139,7 @@ def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str
     said = [objected] if objected else []
     if not outcome.waiting_for:
         key = f"next-{outcome.result}" if words.has(f"next-{outcome.result}") else "next-nothing-carried"
-        return (*said, to_agree(brief, words) or words.say(key))
+        return (*said, to_agree(brief, words) or left_to_above(brief, outcome, words) or words.say(key))
     if Waiting.MEMBER in outcome.waiting_for:
         codes = {one.code for one in outcome.findings}
         if "presence-needed" in codes:
@@ -152,7 +153,7 @@ def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str
     if Waiting.CASTING_VOTE in outcome.waiting_for:
         said.append(words.say("next-casting-vote", who=presiding(brief, words)))
     if Waiting.SIGNATURE in outcome.waiting_for:
-        said.append(nobody_signs(brief, words) or _signature(brief, words))
+        said.append(nobody_signs(brief, words) or veto_open(brief, words) or _signature(brief, words))
     if Waiting.RATIFICATION in outcome.waiting_for:
         alone = len(outcome.waiting_for) == 1
         said.append(_ratification(brief, words) + (f" {words.say('next-provisional')}" if alone else ""))

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Para, Run
 from bot.text import own, title_of
 from bot.views.decisions.conflicts import interests
+from bot.views.decisions.consulted import who_was
 from bot.views.decisions.hindrances import denied, ended_as, way_out
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
@@ -77,7 +78,7 @@ def ratified_parts(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
 def _decision(result: str, decision: Decision, lines: list[str], words: Words) -> list[Part]:
     """Result and title, how it came about, its reference; then the words that were decided on."""
     title = own(words.called(decision.title), TITLE)
-    said = [f"{title}.", *lines, words.say("paper-reference", ref=decision.ref)]
+    said = [f"{title}.", *lines, who_was(decision.consulted, words), words.say("paper-reference", ref=decision.ref)]
     lead = Run(words=f"{words.say('paper-result', result=result)} ", bold=True)
     parts: list[Part] = [Para(runs=(lead, *runs(" ".join(filter(None, said)), words)), look="decision")]
     if decision.text.strip():

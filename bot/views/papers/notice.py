@@ -10,6 +10,7 @@ from bot.services.acts.sight import Readers
 from bot.text import body_words, holder_of, own, plainly, title_of
 from bot.views.decisions.card import history
 from bot.views.decisions.conflicts import after_close
+from bot.views.decisions.consulted import who_was
 from bot.views.decisions.funding import left_after
 from bot.views.decisions.hindrances import in_dispute, short_ending, way_out
 from bot.views.decisions.presence import silent
@@ -90,6 +91,7 @@ def _ended(found: NoticeBrief, outcome: Outcome, words: Words) -> list[Part]:
     since = [*history(brief, words), *(following(brief, outcome, words) if within or not brief.dispute else ())]
     parts = _section("next", [_listed(since, brief, words)], words)
     why = [tally(brief, outcome, words), *reasons(brief, _told(found, outcome), words)]
+    why.append(who_was(brief.consulted, words) if within else "")
     parts += _section("why", [_listed(why, brief, words)], words)
     if outcome.present is not None and not (brief.room is not None and brief.room.agreed):
         parts += _section("votes", [_numbers(brief, outcome, words), *_by_name(brief, words)], words)

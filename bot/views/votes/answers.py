@@ -10,6 +10,7 @@ from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import member_barred
 from bot.views.decisions.consensus import own_lines_for, to_next_agenda, to_open_again
 from bot.views.decisions.details import proposing, to_read
+from bot.views.decisions.periods import is_veto
 from bot.views.decisions.readers import may_fall, proxy_quorum, signing, since_cast
 from bot.views.decisions.result import first_line, result
 from bot.views.decisions.tallies import ratified_how, tally
@@ -161,6 +162,8 @@ def result_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:
 
 def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """To the channel and the chair: signed, or declined with the reason, as it was when the parcel was posted."""
+    if data.get("unopposed"):
+        return note([words.say("veto-lapsed", decision=in_short(brief, words)), what_follows(brief, words)])
     signature = brief.signature
     told = data.get("signed")
     signed = told if isinstance(told, bool) else signature is not None and signature.signed
@@ -168,9 +171,9 @@ def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     if signed:
         lines = [words.say("signature-given", who=who, decision=in_short(brief, words))]
         return note([*lines, what_follows(brief, words)])
-    line = words.say("signature-declined", who=who, decision=in_short(brief, words))
-    after = words.say("signature-declined-next")
-    if signature is None or not signature.signed:
+    line = words.say("veto-given" if is_veto(brief) else "signature-declined", who=who, decision=in_short(brief, words))
+    after = words.say("next-vetoed" if is_veto(brief) else "signature-declined-next")
+    if not is_veto(brief) and (signature is None or not signature.signed):
         after = words.say("pair", first=after, second=words.say("signature-declined-still", who=who))
     reason = own_lines(text_of(data, "reason"), 1000)
     if not reason:
@@ -203,6 +206,8 @@ def withdrawn(brief: DecisionBrief, data: Data, words: Words) -> Message:
     by = text_of(data, "by") or text_of(data, "person")
     who = by_names(brief, [by], words) if by else ""
     facts = {"who": who, "decision": named(brief, words)}
+    if ref := text_of(data, "amended"):
+        return note([words.say("amended", ref=ref, **facts), words.say("amended-lapses")])
     lines = [words.say("withdrawn-by" if who else "withdrawn", **facts)]
     reason = own(text_of(data, "reason"), 1000)
     if reason:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.services.record.ratification_votes import EVERYBODY
 from bot.text import Words, body_words, holder_of, own, person, plainly, title_of
+from bot.views.decisions.periods import is_veto
 from bot.views.decisions.readers import proxy_quorum
 from bot.views.decisions.tallies import heads
 from bot.views.decisions.titles import in_short
@@ -105,9 +106,10 @@ def proxy(brief: DecisionBrief, words: Words) -> Block:
 
 def decline_signature(brief: DecisionBrief, words: Words) -> Block:
     """Why the signatory does not sign; the members will read it."""
-    intro = words.say("decline-intro", decision=in_short(brief, words))
+    called = "veto" if is_veto(brief) else "decline"
+    intro = words.say(f"{called}-intro", decision=in_short(brief, words))
     fields = [form.typed(question("reason", "decline-reason", words), lines=True, most=REASON)]
-    return about_decision(brief, words, ("signature.decline", "decline"), intro, fields)
+    return about_decision(brief, words, ("signature.decline", called), intro, fields)
 
 
 def ratify(

@@ -11,7 +11,8 @@ from bot.views.pieces.blocks import Block, actions
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
-    from bot.services.briefs.decision import DecisionBrief, OpeningBrief
+    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.decisions.proposal import OpeningBrief
     from bot.text import Words
 
 

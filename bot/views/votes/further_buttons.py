@@ -32,14 +32,16 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
         return []
     found = [_about(brief, "vote.remind", "button-remind-now", words)] if reader.reminds else []
     found += [_about(brief, action, key, words) for action, key in _sayings(brief, reader)]
-    if brief.consenting and brief.presiding == reader.person.id:
+    begun = brief.periods.discussed_until is None
+    if begun and brief.consenting and brief.presiding == reader.person.id:
         found.append(move_on(brief, words))
     if brief.presiding == reader.person.id and not brief.consenting and not brief.terms.conflicts.members_decide:
         found.append(_about(brief, "abstain.ask", "button-ask-to-abstain", words))
-    if reader.is_secretariat and not brief.consenting:
+    if begun and reader.is_secretariat and not brief.consenting:
         found.append(_about(brief, "vote.record", "button-record-vote", words))
     if reader.corrects:
-        found.append(_about(brief, "decision.correct", "button-correct-mistake", words))
+        amends = brief.terms.channels[brief.channel].amended is not None
+        found.append(_about(brief, "decision.correct", "button-amend" if amends else "button-correct-mistake", words))
     if reader.is_chair or reader.person.id == brief.opened_by:
         found.append(_about(brief, "decision.withdraw", "button-withdraw-decision", words))
     found += _disclosing(brief, reader, words)

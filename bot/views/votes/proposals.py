@@ -12,7 +12,7 @@ from bot.views.pieces.form import question
 from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import OpeningBrief
+    from bot.services.decisions.proposal import OpeningBrief
 
 Data = Mapping[str, object]
 TITLE, TEXT, AMOUNT, REASON = 150, 2900, 30, 500

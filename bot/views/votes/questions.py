@@ -1,32 +1,27 @@
-"""Messages that ask somebody for an answer: a ruling, an acceptance, a vote, a signature, what the meeting decided."""
+"""Messages that ask somebody for an answer: a ruling, an acceptance, a vote."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Waiting
-from bot.text import Words, body_words, holder_of, own, own_lines, person
+from bot.text import Words, body_words, holder_of, own_lines, person
 from bot.views.decisions import buttons
-from bot.views.decisions.conflicts import after_close, declared_line, many_recused, member_barred
+from bot.views.decisions.conflicts import after_close, many_recused, member_barred
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.details import proposing, to_read
-from bot.views.decisions.hindrances import in_dispute, nobody_signs, objections
-from bot.views.decisions.money import how_much, said_by
-from bot.views.decisions.presence import on_word, spoken_for
+from bot.views.decisions.periods import discussed
+from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.prospects import if_barred, no_way
 from bot.views.decisions.readers import proxy_quorum, signing
-from bot.views.decisions.tallies import tally
 from bot.views.decisions.titles import in_short, sitting
-from bot.views.decisions.wording import clause_of, kind, named, running, seat_title, until, who_with_seat
-from bot.views.pieces.blocks import Block, Message, actions, asking_first, button, message, note, paragraph, quote, rich
+from bot.views.decisions.wording import named, running, seat_title, until, who_with_seat
+from bot.views.pieces.blocks import Block, Message, actions, message, note, paragraph, quote, rich
 from bot.views.pieces.parcel import text_of
 from bot.views.votes.rulings import by_name, final_rulings, rulings
 
 if TYPE_CHECKING:
     from bot.services.briefs.decision import ConflictBrief, DecisionBrief
-    from storage.facts import Signature
 
 Data = Mapping[str, object]
 NATURE = 2000
@@ -134,6 +129,14 @@ def proxy_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | Non
     return proposing(brief, words.say("offer-proxy", **facts), [to_read(brief, words), " ".join(what)], row)
 
 
+def _to_discuss(brief: DecisionBrief, words: Words) -> Message:
+    """Before the vote: what there is to read, and until when it is discussed."""
+    if not brief.periods.discussed_until:
+        return note([words.say("discussion-over", decision=in_short(brief, words))])
+    asked = f"{words.say('discussion-asked', decision=in_short(brief, words))} {discussed(brief, words)}"
+    return proposing(brief, asked, [to_read(brief, words), words.say("discussion-you")], *to_answer(brief, words))
+
+
 def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """To somebody who owes a vote, with the buttons in it: when it opens, and again before it closes.
 
@@ -141,6 +144,8 @@ def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
 
     Nothing once it is owed no more.
     """
+    if running(brief) and text_of(data, "slot") == "discussion":
+        return _to_discuss(brief, words)
     if not running(brief) or (brief.reader is not None and not brief.reader.owes):
         return None
     if data.get("everybody"):
@@ -175,72 +180,3 @@ def _shares_a_vote(brief: DecisionBrief) -> bool:
     reader = brief.reader
     mine = () if reader is None or reader.my_ballot is not None else reader.seats or reader.acting_for
     return bool(mine) and all(spoken_for(brief, seat) for seat in mine)
-
-
-def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """To each signatory: what was carried, by which votes, for how much, and sign or decline; not while disputed."""
-    if in_dispute(brief) and (brief.signature is None or not brief.signature.signed):
-        said = words.say("signature-not-now", decision=named(brief, words))
-        return note([said, objections(brief, words)], buttons.explain(brief, words))
-    waits = brief.outcome is None or Waiting.SIGNATURE in brief.outcome.waiting_for
-    if brief.signature is not None and (brief.signature.signed or waits):
-        return _signature_settled(brief, brief.signature, words)
-    if not waits or (brief.reader is not None and not brief.reader.is_signatory):
-        return note([words.say("signature-not-now", decision=named(brief, words))])
-    asked = _please_sign(brief, words)
-    counts = tally(brief, brief.outcome, words) if brief.outcome else ""
-    counts = f"{counts} {objections(brief, words)}".strip()
-    if (member := said_by(brief)) is not None:
-        reason = words.say("signature-said", who=person(member.person), reason=own(member.words, 500))
-        unknown = words.say("signature-unknown") if member.amount_pence is None else ""
-        counts = f"{counts}\n{how_much(brief, words)} {reason} {unknown}".strip()
-    why = words.say("signature-why", cited=words.cited(clause_of(brief, "signature")))
-    text = own_lines(brief.text, NATURE, words.say("cut-here-closed"))
-    after = [line for line in (counts, on_word(brief, words), declared_line(brief, words), why) if line]
-    shown = rich(paragraph(f"{asked}\n"), quote(text), paragraph("\n".join(after)))
-    row = actions(
-        "signature",
-        _sign(brief, words),
-        button("signature.decline", words.say("button-decline-signature"), brief.id),
-        button("decision.explain", words.say("button-explain"), brief.id),
-    )
-    return message([asked, text, *after], [shown, row])
-
-
-def _please_sign(brief: DecisionBrief, words: Words) -> str:
-    """What is to be signed, for how much and by when; of an urgent decision, that it cannot wait, and why."""
-    facts = {"decision": in_short(brief, words), "who": person(brief.opened_by)}
-    if brief.terms.channels[brief.channel].alone:
-        reason = words.say("signature-urgent-why", reason=own(brief.reason, 500)) if brief.reason else ""
-        return f"{words.say('signature-urgent', **facts)} {reason}".strip()
-    due = (brief.closed_at or brief.opened_at) + timedelta(days=brief.terms.ladder.within)
-    return words.say("signature-asked", date=words.date(due, brief.zone), **facts)
-
-
-def signatory_missing(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """To whoever presides and those who name signatories: nobody in post may sign; nothing once somebody may."""
-    if brief.unsigned is None or in_dispute(brief):
-        return None
-    cited = words.cited(clause_of(brief, "signature"))
-    said = words.say("signatory-missing", decision=in_short(brief, words), cited=cited)
-    names_one = brief.reader is not None and brief.reader.person.id in brief.unsigned.people
-    row = [actions("appoint", button("members.appoint", words.say("button-appoint"), brief.body.id))]
-    return note([said, nobody_signs(brief, words)], *(row if names_one else []))
-
-
-def _signature_settled(brief: DecisionBrief, signature: Signature, words: Words) -> Message:
-    """A signature stands; after one was declined, any signatory may still sign."""
-    state, rows = ("signed", []) if signature.signed else ("declined", [actions("signature", _sign(brief, words))])
-    if brief.reader is not None and brief.reader.person.id == signature.person:
-        return note([words.say(f"signature-you-{state}", decision=in_short(brief, words))], *rows)
-    about = words.say("signature-was-asked", decision=in_short(brief, words))
-    return note([about, words.say(f"signature-settled-{state}", who=person(signature.person))], *rows)
-
-
-def _sign(brief: DecisionBrief, words: Words) -> Block:
-    """A signature stands for good, so a tap on it is asked about first."""
-    sign = words.say("button-sign")
-    asked = words.say("sign-sure", decision=named(brief, words), kind=kind(brief, words))
-    return asking_first(
-        button("signature.sign", sign, brief.id), words.say("sign-title"), asked, sign, words.say("close-form")
-    )

@@ -14,6 +14,7 @@ from bot.cases.outcomes import local, outcome_of, record_of
 from bot.cases.reading import read_case_file
 from bot.cases.run import check
 from bot.cli import whatif
+from bot.rules.conduct.periods import voting_begins
 from bot.rules.conduct.votes import open_long_enough
 from bot.rules.doubts.decide import decide
 from bot.rules.facts.record import Channel
@@ -76,7 +77,9 @@ def opens_live(terms, case):
         return True
     span, kind = (local(terms, about.opened), local(terms, about.closed)), terms.decision_class(about.class_)
     off = bank_holidays(terms.holidays, about.opened.year)
-    return open_long_enough(terms, kind, about.channel, span, off).met
+    return open_long_enough(
+        terms, kind, about.channel, (voting_begins(terms, kind, about.channel, span[0], off), span[1]), off
+    ).met
 
 
 def live(terms, case):

@@ -22,7 +22,7 @@ from bot.views.meetings.closing import closing
 from bot.views.meetings.meeting import panel
 from bot.views.minutes.drafted import minutes_blocks
 from bot.views.votes import explanation as pages
-from bot.views.votes.questions import signature_request
+from bot.views.votes.signing import signature_request
 from storage.facts import ItemState, MinutesState, PresenceState
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, gathered, here, look, matters, put
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, refused

@@ -56,7 +56,7 @@ async def test_one_vote_short_of_a_quorum_it_stays_open_for_a_week_more(world, v
     assert isinstance(answer, NotDue if stays else Closed)
     brief = await world.brief(decision)
     assert brief.closes_at == (DEADLINE + WEEK if stays else DEADLINE)
-    assert brief.extended is stays
+    assert brief.periods.extended is stays
 
 
 async def test_the_votes_stay_and_those_who_have_not_voted_are_asked_again(world):

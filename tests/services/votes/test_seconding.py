@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
+from bot.services.agenda.correcting import CorrectDecision, correct_decision
 from bot.services.bodies.erasure import Erase, WordsErased, erase
-from bot.services.decisions.correcting import CorrectDecision, correct_decision
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.joining import Join, Joined, join

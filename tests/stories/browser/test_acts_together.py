@@ -16,13 +16,13 @@ CHAIR, NORTH, SOUTH, EAST = "Carys Llewellyn", "Huw Bevan", "Siân Maddocks", "M
 PEOPLE = ("LEAD", "GP", "PHARMACY", "DENTAL", "OPTOMETRY", "NURSING", "AHP", "THIRDSECTOR", "MEDICINES")
 
 
-async def residents(house, terms=TERMS, places=SEATS) -> None:
+async def residents(house, terms=TERMS, places=SEATS, **more) -> None:
     """They meet in the channel for everybody."""
     world = house.slack.stage.world
     world.join(world.channels["C0GENERAL"], world.app.bot_user)
     seats = {seat: f"U0{name}" for seat, name in zip(places, PEOPLE, strict=False)}
     about = {"key": "residents", "name": "Mill Lane Residents", "channel": "C0GENERAL", "terms": terms.name}
-    body = {**about, "fill": {}, "seats": seats, "meetings": []}
+    body = {**about, "fill": {}, "seats": seats, "meetings": [], **more}
     store, team = house.demo.bot.store, str((await house.demo.bot.client.auth_test())["team_id"])
     (answer,) = await adopt(store, team, read_bodies({"bodies": [body]}), terms.parent)
     assert isinstance(answer, Adopted), answer
@@ -89,3 +89,29 @@ async def test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts
         Step(who=SOUTH, at=MESSAGES, sees=("You voted against “New bins”",)),
     )
     await play(await visit(), steps)
+
+
+async def test_a_policy_is_discussed_reworded_carried_and_vetoed(house, visit):
+    seats = ("chair", "secretary", "releases", "security", "manuals")
+    await residents(house, TERMS.with_name("project-council.yaml"), seats, officers={"signatory": ["U0SIGNATORY"]})
+    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+    day = (now + timedelta(days=14)).date().isoformat()
+    policy = {"title": "Reviews", "text": "Two people read each change.", "class": "A policy", "date": day}
+    window = await visit()
+    steps = (
+        Step(who=CHAIR, at="general", types="/quorate open", fills=policy),
+        Step(who=CHAIR, at="general", on=("Reviews", "Open for discussion"), taps="decision.needed", keeps=True),
+        Step(who=CHAIR, at=OPEN, taps="decision.correct", shows=("The time starts again",), keeps=True),
+        Step(who=CHAIR, at=OPEN, fills={"title": "Second readers"}, shows=("takes the place of",)),
+    )
+    await play(window, steps)
+    await house.move(seconds=8 * 86400)
+    voting = {"at": "general", "on": ("Second readers", "Vote by"), "taps": "vote.for", "told": ("You voted",)}
+    await play(window, [Step(who=who, **voting) for who in (CHAIR, NORTH, SOUTH)])
+    await house.move(seconds=7 * 86400)
+    veto = {"taps": "signature.decline", "fills": {"reason": "We have too few people."}}
+    steps = (
+        Step(who="Alun Griffiths", at=MESSAGES, on=("You can veto",), **veto),
+        Step(who=EAST, at="general", sees=("Vetoed: Second readers",)),
+    )
+    await play(window, steps)

@@ -9,7 +9,7 @@ import pytest
 from bot.rehearsal.blocks.surfaces import check_message, check_view
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Channel, Choice
-from bot.services.briefs.decision import OpeningBrief
+from bot.services.decisions.proposal import OpeningBrief
 from bot.services.votes.my_votes import MyVote
 from bot.views.decisions import opening_form
 from bot.views.decisions.card import card

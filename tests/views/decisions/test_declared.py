@@ -15,6 +15,7 @@ from bot.views.decisions.plain import explanation_lines
 from bot.views.votes import explanation as pages
 from bot.views.votes import questions as asking
 from bot.views.votes import ratification as ratifying
+from bot.views.votes.signing import signature_request
 from tests.views import briefs as b
 from tests.views.reading import read
 
@@ -29,7 +30,7 @@ def explained(brief, said=SAY):
 
 
 TOLD = {
-    "signature": lambda brief, said=SAY: asking.signature_request(brief, {}, said).text,
+    "signature": lambda brief, said=SAY: signature_request(brief, {}, said).text,
     "ratification": lambda brief, said=SAY: ratifying.ratification_prompt(brief, {}, said).text,
     "Explain": lambda brief, said=SAY: "\n".join(read(pages.explanation(brief, said)["blocks"])),
     "quorate explain": explained,

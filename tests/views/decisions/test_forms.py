@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
-from bot.services.briefs.decision import OpeningBrief
+from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
 from bot.views.decisions import opening_form
 from bot.views.votes import decision_forms

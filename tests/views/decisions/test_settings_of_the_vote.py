@@ -13,7 +13,7 @@ from bot.rules.facts.record import Channel, Choice
 from bot.rules.form.slots import EarlyCloseForm, OpenFor
 from bot.rules.outlook.missing import Missing
 from bot.rules.outlook.standing import Numbers, Ruling
-from bot.services.briefs.decision import OpeningBrief
+from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
 from bot.views.decisions import opening_form
 from bot.views.decisions.card import card

@@ -1,4 +1,7 @@
-"""Putting a mistake in a decision right before anybody has voted: it is withdrawn, and opened again as corrected."""
+"""Putting a mistake in a decision right before anybody has voted: it is withdrawn, and opened again as corrected.
+
+Where the terms let a proposal be amended, that can be done later too: its time starts again, and everybody votes again.
+"""
 
 from __future__ import annotations
 
@@ -10,9 +13,11 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.supporting import VOTE
 from bot.services.acts.authority import unfit
 from bot.services.acts.fields import FieldErrors
-from bot.services.acts.messages import members_of, refresh_card, tell_the_members
+from bot.services.acts.messages import announce, members_of, refresh_card, tell_the_members
 from bot.services.acts.refusals import refuse, unknown
+from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.opening import open_ready, ready_to_open
+from bot.services.decisions.reopening import tell_those_who_acted
 from bot.services.decisions.retired_messages import retire
 from bot.services.decisions.vote_reminders import OPENED, asked_at_opening
 from bot.services.people.on_decision import offices
@@ -69,13 +74,19 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     if isinstance(found, Refusal | FieldErrors):
         return found
 
-    before = _asked(tx, decision)
+    amended = _answered(tx, facts)
+    before = {} if amended else _asked(tx, decision)
     tx.update_decision(decision.id, state=DecisionState.WITHDRAWN, processed_at=tx.now())
     opened = open_ready(tx, form, found)
     tx.update_decision(decision.id, corrected_as=opened.ref)
     data = {"ref": decision.ref, "corrected_as": opened.ref}
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
 
+    if amended and (successor := tx.decision(opened.decision)) is not None:
+        bring_along(tx, decision, successor)
+        told = {"by": command.act.person, "amended": opened.ref}
+        announce(tx, "withdrawn", decision, told)
+        tell_those_who_acted(tx, "withdrawn", decision, told)
     refresh_card(tx, decision)
     tell_the_members(tx, decision, but=_ask_in_place(tx, before, opened.decision))
     retire(tx, facts)
@@ -109,7 +120,7 @@ def _bar(tx: Transaction, facts: DecisionFacts, terms: Terms, roles: frozenset[R
         return finding
     if decision.channel is Channel.MEETING:
         return Finding(code="mistake-at-meeting", met=False, facts={"ref": decision.ref}, reading="state")
-    if _answered(tx, facts):
+    if terms.channels[decision.channel].amended is None and _answered(tx, facts):
         return Finding(code="answers-are-in", met=False, facts={"ref": decision.ref}, reading="state")
     return None
 

@@ -1,0 +1,73 @@
+"""The time for discussion: members are asked to read a matter when it is put, and to vote once that time is over."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import UTC
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.periods import voting_begins
+from bot.services.acts.crowds import is_crowd
+from bot.services.acts.messages import members_of, refresh_card, tell_the_members
+from bot.services.decisions.vote_reminders import OPENED, Asked, ask_to_vote, owe_reminder, owe_reminders
+from bot.services.people.clocks import when_awake
+from bot.services.record.rules_input import load_facts
+from bot.terms.bank_holidays import bank_holidays
+from storage.facts import Act, DecisionState
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+DISCUSSION = "discussion"
+"""The slot in which members are asked to read it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BeginVoting:
+    act: Act
+    decision: str
+
+
+def with_discussion(tx: Transaction, decision: Decision) -> Decision:
+    """A new decision with the moment from which members vote. A second round was discussed before the first."""
+    terms, now = tx.terms_on(decision), decision.opened_at
+    kind = terms.decision_class(decision.decision_class)
+    begins = voting_begins(terms, kind, decision.channel, now, bank_holidays(terms.holidays, now.year))
+    return decision if begins == now or decision.attempt > 1 else replace(decision, votes_from=begins.astimezone(UTC))
+
+
+def ask_members(tx: Transaction, decision: Decision) -> None:
+    """Ask them to vote on what has just been put, or first to read it. Of a confidential one they have the card."""
+    if decision.votes_from is None:
+        ask_to_vote(tx, decision)
+        return
+    members = members_of(tx, decision.body)
+    if is_crowd(members) or decision.confidential is not None:
+        return
+    for person in (one for one in members if one != decision.opened_by):
+        awake = when_awake(tx, person, tx.terms_on(decision), tx.now(), decision.votes_from)
+        owe_reminder(tx, decision, Asked("reminder", person, person, {}), DISCUSSION, awake)
+
+
+def voting_due(decision: Decision, now: datetime) -> bool:
+    """Whether the time for discussion is over, and nobody was asked to vote yet."""
+    waits = decision.state is DecisionState.OPEN and decision.votes_from is not None and decision.asked_at is None
+    return waits and not decision.discussed_at(now)
+
+
+def begin_voting(tx: Transaction, command: BeginVoting) -> bool:
+    """Give the card its buttons and ask everybody who may vote, once; False where it is not the time."""
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    if decision is None or not voting_due(decision, tx.now()):
+        return False
+    tx.update_decision(decision.id, asked_at=tx.now())
+    tx.log(decision.body, "clock:discussion:ended", {"ref": decision.ref}, decision=decision.id)
+
+    refresh_card(tx, decision)
+    tell_the_members(tx, decision)
+    tx.redraw(decision=decision.id)
+    owe_reminders(tx, load_facts(tx, decision), tx.terms_on(decision), OPENED)
+    return True

@@ -1,0 +1,22 @@
+"""Whether a matter is still being discussed, so that nobody votes on it yet."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.actors import not_met
+from bot.rules.conduct.periods import discussion
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Finding
+    from bot.rules.terms.parts import Terms
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+
+def still_discussed(tx: Transaction, terms: Terms, decision: Decision) -> Finding | None:
+    """Why it is too early to vote or to answer; None where it is not."""
+    if decision.votes_from is None or not decision.discussed_at(tx.now()):
+        return None
+    said = discussion(terms, terms.decision_class(decision.decision_class), decision.channel)
+    return not_met("still-discussed", said, ref=decision.ref, earliest=decision.votes_from.isoformat())

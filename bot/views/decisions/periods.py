@@ -1,0 +1,45 @@
+"""What is said of the time for discussion before a vote, and of another body's say after it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.periods import discussion
+from bot.rules.decision.outcome import goes_above
+from bot.views.decisions.titles import by_names
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Outcome
+    from bot.services.briefs.decision import DecisionBrief
+    from bot.text import Words
+
+
+def discussed(brief: DecisionBrief, words: Words) -> str:
+    """When voting begins; empty once it has."""
+    until = brief.periods.discussed_until
+    if until is None:
+        return ""
+    said = discussion(brief.terms, brief.terms.classes[brief.opened_as or brief.decision_class], brief.channel)
+    cited = words.cited(said.clause if said else "")
+    return words.say("discussion-until", moment=words.moment(until, brief.zone), cited=cited)
+
+
+def is_veto(brief: DecisionBrief) -> bool:
+    """Whether a signatory who declines ends the decision."""
+    return brief.terms.signature is not None and brief.terms.signature.veto
+
+
+def veto_open(brief: DecisionBrief, words: Words) -> str:
+    """Who can still veto it, and until when; empty where no such time runs."""
+    until = brief.periods.veto_until
+    if until is None or not brief.signatories:
+        return ""
+    who = by_names(brief, brief.signatories, words, of_choices=True)
+    return words.say("veto-open", who=who, moment=words.moment(until, brief.zone))
+
+
+def left_to_above(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
+    """That the body above decides instead, and whether it has the matter; empty where it does not."""
+    if not goes_above(outcome):
+        return ""
+    return words.say("above-has-it" if brief.periods.sent_above else "above-to-send")

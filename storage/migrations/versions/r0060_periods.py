@@ -1,0 +1,18 @@
+"""The time for discussion before a vote, and for a veto after it; no decision had either."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+from storage.migrations.first.columns import MOMENT
+
+revision = "0060"
+down_revision = "0059"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    for name in ("votes_from", "asked_at", "veto_until", "unopposed_at"):
+        op.add_column("decisions", sa.Column(name, MOMENT, nullable=True))

@@ -1,0 +1,14 @@
+"""An index in which the newest decisions of many bodies are found without reading the others."""
+
+from __future__ import annotations
+
+from alembic import op
+
+revision = "0061"
+down_revision = "0060"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.create_index("ix_decisions_newest", "decisions", ["team", "body", "state", "opened_at", "id"])

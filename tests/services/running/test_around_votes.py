@@ -1,0 +1,225 @@
+"""Discussion before a vote, new words during it, and what another body says instead of it or after it."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.findings import Result, Waiting
+from bot.rules.facts.record import Channel, Ruling
+from bot.services.agenda.correcting import CorrectDecision, correct_decision
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.decisions.money import SayMoney, say_money
+from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.signature import Sign, sign
+from bot.services.votes.ballots import BallotCast
+from bot.sweep import sweep
+from bot.text import words
+from bot.views.messages import RENDER
+from tests.databases import new_database
+from tests.services.deciding import TALKS, adopt
+from tests.services.votes.test_recording import takes_down
+from tests.services.world import DEADLINE, FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, World, refused, terms_data
+
+DAY, TICK = timedelta(days=1), timedelta(microseconds=1)
+LEAD = PEOPLE["lead"]
+PLAIN = {"decision_class": "ordinary", "amount": "", "text": "That the clinic opens on Saturdays."}
+DISCUSSED = {"discussion": {"clause": "8", "for_days": 2}, "open_for": {"at_least_days": 3}}
+VETO = {"veto": True, "within_days": 10}
+
+
+@pytest.fixture(params=["sqlite", "postgres"])
+async def world(request, tmp_path):
+    """Whatever a test does, the record verifies afterwards."""
+    world = await World.start(new_database(request.param, tmp_path))
+    await world.people()
+    yield world
+    report = await world.ask(verify, VerifyQuery)
+    await world.store.stop()
+    assert report.problems == ()
+
+
+async def where(world, *, officers=None, **slots):
+    """A cluster with more in these slots, channels or classes."""
+    terms = deepcopy(terms_data())
+    places = {**terms, **terms["channels"], **{one["id"]: one for one in terms["classes"]}}
+    for name, more in slots.items():
+        places[name].update(more)
+    await adopt(world, terms, seats=PEOPLE, fill=FILL, **({"officers": officers} if officers else {}))
+
+
+async def at(world, moment):
+    world.now = moment
+    await sweep(world.store)
+
+
+async def stored(world, decision):
+    return await world.look(lambda tx: tx.decision(decision))
+
+
+async def read(world, kind, decision, reader=None, **data):
+    """In English; it can be said in Welsh too."""
+    brief = await world.brief(decision, reader)
+    english, welsh = (RENDER[kind](brief, data, words(one)) for one in ("en", "cy"))
+    assert english.text != welsh.text
+    return english
+
+
+async def recuse(world, decision, seat):
+    facts = {"decision": decision, "kind": "financial", "nature": "My practice would run it."}
+    declared = await world.do(declare_conflict, DeclareConflict, PEOPLE[seat], **facts)
+    await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+
+
+async def says_money(world, decision):
+    await world.do(say_money, SayMoney, PEOPLE["gp"], decision=decision, reason="Staff must be paid.")
+
+
+@pytest.mark.parametrize(("off", "counts"), [(-TICK, False), (0 * TICK, True), (TICK, True)])
+async def test_votes_are_taken_from_the_moment_at_which_the_discussion_ends(world, off, counts):
+    await where(world, remote=DISCUSSED)
+    decision = await world.opened()
+    world.now += 2 * DAY + off - TICK
+    answer = await world.vote(decision, "gp")
+    assert isinstance(answer, BallotCast) if counts else refused(answer, "still-discussed", "8")
+
+
+async def test_members_are_asked_to_read_it_and_then_once_to_vote(world):
+    await where(world, remote=DISCUSSED)
+    decision = await world.opened()
+    begins = world.now + 2 * DAY
+    await at(world, begins - TICK * 9)
+    assert {one["data"]["slot"] for one in await world.parcels("reminder")} == {"discussion"}
+    assert "Please read" in (await read(world, "reminder", decision, PEOPLE["gp"], slot="discussion")).text
+    card = await read(world, "card", decision)
+    assert "Open for discussion until Thursday 26 November" in card.text
+    assert "vote.for" not in str(card.blocks)
+    refused(await takes_down(world, decision), "still-discussed")
+
+    await at(world, begins)
+    await at(world, begins + DAY / 24)
+    asked = [one["to"] for one in await world.parcels("reminder") if one["data"]["slot"] == "opened"]
+    assert sorted(asked) == sorted(PEOPLE.values())
+    assert "vote.for" in str((await read(world, "card", decision)).blocks)
+    assert (await world.events()).count("clock:discussion:ended") == 1
+
+
+async def test_the_time_for_voting_comes_on_top_of_the_discussion(world):
+    await where(world, remote=DISCUSSED)
+    assert (await world.open(date="2026-11-25")).errors["date"].code == "closes-in-discussion"
+    assert (await world.open(date="2026-11-29", time="09:00")).errors["date"].code == "open-too-short"
+    await world.opened(date="2026-11-29", time="09:01")
+
+
+async def test_new_words_start_it_again_with_the_same_rulings_and_without_the_votes(world):
+    await where(world, remote={**DISCUSSED, "amended": {"clause": "9"}})
+    first = await world.opened(**PLAIN)
+    await at(world, world.now + 3 * DAY)
+    await world.votes(first, ["pharmacy"])
+    await recuse(world, first, "dental")
+    await says_money(world, first)
+
+    async def amend(date):
+        form = OpenDecision(act=world.act(LEAD), body=world.body, title="Sundays", date=date, time="17:00", **PLAIN)
+        return await world.do(correct_decision, CorrectDecision, LEAD, decision=first, form=form)
+
+    assert (await amend("2026-12-01")).errors["date"].code == "open-too-short"
+    second = (await amend("2026-12-08")).decision
+    told = await world.parcels("withdrawn")
+    assert {one["to"] for one in told} == {TALKS, PEOPLE["pharmacy"]}
+    assert "no longer count" in (await read(world, "withdrawn", first, **told[0]["data"])).text
+    refused(await world.vote(second, "gp"), "still-discussed")
+    world.now += 2 * DAY
+    refused(await world.vote(second, "dental"), "recused")
+    brief = await world.brief(second)
+    assert (brief.votes_received, brief.decision_class) == (0, "financial")
+
+
+async def test_a_second_round_keeps_out_who_was_recused_and_still_commits_money(world):
+    await where(world, quorum={"missed": {"then": "again", "days": 7, "clause": "6"}})
+    first = await world.opened(**PLAIN)
+    await recuse(world, first, "dental")
+    await says_money(world, first)
+    await at(world, DEADLINE)
+    (second,) = await world.look(lambda tx: tx.opened_again(first))
+    refused(await world.vote(second.id, "dental"), "recused")
+    await world.votes(second.id, [seat for seat in SEATS if seat != "dental"][:8])
+    assert (await world.close(second.id, second.closes_at)).result is Result.LOST
+
+
+async def test_more_time_for_what_commits_money_is_no_fault_of_the_record(world):
+    await where(world, quorum={"missed": {"then": "extended", "days": 7, "clause": "6"}})
+    decision = await world.opened(**PLAIN)
+    await says_money(world, decision)
+    await at(world, DEADLINE)
+    assert (await stored(world, decision)).closes_at == DEADLINE + 7 * DAY
+
+
+async def carried(world):
+    decision = await world.opened()
+    await world.votes(decision, SEATS[:10])
+    await at(world, DEADLINE)
+    return decision
+
+
+@pytest.mark.parametrize(("off", "vetoed"), [(-TICK, True), (0 * TICK, False), (TICK, False)])
+async def test_a_veto_ends_it_until_the_days_have_passed(world, off, vetoed):
+    await where(world, signature=VETO)
+    decision = await carried(world)
+    assert "can veto it until Friday 11 December" in (await read(world, "result", decision)).text
+    assert (await read(world, "signature-request", decision, SIGNATORY)).text.startswith("You can veto")
+    world.now += 10 * DAY + off - TICK
+    answer = await world.do(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="Not in the plan.")
+    assert vetoed or refused(answer, "veto-too-late")
+
+    await at(world, world.now + DAY)
+    outcome = (await world.brief(decision)).outcome
+    assert outcome.result is (Result.VETOED if vetoed else Result.CARRIED)
+    assert Waiting.SIGNATURE not in outcome.waiting_for
+    (told,) = (one for one in await world.parcels("signature-given") if one["to"] == TALKS)
+    said = (await read(world, "signature-given", decision, **told["data"])).text
+    assert ("has vetoed" if vetoed else "nobody vetoed it in time") in said
+    again = await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
+    refused(again, "no-signature-wanted" if vetoed else "veto-too-late")
+
+
+async def test_the_silence_of_nobody_is_no_consent(world):
+    await where(world, signature=VETO, officers={"secretariat": (SECRETARY,)})
+    decision = await carried(world)
+    await at(world, DEADLINE + 30 * DAY)
+    assert Waiting.SIGNATURE in (await world.brief(decision)).outcome.waiting_for
+
+
+@pytest.mark.parametrize(("voted", "confidential", "goes"), [(5, "", True), (6, "", False), (5, "Staff", False)])
+async def test_without_a_quorum_the_body_above_has_it_on_its_agenda(world, voted, confidential, goes):
+    parent = (await world.adopt(key="pcpg")).body
+    await where(world, quorum={"missed": {"then": "above", "clause": "4"}})
+    decision = await world.opened(confidential=confidential)
+    await world.votes(decision, SEATS[:voted])
+    await at(world, DEADLINE)
+    await at(world, DEADLINE + 2 * DAY)
+    items = await world.look(lambda tx: tx.items(tx.meetings(parent)[0].id))
+    assert sum("Wound clinic" in one.title and "£12,500" in one.words for one in items) == goes
+    assert ("has gone to the body above" in (await read(world, "result", decision, LEAD)).text) is goes
+
+
+async def test_nobody_decides_alone_without_saying_who_was_consulted(world):
+    await where(world, urgent={"consult": {"clause": "10", "whom": "two other members"}})
+    alone = {"channel": Channel.URGENT, "reason": "The boiler is broken."}
+    assert (await world.open(**alone, consulted=" ")).errors["consulted"].clause == "10"
+    decision = await world.opened(**alone, consulted="The GP and the dentist, who agree")
+    assert (await world.brief(decision)).consulted == "The GP and the dentist, who agree"
+
+
+async def test_a_secret_vote_stays_secret_when_somebody_says_that_it_commits_money(world):
+    await where(world, ordinary={"shown": "never"})
+    secret, named = await world.opened(**PLAIN), await world.opened()
+    await says_money(world, secret)
+    for decision in (secret, named):
+        await world.votes(decision, SEATS[:10])
+    await at(world, DEADLINE)
+    assert not any(one.voted for one in (await world.brief(secret)).seats)
+    assert sum(bool(one.voted) for one in (await world.brief(named)).seats) == 10
