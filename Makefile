@@ -25,7 +25,7 @@ test-long: $(VENV)/.dev $(VENV)/.bytecode
 	$(PYTEST) $(BUSY) -m "long and not bench" $(TEST)
 
 test-all: $(VENV)/.dev $(VENV)/.bytecode
-	$(PYTEST) $(BUSY) -m "not bench" $(TEST)
+	QUORATE_LIVES=200 $(PYTEST) $(BUSY) -m "not bench" $(TEST)
 
 # Every line and branch of the rules is run by some test of theirs.
 coverage: $(VENV)/.dev

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from weakref import WeakValueDictionary
 
 import structlog
 from slack_sdk.errors import SlackApiError
@@ -58,6 +59,7 @@ class Delivery:
     _unsent: Unsent = field(init=False)
     _pace: Pace = field(init=False)
     _tasks: set[asyncio.Task[None]] = field(default_factory=set)
+    _last: WeakValueDictionary[str, asyncio.Task[None]] = field(default_factory=WeakValueDictionary)
     _claiming: bool = False
     _ending: bool = False
     carried: int = 0
@@ -96,7 +98,7 @@ class Delivery:
         self._pace.took(len(parcels))
         for parcel in parcels:
             self.carried += 1
-            task = asyncio.create_task(self._deliver(parcel, until))
+            task = self._last[parcel.id] = asyncio.create_task(self._deliver(parcel, until, self._last.get(parcel.id)))
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
         if not room:
@@ -129,9 +131,11 @@ class Delivery:
             task.cancel()
         await asyncio.gather(*left, return_exceptions=True)
 
-    async def _deliver(self, parcel: Parcel, until: float) -> None:
+    async def _deliver(self, parcel: Parcel, until: float, earlier: asyncio.Task[None] | None = None) -> None:
         """Nothing here ends a parcel but Slack's own word, or a fault of ours in drawing it."""
         TEAM.set(parcel.team)
+        if earlier is not None:  # a clock that leaps ends the lease of a try that is still on its way
+            await asyncio.wait({earlier})
         try:
             if parcel.kind == LETTER:
                 await self.mail.carry(parcel, self._lease(parcel, until))

@@ -6,8 +6,10 @@ python -m tests.simulation.play SEED     tells what was done in it, and what was
 from __future__ import annotations
 
 import asyncio
+import logging
 import sys
 import tempfile
+import traceback
 from collections import Counter
 from contextlib import AsyncExitStack
 from dataclasses import dataclass, field
@@ -69,7 +71,10 @@ async def live(seed: int, database: str, folder: Path) -> Told:
     """The same seed throws the same dice; who is first where two do something at once is not drawn by it."""
     told, dice = Told(), Random(seed)
     unpaced = patch.multiple(pace, A_SECOND=1e6, AT_A_STRETCH=1e6, REDRAWN=10**6)
-    with capture_logs() as logs, unpaced, patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0):
+    unsaid = patch.object(
+        logging.getLogger("bot.text.words"), "handle", lambda one: told.wrong.append(one.getMessage())
+    )
+    with capture_logs() as logs, unsaid, unpaced, patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0):
         async with open_theatre(database) as theatre, AsyncExitStack() as later:
             theatre.slack.weather.seed = seed
             theatre.slack.deliveries.retry_scale = 0.001  # Slack waits for minutes before it repeats an event
@@ -87,10 +92,15 @@ async def live(seed: int, database: str, folder: Path) -> Told:
             except TimeoutError:
                 told.wrong.append(f"hangs after: {hands.did[-1]}")
     told.wrong += [
-        f"log: {line}" for line in logs if line["event"] in OURS and not isinstance(line.get("exc_info"), AWAY)
+        _with_cause(line) for line in logs if line["event"] in OURS and not isinstance(line.get("exc_info"), AWAY)
     ]
     told.counts["refused"] = hands.refused
     return told
+
+
+def _with_cause(line: dict) -> str:
+    error = line.get("exc_info")
+    return f"log: {line}" + ("".join(traceback.format_exception(error)) if isinstance(error, Exception) else "")
 
 
 async def _something(theatre: Theatre, hands: Hands, dice: Random, later: AsyncExitStack) -> str:

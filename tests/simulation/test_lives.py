@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 from collections import Counter
 from datetime import timedelta
 
@@ -16,7 +17,9 @@ from tests.storage.raw import execute
 from tests.stories.theatre import open_theatre
 
 pytestmark = pytest.mark.long
-A_PART = 10
+A_PART = 4
+LIVES = int(os.environ.get("QUORATE_LIVES", "20"))
+"""`make test-all` asks for 200."""
 
 
 def _lives(folder, kind: str, first: int, number: int) -> dict[str, int]:
@@ -31,7 +34,7 @@ def _lives(folder, kind: str, first: int, number: int) -> dict[str, int]:
     return dict(total)
 
 
-@pytest.mark.parametrize("part", range(tries(200, 10_000) // A_PART))
+@pytest.mark.parametrize("part", range(tries(LIVES, 10_000) // A_PART))
 def test_whatever_people_do_and_whatever_fails_the_record_is_whole(tmp_path, part):
     kind = "postgres" if part % 5 == 4 else "sqlite"
     prove(f"lives-{kind}", part, lambda: _lives(tmp_path, kind, 1 + A_PART * part, A_PART))

@@ -73,7 +73,9 @@ async def send(desk: Desk, tap: Tap) -> Answer:
         act=tap.act, document=Document(named), body=body, about="" if body else about, since=_day(tap, "since"),
         until=_day(tap, "until"),
     )  # fmt: skip
-    chosen = {"form": DOCUMENTS[query.document].forms[0], "tongue": Tongue.MINE.value, **tap.all_entered}
+    forms, chosen = DOCUMENTS[query.document].forms, {"form": "", "tongue": Tongue.MINE.value, **tap.all_entered}
+    if chosen["form"] not in forms:  # also where it was sent off before it was drawn for this document
+        chosen["form"] = forms[0]
     command = AskFile(act=tap.act, query=query, forms=(chosen["form"],), tongue=Tongue(chosen["tongue"]))
     return await after(desk, tap, await desk.run(ask_file, command), "file-comes")
 

@@ -154,7 +154,7 @@ def _of_decision(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refus
     body = tx.body(decision.body) if decision is not None else None
     elsewhere = bool(query.body) and here is not None and body is not None and body.id != here.id
     if decision is None or body is None or elsewhere:
-        return unknown("no-such-reference", typed=query.about) if query.about else unknown("no-such-decision")
+        return unknown("no-such-reference" if query.about else "no-such-decision", typed=query.about, near="none")
     if decision.state is DecisionState.OPEN:
         closes = decision.closes_at.isoformat() if decision.closes_at is not None else ""
         facts = {"ref": decision.ref, "closes_at": closes}

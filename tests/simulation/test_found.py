@@ -1,0 +1,46 @@
+"""What lives of the whole bot have shown, each reduced to the few steps that bring it about."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rehearsal.blocks.elements import options_of
+from tests.databases import sqlite_url
+from tests.simulation.truths import broken
+from tests.stories.theatre import CHANNEL, open_theatre
+
+LEAD = "U0LEAD"
+
+
+@pytest.fixture
+async def house(tmp_path):
+    async with open_theatre(sqlite_url(tmp_path)) as theatre:
+        yield theatre
+
+
+async def test_a_register_comes_as_a_workbook_though_the_form_still_offered_word(house):
+    await house.slack.command(LEAD, CHANNEL, "/quorate file agenda")
+    (what,) = (one for one in house.slack.view(LEAD)["blocks"] if one["block_id"] == "what")
+    register = next(one["value"] for one in options_of(what["element"]) if one["value"].startswith("decisions"))
+    await house.slack.submit(LEAD, {"what": {"file.what": register}})
+    await house.until(lambda: ".xlsx" in str(house.slack.dms(LEAD)), "the workbook")
+
+
+async def test_the_notice_of_no_decision_is_refused_in_whole_sentences(house, caplog):
+    await house.slack.command(LEAD, CHANNEL, "/quorate file cluster-2026-99")
+    assert "is not a decision here" in str(house.slack.view(LEAD))
+    assert "lacks a fact" not in caplog.text
+
+
+async def test_a_message_that_is_on_its_way_while_the_clock_leaps_comes_once(house, tmp_path):
+    await house.move(seconds=1, settle=True)
+    house.slack.weather.add(kind="latency", method="chat.postMessage", seconds=2)
+    carried = house.demo.bot.delivery.carried
+    await house.tap(LEAD, "vote.for")
+    await house.until(lambda: house.demo.bot.delivery.carried > carried, "the receipt on its way")
+    for _ in range(3):
+        await house.advance(timedelta(minutes=5))
+    await house.move(seconds=1, settle=True)
+    assert await broken(house, tmp_path) == []
