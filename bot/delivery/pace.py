@@ -57,7 +57,7 @@ class Pace:
 
     async def refill(self) -> None:
         """Wait until one more may be sent."""
-        await asyncio.sleep(1 / (A_SECOND * self._times))
+        await asyncio.sleep(max(LEAST_IDLE_SECONDS, 1 / (A_SECOND * self._times)))
 
     def rest(self, seconds: float) -> None:
         """A channel gets nothing more for so long."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from datetime import timedelta
 
 import pytest
@@ -41,6 +42,7 @@ async def test_a_message_that_is_on_its_way_while_the_clock_leaps_comes_once(hou
     await house.tap(LEAD, "vote.for")
     await house.until(lambda: house.demo.bot.delivery.carried > carried, "the receipt on its way")
     for _ in range(3):
+        await asyncio.sleep(0.5)
         await house.advance(timedelta(minutes=5))
     await house.move(seconds=1, settle=True)
     assert await broken(house, tmp_path) == []
