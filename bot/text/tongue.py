@@ -137,6 +137,8 @@ class Tongue:
         """A share in words: 3/4 -> three quarters."""
         top, _, bottom = share.partition("/")
         key = f"share-{top}-{bottom}"
+        if bottom in {"20", "25", "50", "100"} and top.isdigit():
+            return f"{int(top) * 100 // int(bottom)}%"
         return self.say(key) if self.has(key) else self.say("share-other", top=top, bottom=bottom or "1")
 
     def _in(self, moment: dt.datetime, zone: str, pattern: str) -> str:

@@ -88,6 +88,10 @@ class Words(Tongue):
 
     def _key(self, code: str, finding: Finding, facts: Mapping[str, object]) -> str:
         """The sentence of a code; a fuller one where the facts come to a sum, or tell of a seat or of who presides."""
+        if code in {*_WITH_A_SUM, "unanimity"} and finding.facts.get("of") == "against":
+            return "votes-to-against"
+        if code == "unanimity" and finding.facts.get("of") in {"votes_cast", "responded", "present"}:
+            return "votes-of-all-there"
         key = f"finding-{code}" if "sum" in facts or code not in _WITH_A_SUM else "finding-votes"
         fuller = {"seated": "seat" in facts, "presided": finding.facts.get("presiding"), "sum": "sum" in facts}
         found = (f"{key}-{ending}" for ending, known in fuller.items() if known and self.has(f"{key}-{ending}"))
@@ -115,12 +119,12 @@ class Words(Tongue):
         if any(one.code == "veto" for one in outcome.findings):
             waits = tuple(self.say("waits-veto") if one == self.say("waits-signature") else one for one in waits)
         if not waits:
-            return self.say(f"result-{outcome.result}")
+            return self.say(_ended(outcome))
         return self.say(f"result-{outcome.result}-waiting", waits=self.listing(waits))
 
     def heading(self, outcome: Outcome) -> str:
         """How it ended, in the few words of a heading."""
-        key = f"result-{outcome.result}"
+        key = _ended(outcome)
         own = (f"{key}-heading-{what}" for what in outcome.waiting_for)
         short = next((one for one in own if self.has(one)), f"{key}-heading")
         return self.say(short if outcome.waiting_for and self.has(short) else key)
@@ -128,6 +132,14 @@ class Words(Tongue):
     def waits(self, waiting: frozenset[Waiting]) -> tuple[str, ...]:
         """What is waited for, in the order in which it comes."""
         return tuple(self.say(f"waits-{what}") for what in _ORDER if what in waiting)
+
+
+def _ended(outcome: Outcome) -> str:
+    """The key of the words for how it ended."""
+    if any(one.code == "class-not-here" for one in outcome.findings):
+        return "not-to-be-taken-so"
+    tied = bool(outcome.findings) and outcome.findings[-1].code in {"tie", "tie-of-some"}
+    return "referred-on-a-tie" if tied and outcome.result == "referred" else f"result-{outcome.result}"
 
 
 @lru_cache(maxsize=16)

@@ -6,13 +6,14 @@ import json
 import random
 from collections import Counter
 from dataclasses import replace
+from itertools import combinations_with_replacement, product
 
 import pytest
 
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.doubts.decide import decide
-from bot.rules.facts.record import EDITION, FIRST
+from bot.rules.facts.record import EDITION, FIRST, Ballot, Choice, Record
 from bot.rules.terms.reading import canonical, read_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.docs.pages import ROOT
@@ -71,6 +72,7 @@ BODIES = {
     "casting-vote": casting_terms(),
     "consensus-in-one-class": (body(6, of_class={"consensus": {"block": True}}, ballots={"reasons": ["block"]}), {}),
     "no-more-than-terms-need": (other("example/smallest"), {}),
+    "a-veto-and-a-class-kept-from-the-chair": (other("terms/project-council"), {}),
     "joint-tenants": (other("terms/housing-coop"), {}),
 } | {name: (body(6, **SMALL[name]), {}) for name in (*IN_NEW_RECORDS, *SAID_SINCE)}
 
@@ -99,3 +101,18 @@ def test_it_comes_to_what_the_product_came_to(name):
 @pytest.mark.parametrize("name", BODIES)
 def test_it_does_so_however_often_it_is_tried(name):
     compare(*BODIES[name], seed=f"{name}, long", times=tries(8_000, 200_000))
+
+
+@pytest.mark.parametrize("veto", [{}, {"veto": True}, {"veto": True, "within_days": 10}])
+def test_all_votes_of_six_with_all_that_another_body_can_say(veto):
+    data = body(6, of_class={"needs_signature": True}) | {"signature": {"clause": "9", "of_body": "board", **veto}}
+    terms, results = read_terms(data), set()
+    own = Terms(json.loads(canonical(terms)))
+    votes = combinations_with_replacement((*Choice, None), 6)
+    for choices, signed, unopposed in product(votes, (None, True, False), (False, True)):
+        ballots = tuple(Ballot(seat=seat.id, choice=one) for seat, one in zip(terms.seats, choices, strict=True) if one)
+        one = Record(decision_class=next(iter(terms.classes)), ballots=ballots, signed=signed, unopposed=unopposed)
+        theirs, ours = decide(terms, one), decided(own, written(one))
+        assert (ours.result, ours.waiting) == (theirs.result, theirs.waiting_for), one
+        results.add(ours.result)
+    assert ("vetoed" in results) is bool(veto)

@@ -76,6 +76,11 @@ SHOWN = {
          ("title: Secretary}", "title: Secretary, organisations: [council]}"),
          ("seat: secretary, clause", "seat: secretary, apart_from: chair, clause")], {}, "apart_from: chair",
     ),
+    "veto-unused": ([(CASTING, CASTING + "signature: {of_body: council, veto: true}\n")], {}, "signature:"),
+    "fallback-for-all": (
+        [("  to_meet:", '  fallback: {clause: "2", rule: {count: present, at_least: 2}, vote: {clause: "2", rule: {count: for, at_least: 2}}}\n  to_meet:')],
+        {}, "fallback:",
+    ),
     "no-cases": ([], {"cited": None}, ""),
     "clause-without-case": ([], {"cited": tuple("123456")}, 'ordinary: {clause: "7"'),
     "quorum-never-met": ([(FOUR, FOUR.replace("4", "8"))], {}, "  to_meet:"),

@@ -34,6 +34,8 @@ def certain(terms: Terms, record: Any) -> Ended:
     kind = terms.classes[record["decision_class"]]
     terms = terms.on(kind)
     channel = terms.form["channels"].get(record["channel"], {})
+    if record["channel"] not in (kind.get("only_in") or [record["channel"]]):
+        return Ended("inquorate", quorate=False)
     if record["channel"] == "urgent":
         return alone(terms, record, kind, channel)
     count = Count(terms, record)

@@ -91,14 +91,16 @@ async def ask_abstain(desk: Desk, tap: Tap) -> Answer:
     if found is not None:
         seats = (seat.id for seat in found[0].terms.seats if seat.votes and seat.id not in found[1].recused)
         title = found[1].about.title if found[1].about else found[1].item.title
-        await desk.open_modal(tap, abstaining.asking(tap.value, title, seats, found[0].terms, said))
+        await desk.open_modal(
+            tap, abstaining.asking(tap.value, title, seats, found[0].terms, said.naming(found[0].held))
+        )
         return None
     about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False))
     if about is None:
         await desk.open_modal(tap, pages.not_found(said))
         return None
     voting = (one.seat for one in about.seats if not one.recused and one.seat in about.terms.voters)
-    await desk.open_modal(tap, abstaining.asking(tap.value, about.title, voting, about.terms, said))
+    await desk.open_modal(tap, abstaining.asking(tap.value, about.title, voting, about.terms, said.naming(about.held)))
     return None
 
 

@@ -6,11 +6,12 @@ from collections.abc import Collection
 from datetime import date, timedelta
 
 from bot.rules.conduct.actors import IN_ORDER, SECRETARIAT, is_one_of, named, not_met, outsider
-from bot.rules.conduct.support import Asked, may_call_themselves
+from bot.rules.conduct.support import Asked, enough_ask, may_call_themselves
 from bot.rules.facts.findings import Finding
 from bot.rules.form.after_slots import RatificationForm
 from bot.rules.form.basics import Office
 from bot.rules.terms.parts import Terms
+from bot.rules.terms.supporting import MEETING
 
 _NOBODY: frozenset[str] = frozenset()
 GROUP = "group"
@@ -90,6 +91,12 @@ def may_call_meeting(
         return not_met("no-such-meeting", next(iter(terms.meetings.kinds.values()), None), kind=kind)
     theirs = asked is not None and may_call_themselves(terms, asked, by=by, kind=kind)
     if not theirs and not is_one_of(terms, by, rule.called_by):
+        if not rule.called_by and MEETING in terms.supports:
+            asking = enough_ask(
+                terms, terms.supports[MEETING], asked.by if asked else (), asked.vacant if asked else ()
+            )
+            if not asking.met:
+                return asking
         return not_met("may-not-call", rule, by=by or "", kind=kind, who=named(rule.called_by))
     if rule.names_matters and not any(matter.strip() for matter in matters):
         return not_met("matters-needed", rule, kind=kind)

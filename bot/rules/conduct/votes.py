@@ -47,9 +47,9 @@ def may_open(
         return _no_opener(terms, by, channel)
     if acting and said.in_person:
         return not_met("not-in-person", said, by=by or "", office="chair")
-    if said.alone and kind.ratification_only:
-        facts: dict[str, Fact] = {"class": kind.id}
-        return Finding(code="plan-not-alone", clause=kind.clause, met=False, facts=facts, reading=kind.reading)
+    if not kind.taken_in(channel) or (said.alone and kind.ratification_only):
+        code = "plan-not-alone" if kind.taken_in(channel) else "class-not-here"
+        return Finding(code=code, clause=kind.clause, met=False, facts={"class": kind.id}, reading=kind.reading)
     if said.needs_reason and not reason.strip():
         return not_met("reason-needed", said, channel=channel.value)
     tried_first = terms.consensus is not None and channel in terms.consensus.before_a_vote

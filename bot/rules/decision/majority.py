@@ -31,7 +31,7 @@ def majority(terms: Terms, rule: Rule, sets: Sets, *, silence: bool = False, edi
     """Weigh a vote. `silence`: it is assent, so nobody need vote for."""
     fewest = 0 if silence and edition != FIRST else _ONE
     answer = weigh(rule.condition, sets, "for")
-    found = [_finding(terms, one, rule, sets, fewest) for one in why(answer, edition)]
+    found = [_in_each(one, rule, edition) or _finding(terms, one, rule, sets, fewest) for one in why(answer, edition)]
     if edition != FIRST:
         found = [_as_counted(one) for one in found]
     met = answer.met
@@ -58,6 +58,15 @@ def _as_counted(one: Finding) -> Finding:
     if votes >= needed:
         return one
     return replace(one, met=False) if "for" in one.facts else replace(one, facts={**one.facts, "needed": votes})
+
+
+def _in_each(one: Weighed, rule: Rule, edition: int) -> Finding | None:
+    """Of votes that are needed in each organisation, which fell short: no sum over all of them says that."""
+    count = one.of
+    if edition == FIRST or count.groups is None or one.limit is None or count.what != "for" or not count.is_floor:
+        return None
+    clause, reading = count.clause or rule.clause, count.reading or rule.reading
+    return Finding(code="votes-in-each", clause=clause, met=one.met, facts={"lacking": one.lacking}, reading=reading)
 
 
 def _finding(terms: Terms, one: Weighed, rule: Rule, sets: Sets, fewest: int) -> Finding:

@@ -43,6 +43,9 @@ def decide_certain(terms: Terms, record: Record) -> Outcome:
     if terms.told_apart:
         terms = as_for(terms, record.decision_class)
     kind = terms.decision_class(record.decision_class)
+    if not kind.taken_in(record.channel):
+        elsewhere = Finding(code="class-not-here", clause=kind.clause, met=False, facts={"class": kind.id})
+        return Outcome(result=Result.INQUORATE, findings=(elsewhere,))
     if record.channel is Channel.URGENT:
         return alone(terms, record, kind)
 

@@ -138,6 +138,8 @@ CODES: Mapping[str, str] = {
     "lacks-authority": "A member lacks the authority, so the item is deferred. facts: seats",
     "consensus": "Nobody objected, or these did. met; facts: objectors, count",
     "vote-follows": "Consensus was not reached, so the matter goes to a vote. facts: none",
+    "votes-in-each": "Votes for that are needed in each organisation. met; facts: lacking",
+    "class-not-here": "Such a decision is not taken in this way. facts: class",
     "majority": "Votes for: more than a share. met; facts: for, against, abstain, needed, base, share, exact, of, unit",
     "share": "Votes for: at least a share. met; facts: for, against, abstain, needed, base, share, exact, of, unit",
     "unanimity": "All must be for. met; facts: for, against, abstain, needed, base, share, exact, of, unit",

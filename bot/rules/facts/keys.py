@@ -43,6 +43,12 @@ def _layers(held: Any) -> int:
     return inner + (get_origin(held) in {tuple, list, dict})
 
 
+def _of_channel(way: str, key: str) -> str:
+    """The way with the name of the channel in which such a key mostly stands."""
+    name = "urgent" if key in {"alone", "needs_reason", "in_person"} else "remote"
+    return way.replace("channels.", f"channels.{name}.", 1)
+
+
 @lru_cache(maxsize=16)
 def places_of(form: Form) -> Mapping[str, tuple[str, ...]]:
     """By key: where it can be used in a form, the shortest ways first; no place where there are too many to tell."""
@@ -51,7 +57,7 @@ def places_of(form: Form) -> Mapping[str, tuple[str, ...]]:
     while waiting:
         way, one = waiting.pop(0)
         for key, held in keys_of(one).items():
-            found.setdefault(key, []).append(f"{way}{key}")
+            found.setdefault(key, []).append(f"{_of_channel(way, key)}{key}")
             for inner in _forms_in(held):
                 if inner not in met:
                     met.add(inner)

@@ -124,6 +124,7 @@ class ClassForm(Said):
     `needs_ratification`: a later meeting must decide the same again. `voters`: only these have a vote on it;
     `consensus`: instead of the body's, or in this class alone. `discussion` and `consult` replace those of the
     channel; `shown`: when others' choices are seen, instead of what `ballots` says.
+    `only_in`: where alone it is taken.
     """
 
     id: Id
@@ -137,6 +138,7 @@ class ClassForm(Said):
     open_for: OpenFor | None = None
     discussion: DiscussionForm | None = None
     consult: ConsultForm | None = None
+    only_in: Annotated[tuple[Channel, ...], Field(min_length=1)] | None = None
     shown: Literal["as-cast", "after-the-close", "never"] | None = None
     silence: SilenceForm | None = None
     needs_signature: bool = False

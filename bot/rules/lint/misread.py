@@ -21,6 +21,12 @@ def misread(form: TermsForm) -> Iterator[Remark]:
         yield remark("no-summer-time", ("time_zone",), zone=form.time_zone)
     if form.channels[Channel.MEETING].allowed and not form.meetings.kinds:
         yield remark("meetings-uncalled", ("channels", Channel.MEETING.value))
+    if form.signature is not None and form.signature.veto and not any(one.needs_signature for one in form.classes):
+        yield remark("veto-unused", ("signature",))
+    fallback = form.quorum.fallback
+    sharing = [one.vote.rule for one in form.classes if one.quorum is None]
+    if fallback is not None and fallback.vote is not None and any(rule != sharing[0] for rule in sharing):
+        yield remark("fallback-for-all", ("quorum", "fallback", "vote"), fallback.clause)
     titles: set[str] = set()
     for at, seat in enumerate(form.seats):
         title = " ".join(str(seat.title).casefold().split())

@@ -61,6 +61,8 @@ KINDS: Mapping[str, tuple[Grade, str]] = {
     "alternate-demanded": (Grade.WARNING, "The terms demand an alternate of these seats. facts: seats, count, words"),
     "no-summer-time": (Grade.WARNING, "The clock of the terms has no summer time. facts: zone"),
     "meetings-uncalled": (Grade.WARNING, "Meetings can decide, and nobody can call one. facts: none"),
+    "veto-unused": (Grade.WARNING, "There is a veto, and no class of decisions waits for it. facts: none"),
+    "fallback-for-all": (Grade.WARNING, "The fallback's vote replaces the rules of unlike classes. facts: none"),
     "title-twice": (Grade.WARNING, "Two seats have the same title. facts: title"),
     "offices-together": (
         Grade.WARNING,

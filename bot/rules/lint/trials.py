@@ -157,7 +157,7 @@ def trials(terms: Terms) -> Iterator[Trial]:
     groups = alike(terms)
     for name in terms.classes:
         for channel, said in terms.channels.items():
-            if said.allowed and not said.alone:
+            if said.allowed and not said.alone and terms.classes[name].taken_in(channel):
                 yield Trial(terms, name, channel, groups, {})
 
 

@@ -123,7 +123,7 @@ def _lines(form: TermsForm) -> Iterator[Remark]:
             others = [other for at, other in every if at != way]
             said = any(_thresholds_by(other, one) for other in others)  # then the words may speak of that one
             words = rule.words if len(placed) == 1 and not said else ""
-            yield from _line(way, one, rule, words, vote=path[0] != "quorum")
+            yield from _line(way, one, rule, words, vote=not {"vote", "vote_by_channel"}.isdisjoint(path))
 
 
 def _thresholds_by(other: ConditionForm, one: ConditionForm) -> bool:
@@ -164,7 +164,7 @@ def _unreached(form: TermsForm) -> Iterator[Remark]:
         if one.allowed and {by.value for by in one.opened_by} & (held | anybody)
     ]
     for index, kind in enumerate(form.classes):
-        if not reached:
+        if set(reached).isdisjoint(kind.only_in or reached):
             yield remark("class-unreached", ("classes", index), kind.clause, class_=kind.id)
         for channel in kind.vote_by_channel:
             if channel not in reached or channel is Channel.URGENT:

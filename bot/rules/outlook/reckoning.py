@@ -111,6 +111,7 @@ def is_plain(terms: Terms, record: Record) -> bool:
     kind = terms.decision_class(record.decision_class)
     voted = terms.ballots.unit == "seat" and (terms.consensus is None or record.objections is None)
     usual = record.channel is not Channel.URGENT and terms.channels[record.channel].allowed
+    usual = usual and terms.decision_class(record.decision_class).taken_in(record.channel)
     bare = record.casting is None and record.ratified is not False and not record.lacks_authority | record.unsure
     bare = bare and not (record.stands_in and terms.stand_in is not None)
     planned = kind.ratification_only and bool(record.proxies or record.objections is not None)

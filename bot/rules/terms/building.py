@@ -208,6 +208,7 @@ def build_class(form: ClassForm, ground: Ground, own: str | None = None) -> Deci
         discussion=form.discussion,
         consult=form.consult,
         shown=form.shown,
+        only_in=form.only_in,
     )
 
 

@@ -54,6 +54,11 @@ class DecisionClass:
     consult: ConsultForm | None = None
     shown: str | None = None
     """Replaces when the body sees how others voted."""
+    only_in: tuple[Channel, ...] | None = None
+
+    def taken_in(self, channel: Channel) -> bool:
+        """Whether such a decision may be taken there, if any may."""
+        return self.only_in is None or channel in self.only_in
 
     def vote_in(self, channel: Channel) -> Rule:
         """What carries a vote in this channel."""

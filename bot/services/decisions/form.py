@@ -50,6 +50,7 @@ FIELD_OF = {
     "closes-in-discussion": "date",
     "reason-needed": "reason",
     "plan-not-alone": "class",
+    "class-not-here": "class",
 }
 """Refusals of the rules that one field can mend; all others concern the person or the channel."""
 

@@ -81,7 +81,7 @@ def openers(tx: Transaction, body: Body) -> tuple[str, ...]:
 
 def may_open_some(terms: Terms, by: str | None, way: Channel = Channel.REMOTE) -> Finding:
     """Whether a seat, or with None the secretariat, may open a decision at all."""
-    kind = next(iter(terms.classes))
+    kind = max(terms.classes, key=lambda name: terms.classes[name].taken_in(way))
     return may_open(terms, by=by, decision_class=kind, channel=way, reason=ASKED_LATER, consensus_tried=True)
 
 

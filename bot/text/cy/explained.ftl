@@ -175,3 +175,20 @@ finding-early-close = { $why ->
    *[other] Mae’n aros ar agor tan ei ddyddiad cau
  }
 case-lapsed = Wedi’u gadael allan am golli gormod: { $seats }
+
+## Rules that are no share of the members
+
+votes-to-against = O blaid: { $for }. Yn erbyn: { $against }. Gyda chynifer yn erbyn, mae angen { $needed } o blaid
+votes-of-all-there = O blaid: { $for }. Mae angen pawb a gymerodd ran: { $needed }
+finding-votes-in-each = { $met ->
+    [yes] Pleidleisiodd digon o blaid ym mhob sefydliad
+   *[other] Rhaid cael digon o bleidleisiau o blaid ym mhob sefydliad. Nid oedd digon yn y rhain: { $lacking }
+ }
+finding-class-not-here = Ni ellir gwneud penderfyniad o’r math “{ $class }” fel hyn
+    .next = Teipiwch /quorate clauses i weld sut mae ei wneud.
+not-to-be-taken-so = Dim penderfyniad, gan na ellir ei wneud fel hyn
+referred-on-a-tie = Pleidlais gyfartal, felly caiff ei gyfeirio
+needed-in-each = { $share } ym mhob sefydliad
+ratio-at-least = o leiaf { $top } o blaid am bob { $bottom } yn erbyn
+ratio-more-than = mwy na { $top } o blaid am bob { $bottom } yn erbyn
+it-takes = Angen: { $share }.

@@ -182,3 +182,20 @@ finding-early-close = { $why ->
    *[other] It stays open until its deadline
  }
 case-lapsed = Left out, having missed too much: { $seats }
+
+## Rules that are no share of the members
+
+votes-to-against = { $for } voted for and { $against } against. With so many against, it takes { $needed } for
+votes-of-all-there = { $for } voted for, and it takes everybody who took part: { $needed }
+finding-votes-in-each = { $met ->
+    [yes] Enough voted for in each organisation
+   *[other] Each organisation must have enough votes for. Too few came from: { $lacking }
+ }
+finding-class-not-here = A decision of the kind “{ $class }” cannot be taken in this way
+    .next = Type /quorate clauses to see how it is taken.
+not-to-be-taken-so = No decision, as it cannot be taken in this way
+referred-on-a-tie = Tied, so it is referred
+needed-in-each = { $share } in each organisation
+ratio-at-least = at least { $top } for to every { $bottom } against
+ratio-more-than = more than { $top } for to every { $bottom } against
+it-takes = It takes { $share }.

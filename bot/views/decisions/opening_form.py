@@ -121,6 +121,7 @@ def _classes(body: OpeningBrief, words: Words, typed: Mapping[str, str], way: Ch
         )
         for name, kind in body.terms.classes.items()
         if not (body.terms.channels[way].alone and kind.ratification_only)
+        and (kind.taken_in(way) or not body.may_open.met)
     ]
     field = Field(
         name="class", label=words.say("open-class"), hint=_class_hint(body, words, typed), action="open.class"

@@ -31,7 +31,7 @@ def _carries(brief: DecisionBrief, words: Words) -> str:
     outlook = brief.outlook
     fewer = outlook is not None and outlook.base is not None and outlook.base < len(brief.terms.units)
     said = share_of(rule.condition, brief.terms, words, fewer=fewer)
-    if outlook is not None and outlook.needed is not None and outlook.base is not None:
+    if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base is not None:
         said = words.say("carries-number", needed=outlook.needed, base=outlook.base, share=said)
     if kind.ratification_only:
         said = words.say("carries-in-the-plan", rule=said)
@@ -48,12 +48,19 @@ def must(brief: DecisionBrief, words: Words) -> str:
     if kind.ratification_only:
         return words.say("must-plan")
     unit = brief.terms.ballots.unit
-    if outlook is not None and outlook.needed is not None and outlook.base is not None:
+    if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base is not None:
         key = "must-all" if outlook.needed == outlook.base else "must-number"
         return words.say(key, needed=outlook.needed, base=outlook.base, unit=unit)
     condition = kind.vote_in(brief.channel).condition
     wanted = next((count for count in counts(condition) if count.what == "for"), None)
-    return "" if wanted is None else words.say("must-share", share=share_of(condition, brief.terms, words))
+    key = "must-share" if _of_all(kind, brief) else "it-takes"
+    return "" if wanted is None else words.say(key, share=share_of(condition, brief.terms, words))
+
+
+def _of_all(kind: DecisionClass, brief: DecisionBrief) -> bool:
+    """Whether so many of so many says what is needed: not of each organisation, nor as against the other side."""
+    wanted = (count for count in counts(kind.vote_in(brief.channel).condition) if count.what == "for")
+    return all(count.groups is None and count.base != "against" for count in wanted)
 
 
 def class_needs(terms: Terms, kind: DecisionClass, channel: Channel, words: Words) -> str:
@@ -76,13 +83,17 @@ def share_of(condition: Condition, terms: Terms, words: Words, *, fewer: bool = 
             return words.say("carries-otherwise")
         share = _share(among, terms, words, fewer=fewer)
         return words.say("share-together", sets=words.sets(among.what), share=share)
-    return _share(wanted, terms, words, fewer=fewer)
+    share = _share(wanted, terms, words, fewer=fewer)
+    return share if wanted.groups is None else words.say("needed-in-each", share=share)
 
 
 def _share(count: Count, terms: Terms, words: Words, *, fewer: bool) -> str:
     unit = "organisation" if terms.ballots.unit == "organisation" else "seat"
     if count.share is None or count.base is None:
         return words.say("share-number", number=count.number or 0)
+    if count.base == "against":
+        key = "ratio-more-than" if count.op is Op.MORE_THAN else "ratio-at-least"
+        return words.say(key, top=count.share.numerator, bottom=count.share.denominator)
     key = f"base-{count.base}-{unit}"
     if fewer and words.has(f"{key}-fewer"):
         key = f"{key}-fewer"

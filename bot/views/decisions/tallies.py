@@ -62,6 +62,11 @@ def with_needed(said: str, outcome: Outcome, words: Words) -> str:
     """How it was voted on, and how many votes for were needed."""
     if not said or outcome.needed is None or outcome.base is None:
         return said
+    if any(
+        one.code == "votes-in-each" or (one.facts.get("of") == "against" and "for" in one.facts)
+        for one in outcome.findings
+    ):
+        return said  # so many of so many would say something else
     return words.say("card-votes-needed", tally=said, needed=outcome.needed, base=outcome.base)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.text import Words, own, title_of
+from bot.text import Words, holder_of, own
 from bot.views.decisions.money import MONEY
 from bot.views.decisions.one_line import put_line
 from bot.views.meetings.who_is_there import quorum_line
@@ -74,6 +74,6 @@ def recused_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Empty where nobody is recused, or the meeting is not being held."""
     if not one.recused or one.quorum is None:
         return ""
-    seats = words.listing([title_of(brief.terms, seat) for seat in one.recused])
+    seats = words.listing([holder_of(brief.terms, seat, words) for seat in one.recused])
     said = words.say("vote-quorum", said=quorum_line(brief, one.quorum, words))
     return words.say("item-and", first=words.say("item-recused", seats=seats), second=said)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, stress, title_of
+from bot.text import Words, holder_of, own, stress
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.wording import reason_kept
@@ -42,7 +42,7 @@ def item_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     said = item_stands(one, brief, words)
     said = with_guests(said, one, brief, words)
     if one.recused:
-        seats = words.listing([title_of(brief.terms, seat) for seat in one.recused])
+        seats = words.listing([holder_of(brief.terms, seat, words) for seat in one.recused])
         said = words.say("item-and", first=said, second=words.say("item-recused", seats=seats))
     if ended := [put_line(put, words) for put in one.put if not put.is_open]:
         said = words.say("item-and", first=said, second=" ".join(ended))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.papers import Para, Run
-from bot.text import own, title_of
+from bot.text import holder_of, own
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.consulted import who_was
 from bot.views.decisions.hindrances import denied, ended_as, way_out
@@ -60,7 +60,7 @@ def ratified_parts(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
     if answer.note:
         lines.append(words.say("ratified-note", note=own(answer.note, LOOKED_AT)))
     if answer.vote is not None and answer.vote.recused:
-        seats = words.listing(title_of(terms, seat) for seat in answer.vote.recused)
+        seats = words.listing(holder_of(terms, seat, words) for seat in answer.vote.recused)
         lines.append(f"{words.say('item-recused', seats=seats)}.")
     since = ""
     fell = one.dispute is not None and one.dispute.fallen == answer.meeting

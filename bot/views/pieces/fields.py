@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import Words, body_words, own, title_of
+from bot.text import Words, body_words, holder_of, own
 from bot.views.pieces import form
 from bot.views.pieces.blocks import Block
 from bot.views.pieces.form import Field
@@ -60,7 +60,7 @@ def asked_how(brief: MeetingBrief, words: Words) -> list[Block]:
     """In the form that opens a vote: how declarations were asked for, while that item has not been dealt with."""
     if not brief.around.undeclared:
         return []
-    seats = words.listing([title_of(brief.terms, seat) for seat in brief.around.undeclared])
+    seats = words.listing([holder_of(brief.terms, seat, words) for seat in brief.around.undeclared])
     label = words.say("declared-how", cited=declaring_cited(brief, words))
     hint = words.say("declared-how.hint", seats=seats)
     return [form.typed(Field(name="declared", label=label, hint=hint), lines=True, most=NOTE)]

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.text import own, own_lines, person, title_of
 from bot.views.pieces import form
 from bot.views.pieces.blocks import Block, Message, actions, button, note, paragraph, rich
+from bot.views.pieces.fields import carrier
 from bot.views.pieces.form import Field, question
 from bot.views.pieces.parcel import Data, text_of
 
@@ -21,7 +22,7 @@ REASON, TITLE = 500, 150
 
 def asking(about: str, title: str, seats: Iterable[str], terms: Terms, words: Words) -> Block:
     """Who is to abstain, and why. `about`: a decision or agenda item, called `title`; `seats`: who votes on it."""
-    choices = [(seat, title_of(terms, seat)) for seat in seats]
+    choices = [(seat, carrier(words.held.get(seat, ""), title_of(terms, seat), words)) for seat in seats]
     intro = words.say("abstain-intro", title=own(title, TITLE), cited=words.cited(terms.conflicts.clause))
     fields = [
         form.chosen(Field(name="seat", label=words.say("abstain-seat")), choices),

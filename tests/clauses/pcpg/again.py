@@ -49,7 +49,7 @@ async def the_chair_rules_on_an_interest(room):
     page = await room.types(CHAIR, "/quorate run")
     if "Now: Volunteer drivers" not in page:
         page = await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Volunteer drivers"))
-    assert "No part in this item, because of a conflict: Chief Officer CVC" in page
+    assert "No part in this item, because of a conflict: Dewi Samuel" in page
     await room.taps(CHAIR, "meeting.put")
     await room.sends(CHAIR, title="Drivers", text="That the drivers are paid by the mile.", consensus="vote")
     await room.taps(DRIVERS, "vote.for", on="the drivers are paid by the mile")

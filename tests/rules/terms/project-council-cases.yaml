@@ -89,3 +89,11 @@ cases:
     by: chair
     with: {class: ordinary, channel: urgent, consulted: Releases and Security agree}
     expect: {allowed: true}
+  - name: The Chair makes no policy alone
+    decision: {class: policy, channel: urgent, by: chair}
+    expect: {result: inquorate, cites: ["6"]}
+  - name: Nor can the Chair begin to
+    act: open-decision
+    by: chair
+    with: {class: policy, channel: urgent, consulted: Releases and Security agree}
+    expect: {allowed: false, clause: "6"}

@@ -28,6 +28,7 @@ classes:
     financial: false
     vote: {clause: "6", words: more for than against, rule: {count: for, more_than: 1/2, of: votes_cast}}
     discussion: {clause: "6", words: five working days of discussion, for_days: 5, days: working}
+    only_in: [meeting, remote]
     shown: after-the-close
     needs_signature: true
 channels:

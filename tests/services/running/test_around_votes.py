@@ -223,3 +223,25 @@ async def test_a_secret_vote_stays_secret_when_somebody_says_that_it_commits_mon
     await at(world, DEADLINE)
     assert not any(one.voted for one in (await world.brief(secret)).seats)
     assert sum(bool(one.voted) for one in (await world.brief(named)).seats) == 10
+
+
+async def test_money_that_only_a_meeting_decides_is_not_carried_between_meetings(world):
+    await where(world, financial={"only_in": ["meeting"]})
+    assert (await world.open()).errors["class"].code == "class-not-here"
+    decision = await world.opened(**PLAIN)
+    await says_money(world, decision)
+    await world.votes(decision, SEATS)
+    await read(world, "card", decision)
+    await at(world, DEADLINE)
+    assert (await read(world, "result", decision)).text.startswith("No decision, as it cannot be taken in this way")
+
+
+async def test_a_card_says_a_ratio_as_one(world):
+    await where(
+        world,
+        ordinary={
+            "vote_by_channel": {"remote": {"clause": "5", "rule": {"count": "for", "at_least": "2/1", "of": "against"}}}
+        },
+    )
+    card = await read(world, "card", await world.opened(**PLAIN))
+    assert "It takes at least 2 for to every 1 against." in card.text

@@ -1,0 +1,58 @@
+"""Rules that are no plain share of the members are explained by what they count."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.conduct.meetings import may_call_meeting
+from bot.rules.doubts.decide import decide
+from bot.rules.facts.record import Ballot, Choice, Record
+from bot.rules.lint.run import lint
+from bot.rules.terms.reading import TermsError, read_terms
+from bot.text import words
+from bot.views.decisions.tallies import with_needed
+from tests.docs.test_phrases import SEATS, committee
+
+SAY = words()
+
+
+def voted(data, yes, no):
+    choices = [Choice.FOR] * yes + [Choice.AGAINST] * no
+    ballots = tuple(Ballot(seat=seat, choice=one) for seat, one in zip(SEATS, choices, strict=False))
+    terms = read_terms(data)
+    return terms, decide(terms, Record(decision_class="one", ballots=ballots))
+
+
+@pytest.mark.parametrize(
+    ("rule", "said", "line"),
+    [
+        ({"at_least": 1, "each": "organisation"}, "Too few came from: O4", False),
+        ({"at_least": "2/1", "of": "against"}, "With so many against, it takes 4 for", False),
+        ({"at_least": "66/100", "of": "votes_cast"}, "66% of 6", True),
+        ({"at_least": "all", "of": "votes_cast"}, "everybody who took part: 6", True),
+    ],
+)
+def test_four_to_two(rule, said, line):
+    terms, outcome = voted(committee({"count": "for", **rule}), 4, 2)
+    assert said in " ".join(SAY.finding(one, terms) for one in outcome.findings)
+    assert (" of " in with_needed("For 4.", outcome, SAY)) is line
+
+
+def test_a_tie_that_is_referred_is_called_a_tie():
+    _, outcome = voted(committee() | {"tie": {"casting_vote": False, "otherwise": "referred"}}, 2, 2)
+    assert SAY.result(outcome) == SAY.heading(outcome) == "Tied, so it is referred"
+
+
+def test_half_of_the_members_who_ask_for_a_meeting_are_no_tie_and_one_is_too_few():
+    half = {"clause": "9", "kind": "special", "rule": {"count": "for", "at_least": "1/2", "of": "eligible"}}
+    data = committee() | {"meetings": {"kinds": {"special": {"called_by": []}}, "on_request": half}}
+    assert "half-carries" not in {one.kind for one in lint(data)}
+    found = may_call_meeting(read_terms(data), by="chair", kind="special")
+    assert (found.code, found.clause) == ("too-few-ask", "9")
+
+
+def test_a_key_of_a_channel_is_sent_to_a_place_that_takes_it():
+    data = committee()
+    data["classes"][0]["seconded"] = {}
+    with pytest.raises(TermsError, match=r"channels\.remote\.seconded"):
+        read_terms(data)
