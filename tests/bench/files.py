@@ -36,6 +36,11 @@ def show() -> None:
     book = replace(BOOK, sheets=(replace(LOG, rows=tuple(LOG.rows[at % 3] for at in range(ROWS))),))
     tried = (
         *((minutes, form, "minutes of 60 items") for form in ("word", "pdf", "page")),
+        *((replace(minutes, parts=minutes.parts * 4), form, "four times as long") for form in ("word", "pdf")),
+        *(
+            (replace(book, sheets=(replace(LOG, rows=book.sheets[0].rows[:rows]),)), "workbook", f"{rows} decisions")
+            for rows in (60, 500)
+        ),
         *((book, form, f"{ROWS:,} decisions") for form in ("workbook", "csv", "json")),
     )
     for document, form, what in tried:

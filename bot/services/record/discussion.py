@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.actors import not_met
 from bot.rules.conduct.periods import discussion
+from bot.rules.facts.findings import Finding
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from storage.facts import Decision
     from storage.transaction import Transaction
@@ -19,4 +18,5 @@ def still_discussed(tx: Transaction, terms: Terms, decision: Decision) -> Findin
     if decision.votes_from is None or not decision.discussed_at(tx.now()):
         return None
     said = discussion(terms, terms.decision_class(decision.decision_class), decision.channel)
-    return not_met("still-discussed", said, ref=decision.ref, earliest=decision.votes_from.isoformat())
+    facts = {"ref": decision.ref, "earliest": decision.votes_from.isoformat()}
+    return Finding(code="still-discussed", clause=said.clause if said else "", met=False, facts=facts, reading="state")
