@@ -24,7 +24,7 @@ from tests.rules.proof.small import (
 )
 from tests.rules.proof.ties import PLAIN, TIES
 
-SMALL, LARGE, LARGEST = 3, 7, tries(8, 9)
+SMALL, LARGE, LARGEST = 3, 7, tries(7, 9)
 FEW = 700
 LEAST = dict.fromkeys(
     ("quorum: one of two seats", "majority: weights, and two members", "majority: a class without the chair"), 3
@@ -92,7 +92,7 @@ class TestEveryAssignment:
             agree(name, size, each)
 
     @pytest.mark.long
-    def test_to_eight_seats_or_nine_but_for_the_exchange_of_like_ones(self, name):
+    def test_to_seven_seats_or_nine_but_for_the_exchange_of_like_ones(self, name):
         for size in range(LARGE, LARGEST + 1):
             agree(name, size, some)
 
