@@ -5,8 +5,11 @@ from __future__ import annotations
 import json
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
+from unittest.mock import patch
 
+from bot.handlers.desk import desk
 from bot.rehearsal.deliveries import Deliveries
+from tests.patience import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -31,7 +34,8 @@ def each_sent_twice(slack: Rehearsal) -> Iterator[dict[str, list[str]]]:
     Deliveries.send = listening  # type: ignore[method-assign]
     slack.weather.add(on="form", kind="sent_again")
     try:
-        yield answers
+        with patch.object(desk, "ANSWER_SECONDS", PATIENCE):  # short of time, a form ends in a plain receipt instead
+            yield answers
     finally:
         Deliveries.send = send  # type: ignore[method-assign]
     for sent, said in answers.items():

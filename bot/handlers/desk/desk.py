@@ -78,14 +78,14 @@ class Desk:
         _stale.set(False)
         _until.set(asyncio.get_running_loop().time() + ANSWER_SECONDS)
 
-    async def in_time(self, call: Coroutine[Any, Any, R], most: float = ANSWER_SECONDS) -> R:
+    async def in_time(self, call: Coroutine[Any, Any, R], most: float | None = None) -> R:
         """What a call of Slack brings, if it does while the answer can still wait; else TimeoutError, and it goes on.
 
         All that is awaited before one answer shares the same time; `most` leaves some of it to what follows.
         """
         task = self.afterwards(call)
         left = _until.get() - asyncio.get_running_loop().time()
-        done, _ = await asyncio.wait({task}, timeout=max(0.0, min(left, most)))
+        done, _ = await asyncio.wait({task}, timeout=max(0.0, min(left, ANSWER_SECONDS if most is None else most)))
         if not done:
             raise TimeoutError
         return task.result()
