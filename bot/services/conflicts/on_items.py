@@ -19,6 +19,7 @@ from bot.services.conflicts.items_ahead import asked_to_rule, seat_at, too_late
 from bot.services.conflicts.on_decisions import enter_conflict
 from bot.services.conflicts.own_rulings import rule_for_oneself
 from bot.services.conflicts.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
+from bot.services.conflicts.same_matter import bring_conflict
 from bot.services.people.at_meeting import load_meeting, open_at, refuse_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
@@ -186,14 +187,7 @@ def _settle_closed(tx: Transaction, item: AgendaItem, conflict: ItemConflict, ru
 def bring_conflicts(tx: Transaction, decision: Decision, meeting: str, item: str) -> None:
     """A decision has been put under an agenda item: what was declared on the item, and ruled, holds for it."""
     for conflict in tx.item_conflicts(meeting, item):
-        copy = copied(tx, decision, conflict)
-        if conflict.ruling is None or conflict.ruled_by is None or conflict.ruled_at is None:
-            enter_conflict(tx, decision, copy)
-            continue
-        tx.add_conflict(copy)
-        data = {"conflict": copy.id, "of_seat": copy.seat, "item_conflict": conflict.id}
-        tx.log(decision.body, "slack:conflict:brought", data, decision=decision.id)
-        carry_out_ruling(tx, decision, copy, conflict.ruling, by=conflict.ruled_by, at=conflict.ruled_at)
+        bring_conflict(tx, decision, copied(tx, decision, conflict), conflict, item_conflict=conflict.id)
 
 
 def not_to_rule(tx: Transaction, house: MeetingFacts, item: AgendaItem, conflict: ItemConflict) -> Finding | None:

@@ -21,7 +21,7 @@ from bot.services.acts.fields import (
     parse_deadline,
 )
 from bot.services.decisions.amounts import Before, class_and_amount
-from bot.services.decisions.funding import budget_named
+from bot.services.decisions.funding import budget_named, sum_written
 from bot.services.decisions.proposal import Draft
 from bot.services.decisions.translation import in_both
 from bot.services.decisions.urgent import same_matter
@@ -131,8 +131,7 @@ def _said_before(tx: Transaction, body: Body, form: OpenDecision, now: datetime)
     ref = next((one.ref for one in had if one.said_money or (form.agreed and one.money_class)), "")
     if earlier is None:
         return Before(words=form.under, said_of=ref)
-    pence = earlier.amount_pence
-    sum_then = f"£{pence // 100:,}.{pence % 100:02}".removesuffix(".00") if pence else ""
+    sum_then = sum_written(earlier.amount_pence)
     return Before(words=f"{form.under}\n{sum_then}\n{earlier.title}\n{earlier.text}", said_of=ref)
 
 

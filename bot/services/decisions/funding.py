@@ -44,3 +44,8 @@ def keep_funding(tx: Transaction, body: Body, decision: Decision, draft: Draft) 
     tx.add_funding(said)
     data = {"budget": said.budget, "left_pence": left, "project": tx.text(said.project) if said.project else None}
     tx.log(body.id, "slack:decision:funded", data, decision=decision.id)
+
+
+def sum_written(pence: int | None) -> str:
+    """A sum as it would stand in the words of a decision: £12,500; empty where there is none."""
+    return f"£{pence // 100:,}.{pence % 100:02}".removesuffix(".00") if pence else ""

@@ -8,6 +8,7 @@ from bot.rules.decision.outcome import goes_above
 from bot.rules.typed.letters import beginning
 from bot.services.acts.messages import body_of, refresh_result
 from bot.services.agenda.agenda import WORDS_LIMIT
+from bot.services.decisions.funding import sum_written
 from bot.services.duties.sending_up import arrive, keep_sent
 from bot.services.duties.settled_decisions import SettleDecision, settle_decision
 from bot.services.people.parents import parent_here
@@ -37,8 +38,7 @@ def _refer(tx: Transaction, decision: Decision) -> None:
     if parent is None or any(one.id == decision.id for one in tx.sent_up(body.id)):
         return
 
-    pence = decision.amount_pence
-    amount = f"£{pence // 100:,}.{pence % 100:02}".removesuffix(".00") if pence else ""
+    amount = sum_written(decision.amount_pence)
     words = "\n".join(filter(None, (decision.ref, amount, decision.text, decision.papers)))
     sent = SentUp(
         team=tx.team,
