@@ -1,7 +1,11 @@
-"""Programs that import something from where it stood in an earlier version go on working, and are warned.
+"""Keeps the import paths of released versions working, with a `DeprecationWarning` that names the new path.
 
-`moved.txt` beside this file says where each thing is now. A line has the old `module`, or `module:name`, and the new
-one; or `-` and the reason, for what is gone. Everything else of an old module is looked for in the new one.
+`moved.txt` has one move on each line, and the most specific line wins:
+
+    old.module:name new.module:name    one name
+    old.module new.module              every other name of a module
+    old.package.* new.package.*        a package and every module in it
+    old.module:name - reason           a name that is gone
 """
 
 from __future__ import annotations
@@ -18,80 +22,121 @@ from types import ModuleType
 from typing import Any
 
 GONE = "-"
+_PACKAGE_SUFFIX = ".*"
+_HERE = Path(__file__).parent
+
+NOW: dict[str, str] = dict(
+    line.split(" ", 1) for line in (_HERE / "moved.txt").read_text(encoding="utf-8").splitlines() if line
+)
+"""The new location of each old one."""
+OLD = frozenset(old.partition(":")[0].removesuffix(_PACKAGE_SUFFIX) for old in NOW)
+"""The modules and packages that have a line of their own."""
+_MOVED_PACKAGES = {
+    old.removesuffix(_PACKAGE_SUFFIX): new.removesuffix(_PACKAGE_SUFFIX)
+    for old, new in NOW.items()
+    if old.endswith(_PACKAGE_SUFFIX)
+}
+_PARENTS = frozenset(module.rpartition(".")[0] for module in OLD)
 
 
-def _read(text: str) -> dict[str, str]:
-    return dict(line.split(" ", 1) for line in text.splitlines() if line)
+def _exists(module: str) -> bool:
+    """Check for a module's file without importing it."""
+    path = _HERE.parent.joinpath(*module.split("."))
+    return path.with_suffix(".py").is_file() or (path / "__init__.py").is_file()
 
 
-NOW = _read(Path(__file__).with_suffix(".txt").read_text(encoding="utf-8"))
-OLD = frozenset(old.partition(":")[0] for old in NOW)
+def _find_new_module(module: str) -> str:
+    """Return where an old module is now, or an empty string if it has not moved as a whole."""
+    if module in NOW:
+        return NOW[module]
+    package = module
+    while package and package not in _MOVED_PACKAGES:
+        package = package.rpartition(".")[0]
+    new_module = _MOVED_PACKAGES[package] + module.removeprefix(package) if package else ""
+    return new_module if new_module and _exists(new_module) else ""
+
+
+def _is_submodule(package: str, name: str) -> bool:
+    child = f"{package}.{name}"
+    return child in OLD or _exists(child) or bool(_find_new_module(child))
+
+
+def _list_public_names(module: str) -> list[str]:
+    """Return what `from module import *` imports: the module's own public names, and those that moved away."""
+    names = {old.partition(":")[2] for old, new in NOW.items() if old.startswith(f"{module}:") and new[0] != GONE}
+    names.update(vars(sys.modules[module]))
+    if (new_module := _find_new_module(module)) and not new_module.startswith(GONE):
+        names.update(name for name in vars(import_module(new_module)) if not _is_submodule(module, name))
+    return sorted(name for name in names if name[0] != "_" and not NOW.get(f"{module}:{name}", "").startswith(GONE))
 
 
 def old_name(module: str, name: str) -> Any:
-    """What an old module had under this name. AttributeError: it had none, or it is gone, and then why."""
-    now = NOW.get(f"{module}:{name}") or NOW.get(module, "")
-    if not now or name.startswith("__") or _is_inside(module, name):
+    """Return what an old module had under this name. Raise AttributeError if it had none, or it is gone."""
+    if name == "__all__":
+        return _list_public_names(module)
+    location = NOW.get(f"{module}:{name}")
+    # Python imports a submodule only after the package has raised AttributeError for its name.
+    if location is None and not name.startswith("__") and not _is_submodule(module, name):
+        location = _find_new_module(module)
+    if not location:
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
-    if now.startswith(GONE):
-        raise AttributeError(f"{module}.{name} is gone: {now.removeprefix(GONE).strip()}")
-    where, _, called = now.partition(":")
-    found = getattr(import_module(where), called or name)
-    warnings.warn(f"{module}.{name} is now {where}.{called or name}", DeprecationWarning, stacklevel=2)
-    return found
-
-
-def _is_inside(package: str, name: str) -> bool:
-    """Whether it is a module that nobody has imported yet: Python looks for it once there is no such name."""
-    path = getattr(sys.modules.get(package), "__path__", None)
-    return path is not None and PathFinder.find_spec(f"{package}.{name}", path) is not None
+    if location.startswith(GONE):
+        raise AttributeError(f"{module}.{name} is gone: {location.removeprefix(GONE).strip()}")
+    new_module, _, new_name = location.partition(":")
+    value = getattr(import_module(new_module), new_name or name)
+    warnings.warn(f"{module}.{name} is now {new_module}.{new_name or name}", DeprecationWarning, stacklevel=2)
+    return value
 
 
 class _Package(ModuleType):
-    """A package with something of its own under a moved module's name; importing that module does not hide it."""
+    """A package that offers a function or class under the same name as one of its moved submodules."""
 
     def __setattr__(self, name: str, value: object) -> None:
-        """Python gives a package each module that is imported from it."""
-        moved = isinstance(value, ModuleType) and isinstance(getattr(value.__spec__, "loader", None), _Nothing)
-        if not (moved and name in vars(self)):
+        """Stop the import of that submodule from replacing the function or class."""
+        is_moved = isinstance(value, ModuleType) and isinstance(getattr(value.__spec__, "loader", None), _AliasLoader)
+        if not (is_moved and _offers(self, name)):
             super().__setattr__(name, value)
 
 
-class _Nothing(Loader):
-    """Fills a module that has no file any more."""
+def _offers(package: ModuleType, name: str) -> bool:
+    return name in vars(package) or f"{package.__name__}:{name}" in NOW
 
-    def create_module(self, _spec: ModuleSpec) -> None:
-        """Python's own kind of module will do."""
+
+class _AliasLoader(Loader):
+    """Loads an old module that has no file any more. Its names are looked up on first use."""
 
     def exec_module(self, module: ModuleType) -> None:
-        """Each of its names is looked for when it is asked for."""
         vars(module)["__getattr__"] = partial(old_name, module.__name__)
         package, _, name = module.__name__.rpartition(".")
-        if name in vars(sys.modules.get(package, module)):
+        if _offers(sys.modules[package], name):
             sys.modules[package].__class__ = _Package
 
 
-class _Besides(SourceFileLoader):
-    """Loads a module or a package that stands where an old module stood, or that has given names away."""
+class _FallbackLoader(SourceFileLoader):
+    """Loads a module that still has a file, and looks up the names it no longer has in the table."""
 
     def exec_module(self, module: ModuleType) -> None:
-        """What it does not have itself is looked for among the old names."""
         super().exec_module(module)
         vars(module).setdefault("__getattr__", partial(old_name, module.__name__))
 
 
 class Finder(MetaPathFinder):
-    """Asked for every module before Python's own finders: it knows those that moved, and no others."""
+    """An import hook for the modules in `moved.txt`. It leaves every other module to Python."""
 
     def find_spec(
         self, fullname: str, path: Sequence[str] | None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """Where an old module is, or is not any more; None for any other."""
-        if fullname not in OLD:
+        if fullname not in OLD and not _find_new_module(fullname):
             return None
         spec = PathFinder.find_spec(fullname, path, target)
-        if spec is None:
-            return ModuleSpec(fullname, _Nothing())
+        # An old package's folder can survive an upgrade with only __pycache__ in it. It then has no origin.
+        if spec is None or spec.origin is None:
+            return ModuleSpec(fullname, _AliasLoader(), is_package=_was_package(fullname))
         if isinstance(spec.loader, SourceFileLoader):
-            spec.loader = _Besides(spec.loader.name, spec.loader.path)
+            spec.loader = _FallbackLoader(spec.loader.name, spec.loader.path)
         return spec
+
+
+def _was_package(module: str) -> bool:
+    new_path = _HERE.parent.joinpath(*_find_new_module(module).split("."), "__init__.py")
+    return module in _MOVED_PACKAGES or module in _PARENTS or new_path.is_file()

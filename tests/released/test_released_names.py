@@ -1,10 +1,11 @@
-"""What a program could import from a released version it can go on importing, or is told why not."""
+"""A program written against a released version can still import and call everything that it offered."""
 
 from __future__ import annotations
 
 import subprocess
 import sys
 import warnings
+from collections import defaultdict
 from importlib import import_module
 from pathlib import Path
 from types import ModuleType
@@ -12,34 +13,91 @@ from types import ModuleType
 import pytest
 
 from bot.moved import GONE, NOW
+from tests.released.snapshot import find_break, format_signature, has_member
 
-RELEASED = {
-    module: names.split()
-    for module, _, names in (
-        line.partition(":") for line in Path(__file__).with_name("names.txt").read_text("utf-8").splitlines()
-    )
-}
-"""Every module of the first release, with each name in it that is not private."""
-RUN = {"bot.__main__", "storage.migrations.env"}
-"""They are run and not imported, and have no names."""
+HERE = Path(__file__).parent
+FIRST, SECOND = "066c955", "fab34837"
+MISSING = object()
 
 
-def gone(module, name=""):
-    return NOW.get(f"{module}:{name}", NOW.get(module, "")).startswith(GONE)
+def read_release(commit):
+    """Each module's public names, with their signatures."""
+    modules = defaultdict(dict)
+    for line in (HERE / f"{commit}.txt").read_text("utf-8").splitlines():
+        location, _, signature = line.partition(" ")
+        module, _, name = location.partition(":")
+        modules[module].update({name: signature} if name else {})
+    return modules
 
 
-@pytest.mark.parametrize("module", sorted(RELEASED.keys() - RUN))
-def test_each_name_of_a_released_module_can_be_imported(module):
-    with warnings.catch_warnings():
-        warnings.simplefilter("ignore", DeprecationWarning)
-        there = import_module(module)
-        lacking = [name for name in RELEASED[module] if not gone(module, name) and not hasattr(there, name)]
-        hidden = [name for name in RELEASED[module] if isinstance(getattr(there, name, None), ModuleType)]
-    assert not lacking, f"say in bot/moved.txt where these are now, or why they are gone: {module}: {lacking}"
-    assert not hidden, f"a file is named as what {module} had: {hidden}"
+RELEASES = {commit: read_release(commit) for commit in (FIRST, SECOND)}
 
 
-def test_whoever_uses_an_old_name_is_told_the_new_one():
+def find_breaks(commit):
+    """What no longer works as it did in that release, by `module:name`."""
+    breaks = {}
+    with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
+        for module_name, names in RELEASES[commit].items():
+            module = import_module(module_name)
+            for name, signature in names.items():
+                if reason := explain_break(module, name, signature):
+                    breaks[f"{module_name}:{name}"] = reason
+    return breaks
+
+
+def explain_break(module, name, signature):
+    outer, _, member = name.partition(".")
+    value = getattr(module, outer, MISSING)
+    if value is MISSING:
+        return None if member else "gone"
+    if isinstance(value, ModuleType):
+        return "hidden by a module of the same name"
+    if member:
+        if not has_member(value, member):
+            return "gone"
+        value = getattr(value, member, None)
+    return find_break(signature, format_signature(value))
+
+
+def run_python(code):
+    done = subprocess.run([sys.executable, "-W", "error", "-c", code], capture_output=True, text=True, check=False)
+    return done.returncode, done.stderr
+
+
+def test_every_name_of_the_second_release_works():
+    assert find_breaks(SECOND) == {}
+
+
+def test_the_only_broken_names_of_the_first_release_are_the_listed_ones():
+    listed = {line.partition(" ")[0] for line in (HERE / "broken.txt").read_text("utf-8").splitlines()}
+    assert find_breaks(FIRST).keys() == listed
+
+
+@pytest.mark.parametrize(
+    ("released", "current", "reason"),
+    [
+        ("(a, b=)", "(a, b=, c=, *, d=)", None),
+        ("(a, *, b)", "(a, b=)", None),
+        ("(_a, b)", "(a, b)", None),
+        ("(a, _cache=)", "(a)", None),
+        ("(a, b)", "(*args, **kwargs)", None),
+        ("(a, b)", "(b, a)", "lost or moved a"),
+        ("(a, b=)", "(a, c=, b=)", "lost or moved b"),
+        ("(a, b)", "(a, *, b)", "lost or moved b"),
+        ("(a)", "(a, /)", "lost a"),
+        ("(*, a=)", "()", "lost a"),
+        ("(a=)", "(a)", "newly requires a"),
+        ("(a)", "(a, *, b)", "newly requires b"),
+        ("(*rest)", "()", "lost *rest"),
+        ("(a)", "async (a)", "changed between async and plain"),
+        ("(a)", "", "cannot be called"),
+    ],
+)
+def test_a_changed_signature_is_a_break_only_if_an_old_call_would_fail(released, current, reason):
+    assert find_break(released, current) == reason
+
+
+def test_an_old_name_warns_with_the_new_one():
     with pytest.warns(
         DeprecationWarning, match=r"ballots\.CastBallot is now bot\.services\.votes\.ballots\.CastBallot"
     ):
@@ -47,29 +105,29 @@ def test_whoever_uses_an_old_name_is_told_the_new_one():
     assert old is import_module("bot.services.votes.ballots").CastBallot
 
 
-def test_what_no_version_had_is_still_an_error():
+def test_a_name_that_no_version_had_is_still_an_error():
     with pytest.raises(AttributeError, match="has no attribute 'nonsense'"):
         _ = import_module("bot.services.posting").nonsense
     with pytest.raises(ModuleNotFoundError):
         import_module("bot.services.nonsense")
 
 
-def test_each_line_of_the_table_is_about_something_released_and_leads_somewhere():
+def test_each_line_of_the_table_is_about_a_released_name():
     for old, now in NOW.items():
-        module, _, name = old.partition(":")
-        assert module in RELEASED, old
-        assert not name or name in RELEASED[module], old
+        module, _, name = old.removesuffix(".*").partition(":")
+        released = [modules[module] for modules in RELEASES.values() if module in modules]
+        assert released, old
+        assert not name or any(name in names for names in released), old
         assert not now.startswith(GONE) or len(now) > len(GONE) + 10, f"{old}: say why it is gone"
 
 
-def test_a_file_of_a_package_that_was_one_file_can_be_the_first_that_is_imported():
-    """Python asks the package for its name before it looks for the file: it is no old name."""
-    first = "import bot.cases.reading"
-    done = subprocess.run([sys.executable, "-W", "error", "-c", first], capture_output=True, text=True, check=False)
-    assert (done.returncode, done.stderr) == (0, "")
+def test_a_module_can_be_imported_first_from_a_package_that_used_to_be_one_file():
+    assert run_python("import bot.cases.reading") == (0, "")
 
 
-def test_an_old_module_does_not_hide_what_its_package_has_under_that_name():
-    first = "import bot.handlers.reception; from bot.handlers import reception; assert callable(reception)"
-    done = subprocess.run([sys.executable, "-c", first], capture_output=True, text=True, check=False)
-    assert (done.returncode, done.stderr) == (0, "")
+def test_an_old_module_does_not_hide_a_function_of_the_same_name():
+    code = (
+        "import warnings; warnings.simplefilter('ignore', DeprecationWarning)\n"
+        "import bot.handlers.reception; from bot.handlers import reception; assert callable(reception)"
+    )
+    assert run_python(code) == (0, "")
