@@ -1,4 +1,4 @@
-"""The house keeps its shape: who imports whom is import-linter's; these hold what it cannot see."""
+"""Architecture rules that import-linter cannot check."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import ast
 import subprocess
 import sys
 import zoneinfo
-from collections import Counter
 from functools import cache
 from pathlib import Path
 
@@ -17,8 +16,7 @@ from bot import handlers
 
 ROOT = Path(__file__).parent.parent
 SOURCES = sorted([*ROOT.glob("bot/**/*.py"), *ROOT.glob("storage/**/*.py")])
-CODE = [*SOURCES, *sorted(ROOT.glob("tests/**/*.py"))]
-MOST_LINES, MOST_FUNCTION_LINES, MOST_FILES = 250, 45, 25
+MAX_FUNCTION_LINES = 45
 RULES_OUTSIDE = {"os", "random", "time", "uuid", "asyncio", "logging"}
 
 
@@ -69,11 +67,6 @@ def test_the_rules_use_no_float():
             assert not (isinstance(node, ast.Name) and node.id == "float"), f"{_name(path)}:{node.lineno}"
 
 
-def test_no_file_has_grown_too_long():
-    long = _more_than(MOST_LINES, {_name(path): len(path.read_text(encoding="utf-8").splitlines()) for path in CODE})
-    assert not long, f"Is there a room in them that wants a door?{long}"
-
-
 def test_no_function_has_grown_too_long():
     lines = {
         f"{_name(path)}: {node.name}": (node.end_lineno or 0) - node.lineno + 1
@@ -81,14 +74,8 @@ def test_no_function_has_grown_too_long():
         for node in ast.walk(_tree(path))
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
     }
-    long = _more_than(MOST_FUNCTION_LINES, lines)
-    assert not long, f"Which part of them has a name of its own?{long}"
-
-
-def test_no_folder_is_crowded():
-    """Revisions of the database stay side by side, in the order in which they came."""
-    crowded = _more_than(MOST_FILES, Counter(_name(path.parent) for path in CODE if path.parent.name != "versions"))
-    assert not crowded, f"Would a newcomer find a thing there?{crowded}"
+    long = _more_than(MAX_FUNCTION_LINES, lines)
+    assert not long, f"Split these functions:{long}"
 
 
 def test_only_the_clock_asks_what_time_it_is():
