@@ -21,21 +21,21 @@ from slack_bolt.async_app import AsyncApp
 from slack_bolt.response import BoltResponse
 
 from bot.clock import Clock
-from bot.connecting import Connection, connect
 from bot.delivery.mail_server import MailServer
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient, bolt_app
 from bot.handlers import bind, reception, tapped
-from bot.handlers.desk.desk import Desk
+from bot.handlers.core.context import Desk
+from bot.jobs import Alarm, offer_new_terms, sweep
 from bot.settings import Settings
-from bot.site.calendar_feeds import FeedDoor
-from bot.site.file_door import FileDoor
-from bot.site.metrics import Metrics, metrics_site
-from bot.site.server import Health, listen, numbered
-from bot.site.slack_http import MOST_BYTES, FrontDoor
-from bot.site.slack_socket import Line
-from bot.sweep import Alarm, offer_new_terms, sweep
+from bot.slack_connection import Connection, connect
 from bot.text import words
+from bot.web.calendar_feeds import FeedDoor
+from bot.web.file_downloads import FileDoor
+from bot.web.metrics import Metrics, metrics_site
+from bot.web.server import Health, listen, numbered
+from bot.web.slack_http import MOST_BYTES, FrontDoor
+from bot.web.slack_socket import Line
 from storage.database.failures import SchemaError
 from storage.database.sqlite_file import may_lose_pages
 from storage.store import Store, open_store
@@ -194,8 +194,8 @@ class Quorate:
         site.add_routes(FileDoor(self.store).routes())
         site.add_routes(Health(self.store, lambda: self._ready, self._rounds).routes())
         if self.rehearsal:
-            from bot.site.rehearsal_clock import ClockDoor  # noqa: PLC0415  `serve` never so much as loads it
-            from bot.site.rehearsal_faults import fault_door  # noqa: PLC0415
+            from bot.web.demo_clock import ClockDoor  # noqa: PLC0415  `serve` never so much as loads it
+            from bot.web.demo_faults import fault_door  # noqa: PLC0415
 
             site.add_routes(ClockDoor(self.clock, self.store, self.sweep, self.delivery).routes())
             site.add_routes(fault_door(self.store).routes())

@@ -9,11 +9,11 @@ from typing import Any, Protocol
 from sqlalchemy import and_, bindparam, delete, insert, or_, select, update
 
 from storage import tables as t
-from storage.database.link import Link, Prepared
+from storage.database.connection import Link, Prepared
 from storage.facts.installed import Installed
 from storage.queries.outbox import PENDING
 from storage.queries.outbox import TABLE as OUTBOX
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 ABSENT = "not installed"
 """Why a message waits whose workspace has taken the app out."""

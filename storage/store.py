@@ -9,24 +9,24 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Protocol, TypeVar
 
-from storage.clearing import Clearing
+from storage.cleanup import Clearing
+from storage.database.connection import Link, Prepared
 from storage.database.engine import Engine, Work
 from storage.database.failures import NotStoredError, SchemaError
 from storage.database.grants import grant
-from storage.database.link import Link, Prepared
 from storage.database.sqlite import SqliteEngine
 from storage.facts import Act, Body, Decision, Parcel
 from storage.facts.feeds import Feed
 from storage.installed import Installations
-from storage.lately import Lately
 from storage.migrations import migrate, schema_is_current
 from storage.queries import everywhere, inbox, outbox
-from storage.queries import next_look as looking
+from storage.queries import next_check as looking
 from storage.queries.channels import PRACTICES_OVER
 from storage.queries.claiming import backlog, claim, coming
 from storage.queries.decisions import DECISIONS
 from storage.queries.feeds import feed_of
 from storage.queries.people import BODIES
+from storage.recent_activity import Lately
 from storage.transaction import Transaction
 
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.services.acts.authority import TABLE
-from bot.services.acts.roles import Authority, Role, State, When
-from bot.services.acts.sight import SIGHT
-from bot.services.reminders.told import TABLE as TOLD
+from bot.services.common.permissions import TABLE
+from bot.services.common.roles import Authority, Role, State, When
+from bot.services.common.visibility import SIGHT
+from bot.services.reminders.notification_policy import TABLE as TOLD
 
 DOCS = Path(__file__).parents[1] / "docs"
 PAGE, MESSAGES = DOCS / "authority.md", DOCS / "messages.md"

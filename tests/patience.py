@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from storage.database import server_line, sqlite, sqlite_file
+from storage.database import server_connection, sqlite, sqlite_file
 
 PATIENCE = 60.0
 """Seconds. A test that waited so long has failed."""
@@ -32,7 +32,7 @@ async def until(look: Callable[[], Any], what: str, seconds: float = PATIENCE) -
 @pytest.fixture
 def patient(monkeypatch: pytest.MonkeyPatch) -> None:
     """For tests in which many acts meet: two seconds are not long to wait for a lock where the machine is busy."""
-    monkeypatch.setitem(server_line.SETTINGS, "lock_timeout", f"{PATIENCE:.0f}s")
-    monkeypatch.setattr(server_line, "SILENT_SECONDS", 2 * PATIENCE)
+    monkeypatch.setitem(server_connection.SETTINGS, "lock_timeout", f"{PATIENCE:.0f}s")
+    monkeypatch.setattr(server_connection, "SILENT_SECONDS", 2 * PATIENCE)
     for module in (sqlite, sqlite_file):
         monkeypatch.setattr(module, "PATIENCE_MS", int(PATIENCE * 1000))

@@ -35,7 +35,7 @@ def _more_than(most: int, counts: dict[str, int]) -> str:
 
 
 def test_importing_the_rules_loads_neither_slack_nor_sql():
-    code = "import sys, bot.rules.doubts.decide; print([m for m in ('slack_sdk', 'slack_bolt', 'sqlalchemy', 'aiohttp', 'yaml') if m in sys.modules])"
+    code = "import sys, bot.rules.engine.decide; print([m for m in ('slack_sdk', 'slack_bolt', 'sqlalchemy', 'aiohttp', 'yaml') if m in sys.modules])"
     done = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
     assert done.stdout.strip() == "[]"
 
@@ -80,9 +80,9 @@ def test_no_function_has_grown_too_long():
 
 def test_only_the_clock_asks_what_time_it_is():
     asking = {"now", "utcnow", "today"}
-    allowed = {"bot/clock.py", "bot/site/slack_http.py"}
+    allowed = {"bot/clock.py", "bot/web/slack_http.py"}
     for path in SOURCES:
-        if _name(path) in allowed or _name(path).startswith(("bot/rehearsal/", "storage/")):
+        if _name(path) in allowed or _name(path).startswith(("bot/slack_simulator/", "storage/")):
             continue
         for node in ast.walk(_tree(path)):
             if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and node.func.attr in asking:
@@ -121,7 +121,7 @@ CALLED = {
 def test_the_manifest_asks_for_exactly_the_scopes_of_the_methods_in_use():
     called = set()
     for path in SOURCES:
-        if _name(path).startswith("bot/rehearsal/"):
+        if _name(path).startswith("bot/slack_simulator/"):
             continue
         for node in ast.walk(_tree(path)):
             if isinstance(node, ast.Attribute) and isinstance(node.value, ast.Name | ast.Attribute):

@@ -14,7 +14,7 @@ import pytest
 
 from bot.app import Quorate
 from bot.settings import Settings
-from bot.site.rehearsal_clock import PATH as CLOCK
+from bot.web.demo_clock import PATH as CLOCK
 from tests.commands import SECRET, run, slack, start, until_status
 from tests.databases import postgres_url
 from tests.faults.living import free_port

@@ -12,7 +12,7 @@ from bot.cases.outcomes import local, outcome_of, record_of
 from bot.rules.calendar import duties
 from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.facts.findings import Outcome
-from bot.rules.form.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES, NAMED_DUTIES, DutyForm
+from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES, NAMED_DUTIES, DutyForm
 from bot.rules.terms.parts import Terms
 from bot.terms.bank_holidays import bank_holidays
 

@@ -10,10 +10,10 @@ from bot.cases.form import DecisionCase
 from bot.rules.conduct.periods import voting_begins
 from bot.rules.conduct.votes import open_long_enough
 from bot.rules.decision.missed import Missed, lapses, without_lapsed
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Proxy, Record
-from bot.rules.outlook.early import may_close_early
+from bot.rules.forecast.early import may_close_early
 from bot.rules.terms.parts import Terms
 from bot.terms.bank_holidays import bank_holidays
 

@@ -15,7 +15,7 @@ from bot.cases.answers import own_duties
 from bot.cases.form import Case, DecisionCase, MeetingCase, NoticeCase, YearCase
 from bot.rules.facts.problems import MOST_PROBLEMS, Problem, near, problems_of, shown
 from bot.rules.facts.problems import Path as Way
-from bot.rules.form.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES
+from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.terms.reading import read_terms_document

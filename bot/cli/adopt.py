@@ -13,13 +13,13 @@ from pydantic import ValidationError
 from bot.cli.adopt_checks import TEAM, holders, problems_in, wall_time
 from bot.cli.adopt_form import BodiesFile, BodyEntry
 from bot.cli.empty_workbook import write_workbooks
+from bot.imports.files import sheets_of, text_of
 from bot.rules.facts.problems import problems_of
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.adoption import AdoptBody, Adopted
 from bot.services.bodies.several import EARLIER, AdoptBodies, NotAllError, adopt_bodies
-from bot.services.tables.in_files import PeopleQuery, people_in
-from bot.services.tables.rosters import Roster
-from bot.tables.files import sheets_of, text_of
+from bot.services.common.fields import FieldErrors
+from bot.services.imports.in_files import PeopleQuery, people_in
+from bot.services.imports.rosters import Roster
 from bot.terms.reading import read_terms_data
 from bot.terms.strict_yaml import Document, ReadingError, read_file, read_yaml
 from bot.text import plainly, words

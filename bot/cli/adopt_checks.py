@@ -8,14 +8,14 @@ from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from bot.imports.days import read_day
+from bot.imports.files import UnreadableError, sheets_of, text_of
+from bot.imports.headings import heading_of
+from bot.imports.people import is_nobody
+from bot.imports.rows import read_rows
 from bot.rules.facts.problems import Problem
-from bot.rules.typed.addresses import EMAIL
+from bot.rules.parsing.addresses import EMAIL
 from bot.services.bodies.languages import ChannelLanguage
-from bot.tables.days import read_day
-from bot.tables.files import UnreadableError, sheets_of, text_of
-from bot.tables.headings import heading_of
-from bot.tables.people import is_nobody
-from bot.tables.rows import read_rows
 from bot.terms.reading import read_terms_data
 from bot.terms.strict_yaml import ReadingError
 

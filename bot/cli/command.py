@@ -11,8 +11,8 @@ from bot.cli.leaving import add_leaving
 from bot.cli.operating import add_operating
 from bot.cli.serve import run_bot, run_rehearsal
 from bot.environment import SettingsError
-from bot.running import read, write_any_letter
 from bot.settings import port, read_database_url
+from bot.shutdown import read, write_any_letter
 
 COULD_NOT = 2
 _ONE_OF = "a reference (cluster-2026-1) or id; or a file of cases, and a case's name or number"

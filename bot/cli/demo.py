@@ -14,21 +14,21 @@ from zoneinfo import ZoneInfo
 from bot.app import Quorate
 from bot.cli.adopt import adopt, read_bodies
 from bot.clock import Clock
-from bot.handlers.desk.slack_people import read_person
-from bot.rehearsal import Rehearsal
-from bot.rehearsal.desk.guide import read_steps
+from bot.handlers.core.slack_people import read_person
 from bot.rules.days.dates import DAY, is_working
 from bot.rules.facts.record import Channel, Choice
-from bot.rules.typed.usual_days import read_usual
+from bot.rules.parsing.usual_days import read_usual
 from bot.services.bodies.adoption import Adopted, Welcome, welcome
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.settings import Settings, settings_with
-from bot.site.rehearsal_clock import PATH as CLOCK_PATH
+from bot.slack_simulator import Rehearsal
+from bot.slack_simulator.frontend.guide import read_steps
 from bot.terms.bank_holidays import bank_holidays
 from bot.terms.strict_yaml import read_yaml
+from bot.web.demo_clock import PATH as CLOCK_PATH
 from storage.facts import Act
 
 HERE = Path(__file__).parent

@@ -14,7 +14,7 @@ from storage.store import open_store
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
-    from bot.services.acts.fields import FieldErrors
+    from bot.services.common.fields import FieldErrors
     from storage.facts import Body
     from storage.store import Store
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, TextIO
 
 from bot.delivery.files import issue, make_file
 from bot.rules.facts.findings import Refusal
-from bot.services.briefs.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
+from bot.services.read_models.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import DOCUMENTS
 from storage.facts import Act

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from datetime import date
 from pathlib import Path
 
-from bot.rules.typed.days import day_typed
+from bot.rules.parsing.days import day_typed
 from bot.settings import read_database_url
 
 Parser = argparse.ArgumentParser

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, TextIO
 
 from bot.cli.file import COULD_NOT, DONE, Wanted, write_for
 from bot.rules.facts.findings import Refusal
-from bot.services.briefs.letterheads import KeepLetterhead, keep_letterhead
+from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from bot.text import plainly, words
 from bot.views.bodies.letterheads import refused
 from bot.writers.letterhead import unfit

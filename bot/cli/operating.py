@@ -45,7 +45,7 @@ def _backup(given: argparse.Namespace) -> int:
 
 
 def _doctor(_given: argparse.Namespace) -> int:
-    from bot.checkup.run import doctor  # noqa: PLC0415
+    from bot.doctor.run import doctor  # noqa: PLC0415
 
     return doctor(out=sys.stdout)
 

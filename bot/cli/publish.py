@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, TextIO
 from bot.cli.site_folder import SiteFolder
 from bot.papers import Book, Para
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.sight import Readers
-from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.common.visibility import Readers
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.registers.published import Site, SiteQuery, site
 from bot.text import own, words
 from bot.views.papers import site as lists

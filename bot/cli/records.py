@@ -9,8 +9,8 @@ from typing import TextIO, TypeVar
 
 from bot.evidence import bundle
 from bot.evidence.bundle import Export
-from bot.services.briefs import explanation as explaining
-from bot.services.briefs.explanation import ExplainQuery, VerifyQuery
+from bot.services.read_models import explanation as explaining
+from bot.services.read_models.explanation import ExplainQuery, VerifyQuery
 from bot.text import words
 from bot.views.decisions.plain import explanation_lines
 from storage.facts import Act

@@ -8,7 +8,7 @@ from typing import TextIO
 
 from bot.cases.explained import reason
 from bot.cli.records import ask
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import Record
 from bot.rules.terms.parts import Terms

@@ -9,8 +9,8 @@ import gc
 import shutil
 import sys
 
-from bot.running import Told
 from bot.settings import read_settings
+from bot.shutdown import Told
 
 
 def run_bot(_given: argparse.Namespace) -> int:

@@ -12,7 +12,7 @@ from bot.cases.form import Case, DecisionCase
 from bot.cases.outcomes import outcome_of
 from bot.cases.outcomes import record_of as record_of_case
 from bot.cli.records import ask
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.problems import near
 from bot.rules.facts.record import Ballot, Capacity, Choice, Record

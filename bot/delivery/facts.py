@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING
 
 from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChannelLanguageQuery, channel_language
-from bot.services.briefs.decision import DecisionBrief
-from bot.services.briefs.meeting import MeetingBrief, meeting_brief
-from bot.services.briefs.register import BriefQuery, brief
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.seated import Seated, SeatedQuery, seated
+from bot.services.read_models.decision import DecisionBrief
+from bot.services.read_models.meeting import MeetingBrief, meeting_brief
+from bot.services.read_models.register import BriefQuery, brief
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.views.meeting_messages import AT_MEETINGS
 from bot.views.messages import BY_NAME, OF_DAYS, WITHOUT_OUTLOOK

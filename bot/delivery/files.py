@@ -9,12 +9,12 @@ from functools import cached_property
 from typing import TYPE_CHECKING, cast
 
 from bot.papers.kept import alike, packed, unpacked
-from bot.services.briefs.documents import Document
-from bot.services.briefs.issuing import IssuedQuery, IssueFile, issue_file, issued_before
-from bot.services.briefs.letterheads import LetterheadQuery, letterhead_file
-from bot.services.briefs.meeting import MeetingBrief
-from bot.services.briefs.outside import NoticeBrief
-from bot.services.briefs.report import ReportBrief
+from bot.services.read_models.documents import Document
+from bot.services.read_models.issuing import IssuedQuery, IssueFile, issue_file, issued_before
+from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
+from bot.services.read_models.meeting import MeetingBrief
+from bot.services.read_models.outside import NoticeBrief
+from bot.services.read_models.report import ReportBrief
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import FinancialLog
 from bot.text import words
@@ -23,7 +23,7 @@ from bot.writers import ending, written
 
 if TYPE_CHECKING:
     from bot.papers import Book, Paper
-    from bot.services.briefs.documents import DocumentBrief
+    from bot.services.read_models.documents import DocumentBrief
     from bot.writers import Form
     from storage.facts import Act
     from storage.store import Store

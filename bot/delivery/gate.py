@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from dataclasses import dataclass, field
 
-from bot.installing.accounts import AbsentError, Accounts
+from bot.oauth.accounts import AbsentError, Accounts
 from storage.installed import ABSENT
 
 ABSENT_SECONDS = 3600.0

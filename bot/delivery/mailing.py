@@ -12,11 +12,11 @@ import structlog
 
 from bot.delivery.files import issue, make_file
 from bot.delivery.mail_server import RefusedError
+from bot.delivery.retries import FAULTY_TRIES
 from bot.delivery.trouble import in_plain_words
-from bot.delivery.unsent import FAULTY_TRIES
 from bot.delivery.uploading import NotDrawnError
-from bot.services.briefs.letters import LetterQuery, letter_owed
 from bot.services.minutes.letters import LetterRefused, LetterTaken, letter_refused, letter_taken
+from bot.services.read_models.letters import LetterQuery, letter_owed
 from bot.views.minutes import letters as views
 from bot.writers import MEDIA
 from bot.writers.letter import File, write
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from bot.delivery.files import MadeFile
     from bot.delivery.mail_server import MailServer
     from bot.delivery.sending import Lease
-    from bot.services.briefs.letters import LetterBrief
+    from bot.services.read_models.letters import LetterBrief
     from storage.facts import Parcel
     from storage.store import Store
 

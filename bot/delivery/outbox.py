@@ -16,17 +16,17 @@ from bot.delivery.facts import facts_of
 from bot.delivery.gate import Gate
 from bot.delivery.guests import DOORS, carry_guest
 from bot.delivery.mailing import Mail
-from bot.delivery.pace import CARD_SECONDS, JUST_NOW_SECONDS, Pace
+from bot.delivery.rate_limit import CARD_SECONDS, JUST_NOW_SECONDS, Pace
+from bot.delivery.retries import Unsent
 from bot.delivery.sending import Lease, Sender, TooLateError
-from bot.delivery.unsent import Unsent
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
-from bot.services.acts.files import FILE
+from bot.services.common.files import FILE
 from bot.services.minutes.copies import LETTER
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.notices import Way, WayQuery, put_off, way_of
+from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.reasons import occasion
-from bot.services.reminders.told import WEIGHT, Weight
-from bot.team_now import TEAM
+from bot.tenant import TEAM
 from bot.text import tongues
 from bot.views.messages import drawn
 from storage.facts import Act, Parcel

@@ -14,9 +14,9 @@ from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.delivery.slack_answers import Meaning, code_of, may_pass, meaning_of
-from bot.team_now import TEAM
-from bot.views.pieces.blocks import Message
-from bot.views.pieces.shortened import shorter
+from bot.tenant import TEAM
+from bot.views.components.blocks import Message
+from bot.views.components.shortened import shorter
 from storage.facts import Parcel
 
 log = structlog.get_logger(__name__)

@@ -15,8 +15,8 @@ from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
 from bot.delivery.slack_answers import code_of, status_of
-from bot.installing.accounts import Accounts
-from bot.team_now import TEAM
+from bot.oauth.accounts import Accounts
+from bot.tenant import TEAM
 
 OF_ONE = frozenset({"users.list"})
 """With an organisation's token these have to be told which workspace is meant."""

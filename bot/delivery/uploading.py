@@ -15,11 +15,11 @@ from bot.delivery.slack_answers import code_of, may_pass
 from bot.handlers.personal.feed_addresses import digest_of, new_secret
 from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.files import forms_of, languages_of
 from bot.services.bodies.known_people import LanguageQuery, language_of
-from bot.services.briefs.asking import FilesBarred, files_barred, owed_file
-from bot.services.briefs.documents import Document, document
-from bot.services.briefs.issuing import KeepWith, keep_with
+from bot.services.common.files import forms_of, languages_of
+from bot.services.read_models.asking import FilesBarred, files_barred, owed_file
+from bot.services.read_models.documents import Document, document
+from bot.services.read_models.issuing import KeepWith, keep_with
 from bot.text import words
 from bot.views.papers import files as views
 from storage.facts import Act
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
     from bot.delivery.files import MadeFile
     from bot.delivery.sending import Lease, Sender
-    from bot.services.briefs.documents import DocumentBrief
+    from bot.services.read_models.documents import DocumentBrief
     from storage.facts import Parcel
     from storage.store import Store
 

@@ -28,13 +28,13 @@ from bot.handlers.bodies import (
     restored,
     written_terms,
 )
+from bot.handlers.core import interactions, slack_people
+from bot.handlers.core.context import Answer, Desk, Handler, as_slack_knows_it
+from bot.handlers.core.incidents import NotRecordedError, incident
+from bot.handlers.core.interactions import Payload, Tap
+from bot.handlers.core.naming import chosen, in_own_words
+from bot.handlers.core.reception import EVENT, Receive, Reception, unreadable
 from bot.handlers.decisions import casting, looking_up, opening, practising, proposing, ratifying, signing
-from bot.handlers.desk import slack_people, taps
-from bot.handlers.desk.desk import Answer, Desk, Handler, as_slack_knows_it
-from bot.handlers.desk.incidents import NotRecordedError, incident
-from bot.handlers.desk.naming import chosen, in_own_words
-from bot.handlers.desk.reception import EVENT, Receive, Reception, unreadable
-from bot.handlers.desk.taps import Payload, Tap
 from bot.handlers.meetings import (
     after_votes,
     attending,
@@ -60,7 +60,7 @@ from bot.handlers.votes import (
     typing_votes,
     voting,
 )
-from bot.team_now import TEAM
+from bot.tenant import TEAM
 
 HANDLERS = (
     voting,
@@ -143,7 +143,7 @@ def reception(desk: Desk) -> Reception:
         async def receive(request: AsyncBoltRequest) -> BoltResponse:
             try:
                 tap = read(request.body, request.context)
-            except taps.MISSHAPEN as error:
+            except interactions.MISSHAPEN as error:
                 return unreadable(error)
             await _arrive(desk, tap, request.context.enterprise_id)
             return await _answer(request.context.ack, desk, tap, handlers.get(tap.name) or otherwise)
@@ -152,10 +152,10 @@ def reception(desk: Desk) -> Reception:
 
     return Reception(
         {
-            "block_actions": by(taps.from_action, ACTIONS),
-            "view_submission": by(taps.from_view, VIEWS),
-            COMMAND: by(taps.from_command, VERBS, otherwise=in_own_words(VERBS)),
-            EVENT: by(taps.from_event, EVENTS),
+            "block_actions": by(interactions.from_action, ACTIONS),
+            "view_submission": by(interactions.from_view, VIEWS),
+            COMMAND: by(interactions.from_command, VERBS, otherwise=in_own_words(VERBS)),
+            EVENT: by(interactions.from_event, EVENTS),
         }
     )
 
@@ -163,9 +163,9 @@ def reception(desk: Desk) -> Reception:
 async def tapped(desk: Desk, body: Payload, received: Payload) -> BoltResponse:
     """A button over HTTP, without Bolt's request and context: hundreds come at once when a vote opens."""
     try:
-        tap = taps.from_action(body, {**received, "team_id": extract_team_id(dict(body))})
+        tap = interactions.from_action(body, {**received, "team_id": extract_team_id(dict(body))})
         enterprise = extract_enterprise_id(dict(body)) if desk.accounts is not None else None
-    except taps.MISSHAPEN as error:
+    except interactions.MISSHAPEN as error:
         return unreadable(error)
     try:
         await _arrive(desk, tap, enterprise)

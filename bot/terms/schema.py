@@ -9,8 +9,8 @@ from typing import Any
 from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue
 from pydantic_core import core_schema
 
-from bot.rules.form import basics
-from bot.rules.form.form import TermsForm
+from bot.rules.schema import basics
+from bot.rules.schema.form import TermsForm
 from bot.terms.bank_holidays import known_names
 from bot.terms.schema_rules import together
 

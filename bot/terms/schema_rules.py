@@ -9,7 +9,7 @@ from typing import Any
 from bot.rules.facts.comparing import Op
 from bot.rules.facts.record import Channel
 from bot.rules.facts.sets import HEADS, VOTES
-from bot.rules.form.duty_slots import NAMED_DUTIES
+from bot.rules.schema.duty_slots import NAMED_DUTIES
 
 Part = dict[str, Any]
 

@@ -10,8 +10,8 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, Literal
 
+from bot.rules.parsing.links import LINK
 from bot.rules.terms.titles import each
-from bot.rules.typed.links import LINK
 from bot.text.clean import clean, cut, escape, one_line
 from bot.text.welsh import PERSON
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
-    from bot.rules.form.blank_slots import Reading
+    from bot.rules.schema.blank_slots import Reading
     from bot.rules.terms.parts import Terms
 
 RESTS_ON = {

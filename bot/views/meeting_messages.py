@@ -21,9 +21,9 @@ from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
-    from bot.views.pieces.blocks import Message
+    from bot.views.components.blocks import Message
 
 Render = Callable[[Any, Mapping[str, object], "Words"], "Message | None"]
 """A brief for the recipient (None: about nothing), the parcel's data, the words -> a message, or nothing to say."""

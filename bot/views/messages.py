@@ -6,6 +6,8 @@ from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
 from bot.views.bodies import changes, channels, handovers, matters, renewal, restored
+from bot.views.components.blocks import Message
+from bot.views.components.both import both
 from bot.views.decisions.result import result
 from bot.views.decisions.translation import read_in
 from bot.views.duties import pages as duty_pages
@@ -18,8 +20,6 @@ from bot.views.meetings import (
 )
 from bot.views.papers import files
 from bot.views.people import mandates, missed, yearly
-from bot.views.pieces.blocks import Message
-from bot.views.pieces.both import both
 from bot.views.votes import (
     abstaining,
     answers,
@@ -38,9 +38,9 @@ from bot.views.votes import (
 )
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.people.seated import Seated
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.services.reminders.digests import DigestBrief
     from bot.text import Words
 

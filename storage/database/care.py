@@ -33,9 +33,9 @@ class State:
 
 def state_at(url: str) -> State:
     """Ask a database about itself. What SQLAlchemy raises: it is not reached."""
-    from storage.database import server_line, sqlite_file  # noqa: PLC0415  the driver that it takes, and no other
+    from storage.database import server_connection, sqlite_file  # noqa: PLC0415  the driver that it takes, and no other
 
-    kind = sqlite_file if make_url(url).get_backend_name() == "sqlite" else server_line
+    kind = sqlite_file if make_url(url).get_backend_name() == "sqlite" else server_connection
     database = kind.open_database(url)
     try:
         return _state_of(database)

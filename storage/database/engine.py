@@ -9,7 +9,7 @@ from typing import Any, Protocol, TypeVar
 
 from sqlalchemy import Engine as Database
 
-from storage.database.link import Link
+from storage.database.connection import Link
 
 R = TypeVar("R")
 Work = Callable[[Link], R]

@@ -12,8 +12,8 @@ from typing import Any
 import psycopg
 from sqlalchemy import event
 
+from storage.database.connection import Link
 from storage.database.engine import Engine
-from storage.database.link import Link
 from storage.database.sqlite import SqliteEngine
 
 Fault = Callable[[Engine], AbstractAsyncContextManager[None]]

@@ -7,8 +7,8 @@ from functools import cache
 from sqlalchemy import Integer, bindparam, select, true
 
 from storage import tables as t
-from storage.database.link import Prepared
-from storage.database.reading import among
+from storage.database.batch_reads import among
+from storage.database.connection import Prepared
 
 
 @cache

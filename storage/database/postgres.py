@@ -16,12 +16,12 @@ from psycopg import errors
 from sqlalchemy import PoolProxiedConnection, String, func, select
 
 from storage.columns import Instant
+from storage.database.connection import Link, Prepared
+from storage.database.deferred_writes import LateLink
 from storage.database.engine import STOP_WITHIN, R, Work
 from storage.database.failures import ForgetfulError, NotStoredError
-from storage.database.far_reading import FarLink
-from storage.database.late import LateLink
-from storage.database.link import Link, Prepared
-from storage.database.server_line import READERS, THREADS, open_database
+from storage.database.pipelined_reads import FarLink
+from storage.database.server_connection import READERS, THREADS, open_database
 
 ATTEMPTS, TRY_SECONDS = 8, 10.0
 """How often an act is tried at most, and until when it is begun again where the server was lost."""

@@ -19,13 +19,13 @@ from typing import Any, NamedTuple
 from sqlalchemy import PoolProxiedConnection, bindparam, select, update
 
 from storage import tables as t
+from storage.database.batch_reads import ReadingLink
+from storage.database.connection import Link, Prepared
 from storage.database.engine import STOP_WITHIN, R, Work, resolve
 from storage.database.failures import NotStoredError
+from storage.database.group_commit import Seen, TogetherLink
 from storage.database.journal import Journal
-from storage.database.link import Link, Prepared
-from storage.database.reading import ReadingLink
 from storage.database.sqlite_file import PATIENCE_MS, open_database
-from storage.database.together import Seen, TogetherLink
 
 BATCH = 64
 """Acts that share a commit, at most."""

@@ -10,11 +10,11 @@ from typing import Any
 from sqlalchemy import bindparam, insert, literal_column, select
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import Checkpoint
 from storage.proof.phrases import phrase
 from storage.queries.log import EVENTS, Logging
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 CHECKPOINTS = Shelf(Checkpoint, t.Checkpoints, by="size")
 _c, _e = CHECKPOINTS.table.c, EVENTS.table.c

@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import Table, Text, and_, bindparam, delete, func, insert, select, type_coerce, update
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.proof.showing import Showing
 from storage.queries.outbox import AGAIN
 from storage.tables.base import METADATA

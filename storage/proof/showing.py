@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator
 from sqlalchemy import bindparam, literal_column, select
 
 from storage import tables as t
-from storage.database.link import Prepared
-from storage.database.reading import among, listed
+from storage.database.batch_reads import among, listed
+from storage.database.connection import Prepared
 from storage.proof.checkpoints import Checking
 from storage.queries.log import EVENTS
 

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import bindparam
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts.around_meetings import (
     Chairing,
     Denial,
@@ -24,7 +24,7 @@ from storage.facts.around_meetings import (
 from storage.facts.meetings import Invitation
 from storage.queries.meetings import INVITATIONS, Gathering, of_meeting
 from storage.queries.outcomes import MEETINGS
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 MOVINGS, CHANGES = Shelf(Moving, t.Movings), Shelf(InvitationChange, t.InvitationChanges)
 PASSES, NIL_RETURNS = Shelf(Pass, t.Passes), Shelf(NothingDeclared, t.NilReturns)

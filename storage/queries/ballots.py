@@ -8,10 +8,10 @@ from typing import Any
 from sqlalchemy import bindparam, text, union_all, update
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import CastBallotFact
 from storage.queries.decisions import Deciding
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 BALLOTS = Shelf(CastBallotFact, t.Ballots)
 _table = t.table_of(t.Ballots)

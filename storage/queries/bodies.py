@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import bindparam, delete, or_
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import Body, Person
 from storage.facts.between import ParentNamed, SentUp
 from storage.facts.bodies import (
@@ -22,7 +22,7 @@ from storage.facts.bodies import (
     Version,
 )
 from storage.queries.people import BODIES, PEOPLE, Peopled
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 DRAFTS, VERSIONS, APPOINTMENTS, CONTACTS = (
     Shelf(Draft, t.Drafts),

@@ -10,10 +10,10 @@ from typing import Any
 from sqlalchemy import and_, bindparam, case, delete, func, literal_column, or_, select, update
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts.practices import Practice
 from storage.queries.log import EVENTS, Logging
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 _events, _outbox = EVENTS.table.c, t.table_of(t.Outbox)
 _LAST = Prepared(

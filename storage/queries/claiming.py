@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import Select, and_, bindparam, case, exists, func, literal_column, or_, select, tuple_, update
 
-from storage.database.link import Link, Prepared
+from storage.database.connection import Link, Prepared
 from storage.facts import Parcel
 from storage.queries.outbox import PENDING, TABLE
 

@@ -12,12 +12,12 @@ from bot.rules.terms.by_class import as_for
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.titles import Title
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.batch_reads import among, listed
+from storage.database.connection import Prepared
 from storage.database.newest import newest
-from storage.database.reading import among, listed
 from storage.facts import Decision, DecisionState, Elector
 from storage.queries.people import Peopled
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 DECISIONS = Shelf(Decision, t.Decisions)
 _table, _electors, _counters = map(t.table_of, (t.Decisions, t.Electors, t.Counters))

@@ -8,10 +8,10 @@ from datetime import date, datetime
 from sqlalchemy import bindparam, or_, select
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts.digests import Reminder, Shown, Standing, ToldLine
-from storage.queries.next_look import Looking
-from storage.queries.shelf import Shelf
+from storage.queries.next_check import Looking
+from storage.queries.row_mapper import Shelf
 from storage.tables.digests import Reminders, ToldLines
 
 REMINDERS, LINES = Shelf(Reminder, Reminders, by="number"), Shelf(ToldLine, ToldLines, by="number")

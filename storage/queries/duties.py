@@ -7,15 +7,15 @@ from typing import Any
 
 from sqlalchemy import bindparam, select, text
 
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts.duties import DutyDone
 from storage.facts.matters import Marked, SubGroup
 from storage.facts.meetings import ActionPoint, Sitting
 from storage.facts.petitions import Backing, Petition
 from storage.queries.meetings import ACTIONS, SITTINGS
 from storage.queries.outcomes import MEETINGS
+from storage.queries.row_mapper import Shelf
 from storage.queries.scope import Scope
-from storage.queries.shelf import Shelf
 from storage.tables.duties import DutiesDone
 from storage.tables.matters import Marks, SubGroups
 from storage.tables.petitions import Backings, Petitions

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import bindparam, select
 
 from storage import tables as t
-from storage.database.link import Link, Prepared
+from storage.database.connection import Link, Prepared
 from storage.facts import Consent, Parcel
 from storage.facts.feeds import Feed
 from storage.facts.issued import Issued, Letterhead
@@ -19,7 +19,7 @@ from storage.queries.around_meetings import MOVINGS, AroundMeetings
 from storage.queries.claiming import parcel_of
 from storage.queries.meetings import AGREEMENTS
 from storage.queries.outcomes import MEETINGS, Following
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 FEEDS = Shelf(Feed, t.Feeds)
 _f = FEEDS.table.c

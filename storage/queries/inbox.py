@@ -11,7 +11,7 @@ from sqlalchemy import bindparam, delete, insert, select
 
 from bot.rules.facts.findings import Refusal
 from storage import tables as t
-from storage.database.link import Link, Prepared
+from storage.database.connection import Link, Prepared
 from storage.facts import Act
 
 C = TypeVar("C")

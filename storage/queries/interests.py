@@ -10,10 +10,10 @@ from sqlalchemy import bindparam, insert, select
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import Confirms
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts.interests import Confirmation, Interest, InterestEnd, ItemConflict, Round
 from storage.queries.log import Logging
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 INTERESTS, ROUNDS, CONFIRMATIONS, ITEM_CONFLICTS = (
     Shelf(Interest, t.Interests),

@@ -15,12 +15,12 @@ from sqlalchemy import bindparam, insert, select, update
 
 from storage import tables as t
 from storage.canonical import encode, moment, plain
+from storage.database.connection import Link, Prepared
 from storage.database.failures import FrozenError
-from storage.database.link import Link, Prepared
 from storage.facts import AuditEvent
 from storage.queries.audit import VERSION, genesis, leaf_hash
 from storage.queries.outcomes import Following
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 REFUSED = ":refused"
 """How the type of an event ends that tells of a refusal."""

@@ -8,11 +8,11 @@ from typing import Any
 from sqlalchemy import bindparam, select, text, update
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts.acting import Mandate, MandateKind, ProxyVote
 from storage.queries.ballots import tapped
 from storage.queries.offers import Offering
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 MANDATES, PROXY_VOTES = Shelf(Mandate, t.Mandates), Shelf(ProxyVote, t.ProxyVotes)
 _m, _v, _bodies = MANDATES.table.c, PROXY_VOTES.table.c, t.table_of(t.Bodies)

@@ -10,11 +10,11 @@ from sqlalchemy import bindparam, or_, select, text
 
 from bot.rules.terms.titles import Title
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import ActionPoint, AgendaItem, Agreement, Correction, Invitation, Meeting, Presence, Sitting, Tabled
 from storage.facts.meetings import PresenceState
 from storage.queries.outcomes import MEETINGS, Following
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 SITTINGS = Shelf(Sitting, t.Sittings, by="meeting")
 ITEMS = Shelf(AgendaItem, t.AgendaItems)

@@ -8,11 +8,11 @@ from sqlalchemy import bindparam, select, text, union_all
 
 from bot.rules.facts.record import Ruling
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import Conflict, Decision, LodgedProxy, Nomination, OfferState
 from storage.queries.ballots import BALLOTS, Voting
 from storage.queries.decisions import DECISIONS
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 CONFLICTS, NOMINATIONS, PROXIES = (
     Shelf(Conflict, t.Conflicts),

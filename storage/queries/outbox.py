@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import Table, and_, bindparam, case, literal_column, or_, select, text, update
 
 from storage import tables as t
-from storage.database.link import Link, Prepared
+from storage.database.connection import Link, Prepared
 from storage.facts import Parcel
 from storage.tables.ledger import ASKING
 

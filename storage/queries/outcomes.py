@@ -7,11 +7,11 @@ from datetime import datetime
 from sqlalchemy import bindparam, select, text, union_all
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import Meeting, Ratification, Signature
 from storage.facts.earlier import EarlierDecision
 from storage.queries.mandates import Mandating
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 SIGNATURES = Shelf(Signature, t.Signatures, by="decision")
 MEETINGS = Shelf(Meeting, t.Meetings)

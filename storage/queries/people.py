@@ -12,10 +12,10 @@ from sqlalchemy import bindparam, delete, select
 
 from storage import tables as t
 from storage.canonical import canonical
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import Body, Person
+from storage.queries.row_mapper import Shelf
 from storage.queries.scope import Scope
-from storage.queries.shelf import Shelf
 
 if TYPE_CHECKING:
     from datetime import datetime

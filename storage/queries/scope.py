@@ -13,10 +13,10 @@ from sqlalchemy import bindparam, select
 
 from bot.rules.terms.titles import Title
 from storage import tables as t
-from storage.database.link import Link, Prepared
-from storage.database.reading import among, listed
+from storage.database.batch_reads import among, listed
+from storage.database.connection import Link, Prepared
 from storage.facts import Act
-from storage.queries.shelf import Shelf
+from storage.queries.row_mapper import Shelf
 
 F = TypeVar("F")
 _CROCKFORD = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ" * 8

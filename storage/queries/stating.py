@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import bindparam, select, text, union_all, update
 
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts.guidance import Guidance
 from storage.facts.money import Budget, Funding
 from storage.facts.proposals import Proposal
 from storage.facts.stating import MoneyWord, RecordedVote, Statement, Step
+from storage.queries.row_mapper import Shelf
 from storage.queries.scope import Scope
-from storage.queries.shelf import Shelf
 
 if TYPE_CHECKING:
     from storage.facts.decisions import Decision

@@ -11,7 +11,7 @@ from time import perf_counter
 
 from sqlalchemy import Connection, text
 
-from bot.sweep import sweep
+from bot.jobs import sweep
 from tests.databases import postgres_url, sqlite_url
 from tests.services.reminded import give
 from tests.services.world import PEOPLE, World

@@ -11,8 +11,8 @@ from time import perf_counter
 
 from sqlalchemy import Connection, literal, select, text
 
+from bot.jobs import sweep
 from bot.services.duties.home import HomeQuery, home_of
-from bot.sweep import sweep
 from storage.tables import METADATA
 from tests.bench.sweep import _moment, _resident, _round
 from tests.databases import postgres_url, sqlite_url

@@ -13,14 +13,14 @@ from urllib.parse import parse_qs, urlsplit
 from sqlalchemy import select
 
 from bot.app import tune_python
-from bot.services.briefs.register import RegisterQuery, register
+from bot.jobs import sweep
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.read_models.register import RegisterQuery, register
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
-from bot.sweep import sweep
 from storage import tables as t
 from tests.bench.slow_line import slow_line
 from tests.databases import postgres_url, sqlite_url

@@ -6,7 +6,7 @@ from datetime import date, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from bot.rehearsal.errors import DeskError
+from bot.slack_simulator.errors import DeskError
 from tests.stories.theatre import Theatre, shown
 from tests.views.reading import read
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from bot.delivery import outbox as delivery
-from bot.delivery import pace
+from bot.delivery import rate_limit
 from tests.clauses.room import Room
 from tests.clauses.rows import Row, rows_of
 from tests.databases import sqlite_url
@@ -51,7 +51,7 @@ def outcomes(body: str, shared: Path) -> dict[str, str]:
             "AT_A_STRETCH": 1e6,
             "REDRAWN": 10**6,
         }  # a year in a minute is more than Slack takes
-        with patch.multiple(pace, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
+        with patch.multiple(rate_limit, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
             found |= asyncio.run(_play(body, shared))
     finally:
         part = told.with_suffix(".part")

@@ -134,12 +134,12 @@ def test_every_setting_is_documented_with_what_it_is_unless_set():
 
 
 def test_every_web_address_is_served_and_every_one_that_is_served_is_promised():
-    files = (ROOT / "bot/app.py", ROOT / "bot/handlers/personal/feed_addresses.py", *(ROOT / "bot/site").glob("*.py"))
-    files += (ROOT / "bot/installing/door.py",)
+    files = (ROOT / "bot/app.py", ROOT / "bot/handlers/personal/feed_addresses.py", *(ROOT / "bot/web").glob("*.py"))
+    files += (ROOT / "bot/oauth/routes.py",)
     sources = "".join(path.read_text("utf-8") for path in files)
     served = {
         path for path in re.findall(r'"(/[a-z][\w/.{}]*)"', sources) if not path.startswith(("/rehearsal", "/oauth"))
     }
     named = [one for one in quoted() if re.match(r"/(?!quorate\b|invite\b|etc/|var/)", one.said)]
-    no([one for one in named if one.said not in served], "bot/site serves no such address:")
+    no([one for one in named if one.said not in served], "bot/web serves no such address:")
     assert served <= cells(DOCS / "compatibility.md", 1), "docs/compatibility.md lists each address"

@@ -13,8 +13,8 @@ from bot.cases.form import DecisionCase
 from bot.rules.conduct.consulting import unconsulted
 from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.conduct.support import enough_ask
-from bot.rules.form.form import TermsForm
-from bot.rules.form.slots import ChannelForm, QuorumForm
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.slots import ChannelForm, QuorumForm
 from bot.rules.terms.by_class import as_for
 from bot.rules.terms.reading import read_terms
 from bot.rules.terms.supporting import MEETING, STOP, VOTE

@@ -9,7 +9,7 @@ import pytest
 from bot.cases.act_form import ActCase, OpenWith
 from bot.cases.acts import act
 from bot.rules.conduct.meetings import may_call_meeting
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Choice, Record
 from bot.rules.lint.run import lint
 from bot.rules.terms.reading import TermsError, read_terms

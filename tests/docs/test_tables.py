@@ -12,15 +12,15 @@ import yaml
 from bot.cases import act_form, form
 from bot.cli import adopt_form
 from bot.handlers import VERBS
-from bot.rehearsal.weather import PRESETS
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.sets import HEADS, VOTES
-from bot.rules.form.basics import Slot
-from bot.rules.form.duty_slots import NAMED_DUTIES
-from bot.rules.form.form import TermsForm
-from bot.site.metrics import Metrics
+from bot.rules.schema.basics import Slot
+from bot.rules.schema.duty_slots import NAMED_DUTIES
+from bot.rules.schema.form import TermsForm
+from bot.slack_simulator.fault_injection import PRESETS
 from bot.text.catalogue import source
-from bot.views.pieces.help import IN_WELSH
+from bot.views.components.help import IN_WELSH
+from bot.web.metrics import Metrics
 from tests.bench.__main__ import SECTIONS
 from tests.docs.pages import PAGES, ROOT, cells, found, no, prose, quoted, text_of
 
@@ -54,9 +54,9 @@ def _labels():
     """What stands on buttons, ours and those of the rehearsal's page, as patterns; names that are filled in are any."""
     catalogue = source("en")
     shown = re.findall(r"^button-[\w-]+ = (.+)$", catalogue, re.MULTILINE)
-    for page in (ROOT / "bot/rehearsal/page").rglob("*.html"):
+    for page in (ROOT / "bot/slack_simulator/page").rglob("*.html"):
         shown += re.findall(r">\s*([^<>]+?)\s*<", page.read_text("utf-8"))
-    moments = (ROOT / "bot/services/briefs/register.py").read_text("utf-8")
+    moments = (ROOT / "bot/services/read_models/register.py").read_text("utf-8")
     shown += re.findall(r'label=f"([^"{]+)', moments)
     return re.compile("|".join(".+".join(map(re.escape, re.split(r"\{[^}]*\}", label))) for label in set(shown)))
 
@@ -71,7 +71,7 @@ def test_every_slot_of_terms_is_documented_and_no_other():
     page, known = DOCS / "terms-reference.md", _fields(*_forms(Slot)) - {"blank"}
     assert known - {one.said for one in quoted(page)} == set(), "enter it in docs/terms-reference.md"
     allowed = {*known, *HEADS, *VOTES, "meeting", "remote", "urgent"}
-    assert cells(page, 0) - allowed == set(), "the first column names slots of bot/rules/form"
+    assert cells(page, 0) - allowed == set(), "the first column names slots of bot/rules/schema"
     assert {*TermsForm.model_fields} <= cells(page, 0) | {"meetings", "duties", "ladder"}
     assert {*HEADS, *VOTES} <= {one.said for one in quoted(page)}, "and what a rule can count"
 

@@ -12,7 +12,7 @@ import pytest
 
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.record import EDITION, FIRST, SECOND, Ballot, Channel, Choice, Record
 from bot.rules.terms.reading import canonical, read_terms
 from bot.terms.strict_yaml import read_yaml

@@ -9,9 +9,9 @@ from datetime import timedelta
 import aiohttp
 from aiohttp import web
 
-from bot.rehearsal import Rehearsal
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
+from bot.slack_simulator import Rehearsal
 from storage import tables as t
 from storage.facts import Act
 from storage.store import open_store

@@ -16,7 +16,7 @@ from bot.rules.facts.record import Channel
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import Act
 from storage.store import Store
 from tests.bench import SECRET, TEAM

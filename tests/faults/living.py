@@ -19,8 +19,8 @@ from bot.app import Quorate
 from bot.clock import Clock
 from bot.delivery import outbox as delivery
 from bot.logs import set_up_logs
-from bot.running import LAST_SECONDS, Told
 from bot.settings import Settings
+from bot.shutdown import LAST_SECONDS, Told
 from storage import store
 from storage.database import sqlite
 from tests.bench import SECRET

@@ -16,9 +16,9 @@ from bot.app import CALL_SECONDS
 from bot.clock import Clock
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient
-from bot.rehearsal import Rehearsal
+from bot.slack_simulator import Rehearsal
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import Act
 from storage.store import Store, open_store
 from tests.bench import SECRET

@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from urllib.parse import unquote_plus
 
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.read_models.explanation import VerifyQuery, verify
 from storage import tables as t
 from storage.facts import Act
 from storage.store import open_store

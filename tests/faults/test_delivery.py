@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 
 from bot.delivery import outbox as delivery
-from bot.delivery import pace, sending
+from bot.delivery import rate_limit, sending
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
@@ -28,10 +28,10 @@ STORM = (
 @pytest.fixture
 def hurried(monkeypatch):
     """As many messages a second as there is time for: what is proved is who gets what, not how fast."""
-    monkeypatch.setattr(pace, "A_SECOND", 5000.0)
-    monkeypatch.setattr(pace, "AT_A_STRETCH", 5000.0)
+    monkeypatch.setattr(rate_limit, "A_SECOND", 5000.0)
+    monkeypatch.setattr(rate_limit, "AT_A_STRETCH", 5000.0)
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
-    monkeypatch.setattr(pace, "MANY_ACTS_A_SECOND", 10**6)
+    monkeypatch.setattr(rate_limit, "MANY_ACTS_A_SECOND", 10**6)
 
 
 def _where(kind, tmp_path):
@@ -92,7 +92,7 @@ async def test_a_message_is_found_again_though_many_others_have_come_behind_it(t
 
 
 async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(tmp_path, monkeypatch):
-    monkeypatch.setattr(pace, "LULL_SECONDS", 0.05)
+    monkeypatch.setattr(rate_limit, "LULL_SECONDS", 0.05)
     async with post_office(sqlite_url(tmp_path)) as office:
         since = office.slack.world.clock()
         taken, real = [], office.store.claim
@@ -103,7 +103,7 @@ async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(tmp_path, m
             return found
 
         monkeypatch.setattr(office.store, "claim", claim)
-        office.store.under_way = pace.MANY_AT_ONCE
+        office.store.under_way = rate_limit.MANY_AT_ONCE
         await office.post(*[(f"k{n}", person) for n, person in enumerate(PEOPLE)])
         await office.idle()
         office.store.under_way = 0
@@ -211,12 +211,12 @@ def _vote(office, who):
 
 def test_a_quiet_moment_between_many_acts_is_no_pause():
     store = SimpleNamespace(acts=0, under_way=0)
-    carrier = pace.Pace(store, lambda: False)
+    carrier = rate_limit.Pace(store, lambda: False)
     at = 100.0
     assert not carrier._busy(at)
     for _ in range(4):
-        at, store.acts = at + pace.LULL_SECONDS, store.acts + 100
+        at, store.acts = at + rate_limit.LULL_SECONDS, store.acts + 100
         assert carrier._busy(at)
         assert carrier._busy(at + 0.001)
-    at += pace.LULL_SECONDS
+    at += rate_limit.LULL_SECONDS
     assert not carrier._busy(at)

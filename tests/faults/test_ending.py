@@ -13,7 +13,7 @@ import psycopg
 import pytest
 from aiohttp import web
 
-from bot.running import GAVE_UP
+from bot.shutdown import GAVE_UP
 from storage import tables as t
 from storage.store import open_store
 from tests.bench import PEOPLE, SECRET, TEAM

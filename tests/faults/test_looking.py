@@ -10,7 +10,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.delivery import sending
 from bot.delivery.sending import Lease, Sender, TooLateError
-from bot.views.pieces.blocks import Message
+from bot.views.components.blocks import Message
 from tests.databases import postgres_url, sqlite_url
 from tests.faults.post_office import PEOPLE, post_office
 

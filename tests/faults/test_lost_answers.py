@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot import app
-from bot.delivery import unsent
+from bot.delivery import retries
 from storage import tables as t
 from tests.databases import sqlite_url
 from tests.faults.crashing import Crashing, posts
@@ -52,7 +52,7 @@ async def test_the_result_and_the_signature_request_come_once_though_every_answe
 
 async def test_what_slack_takes_long_after_we_gave_up_waiting_is_one_message(tmp_path, monkeypatch):
     monkeypatch.setattr(app, "CALL_SECONDS", 1.5)
-    monkeypatch.setattr(unsent, "LINGER_SECONDS", 5.0)
+    monkeypatch.setattr(retries, "LINGER_SECONDS", 5.0)
     async with open_theatre(sqlite_url(tmp_path)) as theatre:
         await _idle(theatre.demo.bot.store)
         since = theatre.slack.world.clock()

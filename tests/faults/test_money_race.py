@@ -10,9 +10,9 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.closing import Closed, CloseDecision, close_decision
 from bot.services.decisions.money import MoneySaid, SayMoney, say_money
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from storage.facts import Act
 from tests.faults.test_race import Track, patient, track

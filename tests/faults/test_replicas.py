@@ -9,9 +9,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.rehearsal import Rehearsal
-from bot.services.briefs.explanation import VerifyQuery, verify
-from bot.sweep import sweep
+from bot.jobs import sweep
+from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.slack_simulator import Rehearsal
 from storage import tables as t
 from storage.facts import Act, DecisionState
 from storage.store import open_store

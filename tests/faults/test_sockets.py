@@ -11,9 +11,9 @@ from slack_bolt.async_app import AsyncAck, AsyncApp
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.logs import _grave_or_ours
-from bot.rehearsal import Rehearsal
-from bot.rehearsal.sockets import Sockets
-from bot.site.slack_socket import Line
+from bot.slack_simulator import Rehearsal
+from bot.slack_simulator.sockets import Sockets
+from bot.web.slack_socket import Line
 from tests.patience import until
 
 EVENT = {"type": "event_callback", "team_id": "T1", "event_id": "Ev1", "event": {"type": "user_change", "user": {}}}

@@ -8,7 +8,7 @@ import re
 import pytest
 
 from bot.delivery import outbox as delivery
-from bot.delivery import unsent
+from bot.delivery import retries
 from storage import tables as t
 from tests.databases import sqlite_url
 from tests.faults.knocking import rows
@@ -46,7 +46,7 @@ async def test_what_slack_will_never_take_is_told_to_an_officer_and_holds_up_nob
 async def test_a_message_that_we_cannot_draw_is_set_aside_and_the_officer_and_the_log_have_the_same_number(
     tmp_path, monkeypatch, capfd
 ):
-    monkeypatch.setattr(unsent, "FAULTY_TRIES", 2)
+    monkeypatch.setattr(retries, "FAULTY_TRIES", 2)
     async with post_office(sqlite_url(tmp_path)) as office:
         await office.post(("poisoned", CHANNEL), kind="no-such-kind")
         await office.post(("after", CHANNEL))
@@ -63,7 +63,7 @@ async def test_a_message_that_we_cannot_draw_is_set_aside_and_the_officer_and_th
 
 
 async def test_a_fault_in_what_a_message_is_about_holds_up_no_other_message_to_the_same_channel(tmp_path, monkeypatch):
-    monkeypatch.setattr(unsent, "FAULTY_TRIES", 2)
+    monkeypatch.setattr(retries, "FAULTY_TRIES", 2)
     real = delivery.facts_of
 
     async def stumble(store, parcel):
@@ -83,7 +83,7 @@ async def test_a_fault_in_what_a_message_is_about_holds_up_no_other_message_to_t
 
 @pytest.mark.parametrize("code", ["token_revoked", "account_inactive", "missing_scope"])
 async def test_while_slack_takes_nothing_from_the_app_all_that_is_owed_waits(tmp_path, monkeypatch, code):
-    monkeypatch.setattr(unsent, "SHUT_SECONDS", 0.3)
+    monkeypatch.setattr(retries, "SHUT_SECONDS", 0.3)
     async with post_office(sqlite_url(tmp_path)) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="error", code=code, count=4)
@@ -100,8 +100,8 @@ async def test_a_message_that_waits_for_long_is_told_to_an_officer_if_slack_take
     tmp_path, monkeypatch, takes_others
 ):
     async with post_office(sqlite_url(tmp_path)) as office:
-        monkeypatch.setattr(unsent, "LATE_AFTER", 1)
-        monkeypatch.setattr(unsent, "TAKES_OTHERS_SECONDS", 60.0 if takes_others else 0.0)
+        monkeypatch.setattr(retries, "LATE_AFTER", 1)
+        monkeypatch.setattr(retries, "TAKES_OTHERS_SECONDS", 60.0 if takes_others else 0.0)
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="server_error", status=503, count=1)
         await office.post(("n", PEOPLE[0]))

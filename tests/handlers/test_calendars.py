@@ -6,13 +6,13 @@ import json
 
 import pytest
 
-from bot.handlers.desk.desk import Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Desk
+from bot.handlers.core.interactions import Tap
 from bot.handlers.meetings import dates
 from bot.handlers.personal import calendars
 from bot.handlers.personal.feed_addresses import digest_of
-from bot.rehearsal.blocks.surfaces import check_view
 from bot.services.reminders.calendars import opens
+from bot.slack_simulator.blocks.surfaces import check_view
 from tests.services.settled import settled
 from tests.services.world import CHANNEL, PEOPLE, STRANGER
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.choices import apart, plainly
-from bot.handlers.desk.desk import as_slack_knows_it
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.choices import apart, plainly
+from bot.handlers.core.context import as_slack_knows_it
+from bot.handlers.core.interactions import Tap
 from storage.facts import Act
 
 

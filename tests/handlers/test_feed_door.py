@@ -14,7 +14,7 @@ from bot.handlers.personal.feed_addresses import PATH, address, digest_of, new_s
 from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, stop_feed
-from bot.site.calendar_feeds import FeedDoor
+from bot.web.calendar_feeds import FeedDoor
 from tests.services.meeting_world import HELD, LEAD, called
 from tests.services.meetings.test_meetings import group
 from tests.services.settled import settled

@@ -18,9 +18,9 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from slack_bolt.response import BoltResponse
 
-from bot.site import slack_http as front_door
-from bot.site.server import listen, numbered
-from bot.site.slack_http import MOST_BYTES, FrontDoor
+from bot.web import slack_http as front_door
+from bot.web.server import listen, numbered
+from bot.web.slack_http import MOST_BYTES, FrontDoor
 from tests.patience import PATIENCE
 
 SECRET = "a-signing-secret-for-tests"
@@ -214,7 +214,7 @@ async def test_who_begins_a_body_and_never_ends_it_is_not_waited_for(door, monke
 @given(raw=st.binary(max_size=300), stamp=st.text(alphabet="0123456789-+. e", max_size=14), sign=st.booleans())
 def test_no_bytes_make_the_door_fall_over(raw, stamp, sign):
     """The parser alone, as the door calls it: anything signed gives a mapping or None, never an error."""
-    from bot.site.slack_http import _parse
+    from bot.web.slack_http import _parse
 
     for kind in ("application/json", "application/x-www-form-urlencoded", ""):
         body = _parse(b"payload=" + raw if sign else raw, kind)

@@ -11,13 +11,13 @@ import structlog
 from aiohttp import web
 
 from bot import handlers
-from bot.handlers.desk.incidents import logged
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.incidents import logged
+from bot.handlers.core.interactions import Tap
 from bot.logs import set_up_logs
-from bot.rehearsal.errors import DeskError
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.site.server import listen, numbered
+from bot.slack_simulator.errors import DeskError
+from bot.web.server import listen, numbered
 from storage.facts import Act
 from tests.databases import sqlite_url
 from tests.stories.theatre import CHANNEL, open_theatre

@@ -16,7 +16,7 @@ from bot.rules.facts.record import Channel
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.settings import Settings
-from bot.site.metrics import MOST_CLAUSES, Metrics
+from bot.web.metrics import MOST_CLAUSES, Metrics
 from storage.facts import Act
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import click, lines

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from bot.handlers.desk.desk import Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Desk
+from bot.handlers.core.interactions import Tap
 from storage.facts import Act
 
 

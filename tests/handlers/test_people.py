@@ -10,9 +10,9 @@ import pytest
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from bot.handlers.desk import slack_people as people
-from bot.handlers.desk.desk import Desk
-from bot.handlers.desk.slack_people import get_to_know, get_to_know_everybody, read_person
+from bot.handlers.core import slack_people as people
+from bot.handlers.core.context import Desk
+from bot.handlers.core.slack_people import get_to_know, get_to_know_everybody, read_person
 from bot.services.bodies.known_people import PersonQuery, is_known
 from storage.facts import Act, PersonKind
 from storage.store import open_store

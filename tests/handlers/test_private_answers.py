@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.handlers import ACTIONS, VERBS
-from bot.views.pieces.help import IN_WELSH
+from bot.views.components.help import IN_WELSH
 from tests.databases import sqlite_url
 from tests.stories.test_acting import card_of, opens_another
 from tests.stories.theatre import CHANNEL, open_theatre

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.handlers import VERBS
-from bot.handlers.desk.naming import in_own_words
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import in_own_words
 from bot.text import words
-from bot.views.pieces.help import IN_WELSH
+from bot.views.components.help import IN_WELSH
 from storage.facts import Act
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 import aiohttp
 from aiohttp import web
 
-from bot.rehearsal import Rehearsal
+from bot.slack_simulator import Rehearsal
 from tests.bench import SECRET
 
 

@@ -12,11 +12,11 @@ from sqlalchemy import select
 from yarl import URL
 
 from bot.app import Quorate
-from bot.installing.accounts import AbsentError
-from bot.installing.vault import Tokens, Vault, WrongKeyError
+from bot.oauth.accounts import AbsentError
+from bot.oauth.vault import Tokens, Vault, WrongKeyError
 from bot.settings import Settings
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from tests.bench import SECRET
 from tests.cluster import open_cluster
 from tests.databases import new_database

@@ -13,10 +13,10 @@ import yaml
 
 from bot import manifests
 from bot.app import Quorate
-from bot.checkup import database, workspace
-from bot.checkup.run import doctor
-from bot.rehearsal import Rehearsal
+from bot.doctor import database, workspace
+from bot.doctor.run import doctor
 from bot.settings import Settings
+from bot.slack_simulator import Rehearsal
 from storage.database.care import network_drive
 from storage.store import open_store
 from tests.bench import SECRET
@@ -88,7 +88,7 @@ async def test_what_the_app_lacks_is_named(slack, tmp_path, monkeypatch):
     await store.stop()
     manifest = yaml.safe_load(manifests.manifest_text())
     manifest["oauth_config"]["scopes"]["bot"] = ["chat:write", "commands", "files:read", "channels:read", "groups:read"]
-    from bot.rehearsal.workspace.manifest import read_manifest
+    from bot.slack_simulator.workspace.manifest import read_manifest
 
     slack.stage.manifest = read_manifest(manifest)
     slack.world.channels["C0CLUSTER"].members.pop(slack.world.app.bot_user)

@@ -18,8 +18,8 @@ from bot.services.record.restored import AcceptLoss, LossAccepted, accept_loss
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.settings import Settings, SettingsError, read_settings, settings_with
 from storage import tables as t
+from storage.database.connection import Prepared
 from storage.database.failures import FrozenError
-from storage.database.link import Prepared
 from storage.facts import Act
 from storage.store import open_store
 from tests.cluster import open_cluster

@@ -12,7 +12,7 @@ from slack_bolt.app.async_app import AsyncApp
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.rehearsal import Rehearsal
+from bot.slack_simulator import Rehearsal
 
 PATIENCE = 60.0
 WORKSPACE = {

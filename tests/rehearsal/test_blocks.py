@@ -2,8 +2,8 @@ import copy
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
-from bot.rehearsal.errors import SlackError
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.slack_simulator.errors import SlackError
 from tests.rehearsal.conftest import button, field_block, modal, section
 
 

@@ -4,7 +4,7 @@ import json
 import pytest
 from slack_sdk.signature import SignatureVerifier
 
-from bot.rehearsal.errors import DeskError
+from bot.slack_simulator.errors import DeskError
 from tests.rehearsal.conftest import button, section
 
 

@@ -1,6 +1,6 @@
 import pytest
 
-from bot.rehearsal.errors import DeskError
+from bot.slack_simulator.errors import DeskError
 from tests.rehearsal.conftest import button, section
 
 

@@ -7,7 +7,7 @@ import pytest
 from slack_bolt.adapter.socket_mode.aiohttp import AsyncSocketModeHandler
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.rehearsal.errors import DeskError
+from bot.slack_simulator.errors import DeskError
 from tests.rehearsal.conftest import PATIENCE, button, client_of, field_block, modal, section, until
 
 

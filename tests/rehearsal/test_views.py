@@ -1,6 +1,6 @@
 import pytest
 
-from bot.rehearsal.workspace.inputs import fill
+from bot.slack_simulator.workspace.inputs import fill
 from tests.rehearsal.conftest import field_block, modal, refused, section
 
 

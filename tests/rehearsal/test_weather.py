@@ -7,8 +7,8 @@ import pytest
 from slack_sdk.errors import SlackApiError
 from slack_sdk.http_retry.builtin_async_handlers import AsyncConnectionErrorRetryHandler
 
-from bot.rehearsal import weather
-from bot.rehearsal.weather import PRESETS, Weather
+from bot.slack_simulator import fault_injection
+from bot.slack_simulator.fault_injection import PRESETS, Weather
 from tests.rehearsal.conftest import client_of, refused, until
 
 
@@ -180,6 +180,6 @@ def test_every_preset_can_be_chosen_and_fair_clears_it(preset):
 
 
 def test_the_page_offers_each_kind_of_weather():
-    page = (Path(weather.__file__).parent / "page/stage/more_weather.js").read_text()
-    kinds = weather.CALL_KINDS | weather.DELIVERY_KINDS | weather.FORM_KINDS
+    page = (Path(fault_injection.__file__).parent / "page/stage/more_weather.js").read_text()
+    kinds = fault_injection.CALL_KINDS | fault_injection.DELIVERY_KINDS | fault_injection.FORM_KINDS
     assert {kind for kind in kinds if f"    {kind}: " not in page} == set()

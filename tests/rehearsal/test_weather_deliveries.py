@@ -3,7 +3,7 @@ import time
 
 import pytest
 
-from bot.rehearsal.errors import DeskError
+from bot.slack_simulator.errors import DeskError
 
 
 def clicks(seen):

@@ -2,7 +2,7 @@ import collections
 
 import pytest
 
-from bot.rehearsal.workspace.reading import WorkspaceError, read_workspace
+from bot.slack_simulator.workspace.reading import WorkspaceError, read_workspace
 from tests.rehearsal.conftest import WORKSPACE
 
 CLUSTER = [

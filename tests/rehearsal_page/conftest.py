@@ -8,7 +8,7 @@ from aiohttp import web
 from playwright.async_api import Page, expect
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.rehearsal import Rehearsal
+from bot.slack_simulator import Rehearsal
 from tests.browsers import NARROW, PATIENCE, WIDE, browser
 from tests.rehearsal_page.app import BEGINS, App
 

@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from bot.rehearsal.desk.guide import Step
+from bot.slack_simulator.frontend.guide import Step
 from tests.rehearsal_page.conftest import NARROW
 
 REFUSED = "You have no vote here. " + "People in attendance may speak, but not vote. " * 4 + "\nAsk for a deputy."

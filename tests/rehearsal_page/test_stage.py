@@ -4,7 +4,7 @@ from zoneinfo import ZoneInfo
 
 from playwright.async_api import expect
 
-from bot.rehearsal.weather import CALL_KINDS, DELIVERY_KINDS, FORM_KINDS
+from bot.slack_simulator.fault_injection import CALL_KINDS, DELIVERY_KINDS, FORM_KINDS
 from tests.rehearsal_page.conftest import BEGINS, NARROW, section
 
 

@@ -12,15 +12,15 @@ from bot.services.bodies.matters import CloseMatter, MarkMatter, close_matter, m
 from bot.services.bodies.parent_naming import NameParent, name_parent
 from bot.services.bodies.publishing import SetPublic, set_public
 from bot.services.bodies.sub_groups import KeepSubGroup, keep_sub_group
-from bot.services.briefs.letterheads import KeepLetterhead, keep_letterhead
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.proposals import Propose, propose
-from bot.services.drafts.drafts import StartDraft, start_draft
 from bot.services.duties.sending_up import SendUp, send_up
+from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.services.meetings.joining import Join, join
 from bot.services.meetings.on_request import AskForMeeting, ask_for_meeting
+from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from bot.services.reminders.calendars import MakeFeed, make_feed
-from bot.services.tables.taking_in import TakeEarlier, take_earlier
+from bot.services.setup.drafts import StartDraft, start_draft
 from tests.services.world import ATTENDING, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, terms_data
 
 CONTACT = {"office": "signatory", "name": "Ann Lee", "email": "ann@example.org", "agreed": "Minute 3"}

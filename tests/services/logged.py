@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from storage.database.link import Link
+from storage.database.connection import Link
 from storage.transaction import Transaction
 
 APART = frozenset(

@@ -5,13 +5,13 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
-from bot.services.briefs.meeting import meeting_brief
 from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, note_self
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
 from storage.facts import ItemKind, PresenceState
 from tests.services.world import PEOPLE
 

@@ -7,10 +7,10 @@ from typing import Any
 
 from sqlalchemy import select
 
+from bot.jobs import sweep
 from bot.services.reminders.digests import DigestQuery, digest
-from bot.sweep import sweep
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import ActionPoint, Person
 from tests.services.world import TEAM, Query
 

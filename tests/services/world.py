@@ -17,14 +17,14 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel, Choice
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.briefs.register import BriefQuery, brief
 from bot.services.decisions.closing import CloseDecision, close_decision
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
+from bot.services.read_models.register import BriefQuery, brief
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.terms.strict_yaml import read_yaml
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import Act, Meeting, Person, PersonKind
 from storage.store import Store, open_store
 

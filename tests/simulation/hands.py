@@ -9,9 +9,9 @@ from datetime import datetime, timedelta
 from random import Random
 from typing import Any
 
-from bot.rehearsal.blocks.elements import elements_of, options_of
-from bot.rehearsal.errors import DeskError
-from bot.views.pieces.help import GROUPS
+from bot.slack_simulator.blocks.elements import elements_of, options_of
+from bot.slack_simulator.errors import DeskError
+from bot.views.components.help import GROUPS
 
 CHANNELS = ("C0CLUSTER", "C0CLUSTER", "C0CLUSTER", "C0PCPG")
 WORDS = ("The boiler is broken.", "We need more nurses", "Ça va? <b> & co")

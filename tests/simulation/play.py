@@ -24,8 +24,8 @@ from structlog.testing import capture_logs
 
 from bot.app import Quorate
 from bot.cli import adopt
-from bot.delivery import outbox, pace
-from bot.site.rehearsal_clock import PATH
+from bot.delivery import outbox, rate_limit
+from bot.web.demo_clock import PATH
 from tests.databases import new_database
 from tests.simulation.beginnings import sit_down, terms_drawn
 from tests.simulation.hands import Hands
@@ -79,7 +79,7 @@ class Told:
 async def live(seed: int, database: str, folder: Path) -> Told:
     """The same seed throws the same dice; who is first where two do something at once is not drawn by it."""
     told, dice = Told(), Random(seed)
-    unpaced = patch.multiple(pace, A_SECOND=1e6, AT_A_STRETCH=1e6, REDRAWN=10**6)
+    unpaced = patch.multiple(rate_limit, A_SECOND=1e6, AT_A_STRETCH=1e6, REDRAWN=10**6)
     unsaid = patch.object(
         logging.getLogger("bot.text.words"), "handle", lambda one: told.wrong.append(one.getMessage())
     )

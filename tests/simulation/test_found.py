@@ -7,9 +7,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rehearsal.blocks.elements import options_of
 from bot.rules.facts.record import Channel
 from bot.services.interests.declarations import DeclareInterest, declare_interest
+from bot.slack_simulator.blocks.elements import options_of
 from tests.databases import sqlite_url
 from tests.services.running.own_terms import stored, verified, where
 from tests.services.world import PEOPLE

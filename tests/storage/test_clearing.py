@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from storage.clearing import ANSWERS_KEPT, AT_ONCE, MESSAGES_KEPT, Clearing
+from storage.cleanup import ANSWERS_KEPT, AT_ONCE, MESSAGES_KEPT, Clearing
 from storage.queries.inbox import today
 from storage.store import open_store
 from tests.storage.acting import BallotIn, Do, act

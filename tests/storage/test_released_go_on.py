@@ -16,14 +16,14 @@ from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandat
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.decisions.signature import Sign, sign
-from bot.services.drafts.activation import AnswerDraft, answer_draft
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AnswerCorrection, answer_correction
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.services.setup.activation import AnswerDraft, answer_draft
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
 from storage.queries.inbox import recall
 from storage.store import open_store

@@ -7,14 +7,14 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 from unittest.mock import patch
 
-from bot.handlers.desk import desk
-from bot.rehearsal.deliveries import Deliveries
+from bot.handlers.core import context
+from bot.slack_simulator.deliveries import Deliveries
 from tests.patience import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.rehearsal import Rehearsal
+    from bot.slack_simulator import Rehearsal
 
 
 @contextmanager
@@ -34,7 +34,7 @@ def each_sent_twice(slack: Rehearsal) -> Iterator[dict[str, list[str]]]:
     Deliveries.send = listening  # type: ignore[method-assign]
     slack.weather.add(on="form", kind="sent_again")
     try:
-        with patch.object(desk, "ANSWER_SECONDS", PATIENCE):  # short of time, a form ends in a plain receipt instead
+        with patch.object(context, "ANSWER_SECONDS", PATIENCE):  # short of time, a form ends in a plain receipt instead
             yield answers
     finally:
         Deliveries.send = send  # type: ignore[method-assign]

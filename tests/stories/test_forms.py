@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rehearsal.errors import DeskError
+from bot.slack_simulator.errors import DeskError
 from tests.databases import sqlite_url
 from tests.examples import each
 from tests.stories.theatre import CHANNEL, open_theatre

@@ -6,7 +6,7 @@ from datetime import datetime
 
 import pytest
 
-from bot.handlers.desk.desk import Desk
+from bot.handlers.core.context import Desk
 from tests.databases import sqlite_url
 from tests.stories.meetings.running import LEAD, begun, fill_in, words
 from tests.stories.theatre import CHANNEL, open_theatre

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.views.pieces import help as helps
+from bot.views.components import help as helps
 from tests.stories.heard import every_act
 from tests.stories.told import TOLD
 

@@ -13,10 +13,10 @@ import aiohttp
 from bot.cli.demo import Demo
 from bot.clock import Clock
 from bot.delivery import outbox as delivery
-from bot.rehearsal import Rehearsal
-from bot.rehearsal.workspace import passes
-from bot.site import rehearsal_clock
-from bot.site.rehearsal_clock import PATH
+from bot.slack_simulator import Rehearsal
+from bot.slack_simulator.workspace import passes
+from bot.web import demo_clock
+from bot.web.demo_clock import PATH
 from tests.patience import PATIENCE, until
 from tests.stories.years import START
 from tests.views.reading import read
@@ -128,6 +128,6 @@ async def _raise_the_curtain(demo: Demo, stack: AsyncExitStack) -> Theatre:
 def _be_patient(slack: Rehearsal, stack: AsyncExitStack) -> None:
     """Slack's three seconds are not what a story is about, nor how soon the clock answers: a busy machine takes longer."""
     slack.deliveries.deadline_seconds = PATIENCE
-    for module, name in ((passes, "TRIGGER_SECONDS"), (rehearsal_clock, "SETTLE_SECONDS")):
+    for module, name in ((passes, "TRIGGER_SECONDS"), (demo_clock, "SETTLE_SECONDS")):
         stack.callback(setattr, module, name, getattr(module, name))
         setattr(module, name, PATIENCE)

@@ -8,8 +8,8 @@ from datetime import date
 import pytest
 from openpyxl import Workbook
 
-from bot.tables.files import LARGEST, UnreadableError, text_of
-from bot.tables.rows import read_rows
+from bot.imports.files import LARGEST, UnreadableError, text_of
+from bot.imports.rows import read_rows
 
 TEXT = "Swydd;Enw\r\nOptometreg;Siân Maddocks\r\n"
 

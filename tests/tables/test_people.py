@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.tables.people import addresses_in, apart, is_nobody, readings
+from bot.imports.people import addresses_in, apart, is_nobody, readings
 
 ANN, BOB = ("Ann Lee", "ann@example.org"), ("Bob Ray", "bob@example.org")
 

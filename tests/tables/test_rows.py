@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.tables.rows import MOST_ROWS, as_text, read_rows, tidied
+from bot.imports.rows import MOST_ROWS, as_text, read_rows, tidied
 
 TWO = (("Lead", "Carys Llewellyn"), ("Dental", "Huw Bevan"))
 

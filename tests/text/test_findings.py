@@ -12,10 +12,10 @@ from bot.cases.answers import record_of
 from bot.cases.form import DecisionCase
 from bot.cases.reading import read_case_file
 from bot.rules.decision.who_counts import NOBODY
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import CODES as RULES
-from bot.rules.outlook.standing import outlook
-from bot.services.acts.codes import CODES as SERVICES
+from bot.rules.forecast.standing import outlook
+from bot.services.common.codes import CODES as SERVICES
 from bot.text import words
 from bot.text.catalogue import catalogue
 from tests.text.written import parsed

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from bot.rules.lint.run import lint
-from bot.services.drafts.drafts import unreadable_text
+from bot.services.setup.drafts import unreadable_text
 from bot.terms.reading import terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.text.catalogue import source

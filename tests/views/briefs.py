@@ -6,9 +6,9 @@ import dataclasses
 
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.rules.outlook.standing import Outlook
-from bot.services.briefs.decision import DecisionBrief, SeatBrief, Via
-from bot.services.briefs.readers import ReaderBrief
+from bot.rules.forecast.standing import Outlook
+from bot.services.read_models.decision import DecisionBrief, SeatBrief, Via
+from bot.services.read_models.readers import ReaderBrief
 from storage.facts import Body, DecisionState, OfferState, Person, Said, StepKind
 from tests.views.handed_in import (
     CLOSES,

@@ -7,18 +7,18 @@ from itertools import chain
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
-from bot.services.briefs.decision import RegisterLine
-from bot.services.briefs.explanation import Explanation
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.duties.names import SETTLED_BY
+from bot.services.read_models.decision import RegisterLine
+from bot.services.read_models.explanation import Explanation
 from bot.services.record.signatories import Naming
 from bot.text import words
+from bot.views.components import pages as pages_views
 from bot.views.decisions import opening_form
 from bot.views.decisions.plain import explanation_lines
 from bot.views.decisions.register import register
 from bot.views.duties.home import home
 from bot.views.messages import RENDER
-from bot.views.pieces import pages as pages_views
 from bot.views.votes import decision_forms, rulings
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState

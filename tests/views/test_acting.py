@@ -6,10 +6,10 @@ import dataclasses
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.services.alternates.overview import MandateLine
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
 from bot.views.duties.home import home
 from bot.views.messages import RENDER

@@ -9,14 +9,14 @@ from datetime import UTC, date, datetime
 import pytest
 from icalendar import Calendar
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
 from bot.services.reminders.calendar_entries import Entry, EntryKind
 from bot.services.reminders.calendars import CalendarBrief, FeedBrief
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
+from bot.views.components import home_pages
 from bot.views.duties import icalendar
 from bot.views.duties.calendar_lines import called
 from bot.views.duties.calendars import address, calendar
-from bot.views.pieces import home_pages
 from tests.views import briefs as b
 from tests.views.reading import buttons
 from tests.views.test_safe import HOSTILE, _no_harm

@@ -13,9 +13,9 @@ from bot.services.reminders.became import Became, Ended
 from bot.services.reminders.digests import DigestBrief, DigestLine, SettledLine
 from bot.services.reminders.reasons import occasion
 from bot.text import tongues, words
+from bot.views.components.blocks import BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, characters
 from bot.views.duties.digest import MOST, digest
 from bot.views.messages import drawn
-from bot.views.pieces.blocks import BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, characters
 from storage.facts import Parcel
 from tests.views.briefs import body
 from tests.views.reading import buttons, read

@@ -9,9 +9,9 @@ from datetime import date
 import pytest
 
 from bot.handlers import ACTIONS
-from bot.rehearsal.blocks.surfaces import check_message, check_view
 from bot.services.duties.lists import SaidLine
 from bot.services.duties.names import SETTLED_BY
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
 from bot.text.catalogue import catalogue
 from bot.views.duties import pages as duty_pages

@@ -4,15 +4,15 @@ from collections import Counter
 
 from bot.handlers import ACTIONS, VERBS
 from bot.text import words
+from bot.views.components.help import ALIASES, FIRST, GROUPS, IN_WELSH, MEANT, first, page
 from bot.views.duties.home_places import PAGES
-from bot.views.pieces.help import ALIASES, FIRST, GROUPS, IN_WELSH, MEANT, first, page
 from tests.text.written import parsed
 from tests.views.reading import buttons
 
 
 def test_every_sub_verb_stands_in_the_help_once_and_no_other():
     told = [verb for verbs in GROUPS.values() for verb in verbs]
-    wrong = [f"add {verb} to GROUPS in bot/views/pieces/help.py" for verb in VERBS if verb not in {*told, *ALIASES}]
+    wrong = [f"add {verb} to GROUPS in bot/views/components/help.py" for verb in VERBS if verb not in {*told, *ALIASES}]
     wrong += [f"bot/handlers has nothing that answers {verb}" for verb in (*told, *ALIASES) if verb not in VERBS]
     wrong += [f"{verb} stands in the help twice" for verb, times in Counter([*told, *ALIASES]).items() if times > 1]
     assert not wrong, "\n".join(["not every /quorate ... is in the help once", *wrong])

@@ -7,10 +7,10 @@ from datetime import date
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import Confirms
 from bot.services.interests.register import Outstanding
+from bot.slack_simulator.blocks.surfaces import check_message
 from bot.text import words
 from bot.views.messages import RENDER
 from bot.views.people import interests

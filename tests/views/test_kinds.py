@@ -6,8 +6,8 @@ import ast
 from collections import Counter
 from pathlib import Path
 
+from bot.services.reminders.notification_policy import TABLE
 from bot.services.reminders.reasons import KINDS
-from bot.services.reminders.told import TABLE
 from bot.views.messages import AT_MEETINGS, OF_DAYS, RENDER
 from tests.authority import MESSAGES, written
 from tests.views import every
@@ -67,7 +67,9 @@ def test_every_message_says_why_it_goes_out():
 
 def test_every_message_stands_once_in_the_table_of_who_is_told_what():
     told = Counter(kind for row in TABLE for kind in row.kinds)
-    wrong = [f"add {kind} to TABLE in bot/services/reminders/told.py" for kind in sorted(DRAWN - told.keys())]
+    wrong = [
+        f"add {kind} to TABLE in bot/services/reminders/notification_policy.py" for kind in sorted(DRAWN - told.keys())
+    ]
     wrong += [f"nothing draws {kind}" for kind in sorted(told.keys() - DRAWN)]
     wrong += [f"{kind} stands there {times} times" for kind, times in told.items() if times > 1]
     assert not wrong, "\n".join(["the table is not that of the messages", *wrong])

@@ -7,11 +7,11 @@ import re
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import width, words
+from bot.views.components.blocks import PIECE, Message, bullets, characters, paragraph, quote, rich
+from bot.views.components.shortened import in_pieces, shorter
 from bot.views.decisions.card import card
-from bot.views.pieces.blocks import PIECE, Message, bullets, characters, paragraph, quote, rich
-from bot.views.pieces.shortened import in_pieces, shorter
 from bot.views.votes import explanation as pages
 from tests.views import briefs as b
 from tests.views.reading import buttons

@@ -8,8 +8,8 @@ import unicodedata
 import pytest
 from hypothesis import strategies as st
 
-from bot.rehearsal.blocks.mrkdwn import broadcasts
-from bot.rehearsal.blocks.surfaces import check_message, check_view
+from bot.slack_simulator.blocks.mrkdwn import broadcasts
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import width
 from tests.examples import tried
 from tests.views import briefs as b

@@ -9,9 +9,9 @@ import pytest
 from bot.rules.facts.findings import Finding
 from bot.services.duties.home import HomePlace
 from bot.text import tongues, words
+from bot.views.components import pages as pages_views
 from bot.views.duties.home_places import places
 from bot.views.messages import drawn
-from bot.views.pieces import pages as pages_views
 from bot.views.votes import decision_forms
 from bot.views.votes import explanation as pages
 from tests.views import acting_briefs, every, interest_briefs

@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import not_recorded
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.parent_naming import NameParent, ParentQuery, name_parent, parent_brief
-from bot.services.briefs.drafts import DraftsQuery, bodies_in_charge_of
+from bot.services.common.fields import FieldErrors
 from bot.services.duties.sending_up import SendingQuery, SendUp, send_up, sending
+from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.text import own
 from bot.views.bodies import parents
+from bot.views.components import pages
 from bot.views.duties import sending as views
 from bot.views.people.members import nothing_to_appoint, which_body
-from bot.views.pieces import pages
 
 
 async def ask_report(desk: Desk, tap: Tap) -> Answer:

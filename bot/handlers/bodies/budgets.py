@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import not_recorded
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import privately
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import privately
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
 from bot.views.bodies import budgets as views
-from bot.views.pieces import pages
+from bot.views.components import pages
 
 
 async def show(desk: Desk, tap: Tap) -> Answer:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.handlers.bodies.founding_steps import look_at
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Refusal
-from bot.rules.typed.references import body_typed
+from bot.rules.parsing.references import body_typed
 from bot.services.bodies.channels import ChannelBack, ChannelTrouble, MoveBody, channel_back, channel_trouble, move_body
 from bot.services.bodies.renamed_channels import ChannelRenamed, channel_renamed
-from bot.services.briefs.drafts import DraftsQuery, bodies_in_charge_of
+from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.text import own
 
 _TROUBLE = {

@@ -6,16 +6,16 @@ import asyncio
 from functools import partial
 
 from bot.handlers.bodies.members import ask_in_a_body, not_recorded
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.given_files import NotHandedOverError, file_in, read_file
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.uploaded_files import NotHandedOverError, file_in, read_file
+from bot.imports.files import LARGEST, UnreadableError, sheets_of
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
-from bot.services.tables.taking_in import TakeEarlier, take_earlier
-from bot.tables.files import LARGEST, UnreadableError, sheets_of
+from bot.services.common.fields import FieldErrors
+from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.text import plainly
 from bot.views.bodies import earlier as views
-from bot.views.pieces import pages
+from bot.views.components import pages
 
 
 async def ask(desk: Desk, tap: Tap) -> Answer:

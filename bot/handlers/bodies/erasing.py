@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import ask_in_a_body
-from bot.handlers.desk.answers import after
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.services.bodies.erasure import Erase, erase
 from bot.views.bodies import erasing
 

@@ -17,15 +17,15 @@ from bot.handlers.bodies.founding_steps import (
 )
 from bot.handlers.bodies.questions import VIEWS as QUESTIONS
 from bot.handlers.bodies.written_terms import read
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Refusal
 from bot.rules.lint.remarks import Grade
-from bot.services.acts.fields import FieldErrors
-from bot.services.briefs.drafts import DraftQuery, DraftsQuery, bodies_in_charge_of, draft_brief, my_drafts
-from bot.services.drafts.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.drafts.blanks import FillBlanks, fill_blanks
-from bot.services.drafts.drafts import (
+from bot.services.common.fields import FieldErrors
+from bot.services.read_models.drafts import DraftQuery, DraftsQuery, bodies_in_charge_of, draft_brief, my_drafts
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
+from bot.services.setup.blanks import FillBlanks, fill_blanks
+from bot.services.setup.drafts import (
     ASKED,
     OWN,
     ChooseTerms,
@@ -43,8 +43,8 @@ from bot.terms.reading import SHIPPED, read_terms_data, terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.views.bodies import setup
 from bot.views.bodies.review import is_looking, submitted
+from bot.views.components import pages
 from bot.views.people.members import which_body
-from bot.views.pieces import pages
 
 SECOND = {OWN: "own", ASKED: "questions"}
 """The step that comes after the first, for a body whose terms do not come with Quorate."""

@@ -5,21 +5,14 @@ from __future__ import annotations
 import asyncio
 
 from bot.handlers.bodies.founding_steps import after, list_view, under
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.given_files import NotHandedOverError, file_in, read_file
-from bot.handlers.desk.taps import Tap
-from bot.services.acts.fields import FieldErrors
-from bot.services.drafts.listed import TakeList, take_list
-from bot.services.drafts.people import (
-    NameOfficers,
-    SeatPeople,
-    SetFirstDays,
-    name_officers,
-    seat_people,
-    set_first_days,
-)
-from bot.services.tables.rosters import NOBODY
-from bot.tables.files import LARGEST, UnreadableError, text_of
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.uploaded_files import NotHandedOverError, file_in, read_file
+from bot.imports.files import LARGEST, UnreadableError, text_of
+from bot.services.common.fields import FieldErrors
+from bot.services.imports.rosters import NOBODY
+from bot.services.setup.listed import TakeList, take_list
+from bot.services.setup.people import NameOfficers, SeatPeople, SetFirstDays, name_officers, seat_people, set_first_days
 from bot.text import plainly
 
 EMPTY = {"person": NOBODY, "place": NOBODY, "day": ""}

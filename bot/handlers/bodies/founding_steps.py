@@ -10,15 +10,15 @@ from typing import Any
 import aiohttp
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.desk.desk import Answer, Desk, word_of
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk, word_of
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.lint.remarks import Remark
-from bot.services.acts.fields import FieldErrors
-from bot.services.acts.refusals import unknown
 from bot.services.bodies.channels import reachable
-from bot.services.briefs.drafts import DraftBrief, DraftQuery, draft_brief, remarks_on
-from bot.services.drafts.listed import ListQuery, listed
+from bot.services.common.fields import FieldErrors
+from bot.services.common.refusals import unknown
+from bot.services.read_models.drafts import DraftBrief, DraftQuery, draft_brief, remarks_on
+from bot.services.setup.listed import ListQuery, listed
 from bot.terms.reading import SHIPPED, load_terms
 from bot.text import Words
 from bot.views.bodies import setup
@@ -26,7 +26,7 @@ from bot.views.bodies.first_days import first_days
 from bot.views.bodies.listed import listed as as_understood
 from bot.views.bodies.questions import questions
 from bot.views.bodies.review import review
-from bot.views.pieces import pages
+from bot.views.components import pages
 from storage.facts import Draft
 
 View = Mapping[str, Any]

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import refusal_page
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.slack_people import get_to_know
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.findings import Refusal
-from bot.rules.typed.references import telling
+from bot.rules.parsing.references import telling
 from bot.services.bodies.languages import (
     ChannelLanguage,
     ChooseLanguage,
@@ -19,8 +19,8 @@ from bot.services.bodies.languages import (
     set_channel_language,
 )
 from bot.text import own
-from bot.views.pieces import languages as views
-from bot.views.pieces import pages
+from bot.views.components import languages as views
+from bot.views.components import pages
 
 _TYPED = {
     **dict.fromkeys(("en", "english", "saesneg"), Language.ENGLISH),

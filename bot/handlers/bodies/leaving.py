@@ -5,9 +5,9 @@ from __future__ import annotations
 import aiohttp
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.desk.desk import Answer, Desk, word_of
-from bot.handlers.desk.taps import Tap
-from bot.installing.accounts import AbsentError
+from bot.handlers.core.context import Answer, Desk, word_of
+from bot.handlers.core.interactions import Tap
+from bot.oauth.accounts import AbsentError
 
 GONE = frozenset({"account_inactive", "invalid_auth", "not_authed", "token_expired", "token_revoked"})
 

@@ -6,14 +6,14 @@ import asyncio
 from functools import partial
 
 from bot.handlers.bodies.members import ask_in_a_body, not_recorded
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.given_files import NotHandedOverError, file_in, read_file
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.uploaded_files import NotHandedOverError, file_in, read_file
 from bot.rules.facts.findings import Refusal
-from bot.services.briefs.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, letterhead_of
+from bot.services.read_models.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, letterhead_of
 from bot.text import plainly
 from bot.views.bodies import letterheads as views
-from bot.views.pieces import pages
+from bot.views.components import pages
 from bot.writers.letterhead import MOST, unfit
 
 

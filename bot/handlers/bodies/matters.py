@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import not_recorded
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.matters import CloseMatter, MarkMatter, MattersQuery, close_matter, mark_matter, matters
 from bot.services.bodies.sub_groups import (
     EndSubGroup,
@@ -16,9 +15,10 @@ from bot.services.bodies.sub_groups import (
     keep_sub_group,
     sub_groups,
 )
+from bot.services.common.fields import FieldErrors
 from bot.text import own
 from bot.views.bodies import matters as views
-from bot.views.pieces import pages
+from bot.views.components import pages
 
 
 async def show(desk: Desk, tap: Tap) -> Answer:

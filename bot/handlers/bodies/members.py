@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from bot.handlers.desk.answers import refusal_page
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import privately
-from bot.handlers.desk.slack_people import get_to_know
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import privately
+from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment
 from bot.services.bodies.contacts import KeepContact, keep_contact
 from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover, change_places
 from bot.services.bodies.members import MembersBrief, MembersQuery, members
-from bot.services.briefs.drafts import DraftsQuery, bodies_in_charge_of
+from bot.services.common.fields import FieldErrors
+from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.text import Words, person
 from bot.views.bodies import handovers, setup
+from bot.views.components import pages
+from bot.views.components.blocks import Block
 from bot.views.people import contacts
 from bot.views.people import members as views
-from bot.views.pieces import pages
-from bot.views.pieces.blocks import Block
 
 
 async def show(desk: Desk, tap: Tap) -> Answer:

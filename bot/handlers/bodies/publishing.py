@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import refusal_page
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.publishing import PublicQuery, SetPublic, set_public, to_publish
 from bot.views.bodies import publishing as views

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.founding_steps import after, under
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
-from bot.services.acts.fields import FieldErrors
-from bot.services.briefs.drafts import DraftQuery, draft_brief
-from bot.services.drafts.drafts import ASKED, as_kept, choose_terms
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.services.common.fields import FieldErrors
+from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.services.setup.drafts import ASKED, as_kept, choose_terms
 from bot.terms.asked.first_terms import first_terms
 from bot.terms.asked.questions import Answers, understood
 from bot.terms.strict_yaml import read_yaml

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.services.bodies.guidance import EnterGuidance, enter_guidance
 from bot.services.bodies.members import MembersQuery, members
 from bot.views.bodies import guidance
 from bot.views.bodies.written_terms import nobody, written_terms
+from bot.views.components import pages
 from bot.views.people.members import which_body
-from bot.views.pieces import pages
 
 READ = "terms.read"
 

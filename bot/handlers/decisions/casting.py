@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after, opens, place_of
-from bot.handlers.desk.desk import Answer, Desk, Handler
-from bot.handlers.desk.naming import on_decision, showing
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, opens, place_of
+from bot.handlers.core.context import Answer, Desk, Handler
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import on_decision, showing
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import (

@@ -8,18 +8,18 @@ import aiohttp
 import structlog
 from slack_sdk.errors import SlackClientError
 
-from bot.handlers.desk.answers import opens
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import on_decision, privately
-from bot.handlers.desk.taps import Tap
-from bot.services.briefs.register import RegisterQuery, register
+from bot.handlers.core.answers import opens
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import on_decision, privately
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.read_models.register import RegisterQuery, register
 from bot.services.registers.earlier import EarlierQuery, earlier_shown
+from bot.views.components.help import first as first_help
+from bot.views.components.help import page as help_page
 from bot.views.decisions.register import register as register_message
 from bot.views.duties.home import home
-from bot.views.pieces.help import first as first_help
-from bot.views.pieces.help import page as help_page
 from bot.views.votes import explanation
 
 log = structlog.get_logger(__name__)

@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.desk.answers import after, asking_money, opens
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import page_after
-from bot.handlers.desk.naming import no_extension, on_decision
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, asking_money, opens
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import page_after
+from bot.handlers.core.naming import no_extension, on_decision
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.agenda.correcting import CorrectDecision, MistakeCorrected, correct_decision
-from bot.services.briefs.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.opening import WithdrawDecision, check_opening, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
+from bot.services.read_models.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
 from bot.services.votes.seconding import ToBeSeconded
+from bot.views.components import pages
 from bot.views.decisions import opening_form
-from bot.views.pieces import pages
 from bot.views.votes import decision_forms, filling, proposals
 
 _FORMS = {

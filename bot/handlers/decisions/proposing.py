@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
-from bot.services.briefs.register import BodiesQuery, bodies_to_open_in
+from bot.handlers.core.answers import after
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.services.decisions.proposals import (
     DeclineProposal,
     ProposalQuery,
@@ -14,8 +13,9 @@ from bot.services.decisions.proposals import (
     proposal_to_open,
     propose,
 )
+from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
+from bot.views.components import pages
 from bot.views.decisions import opening_form
-from bot.views.pieces import pages
 from bot.views.votes import proposals
 
 

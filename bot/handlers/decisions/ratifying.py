@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from functools import partial
 
-from bot.handlers.desk.answers import after, modal_for
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import back_to_run, look
-from bot.handlers.desk.taps import Tap
-from bot.services.briefs import meeting as meetings
+from bot.handlers.core.answers import after, modal_for
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import back_to_run, look
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, meeting_asked, ratify
 from bot.services.people import meeting_facts
+from bot.services.read_models import meeting as meetings
 from bot.views.votes import decision_forms
 from storage.facts import SittingState
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after, opens
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, opens
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.services.decisions.signature import Sign, sign
 from bot.views.votes import decision_forms
 

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import refusal_page
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
-from bot.services.briefs.register import BriefQuery, brief
 from bot.services.meetings.dates import DatesQuery, where_to_call
-from bot.views.pieces import pages
-from bot.views.pieces.blocks import note
+from bot.services.read_models.register import BriefQuery, brief
+from bot.views.components import pages
+from bot.views.components.blocks import note
 from bot.views.votes.to_meeting import brought
 
 

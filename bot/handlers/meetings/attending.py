@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from bot.handlers.desk.desk import Answer, Desk, Handler
-from bot.handlers.desk.meeting_answers import done, redrawn, refused_form
-from bot.handlers.desk.slack_people import get_to_know
-from bot.handlers.desk.taps import Payload, Tap
-from bot.services.briefs.meetings import NamedMeeting, named_meeting
+from bot.handlers.core.context import Answer, Desk, Handler
+from bot.handlers.core.interactions import Payload, Tap
+from bot.handlers.core.meeting_answers import done, redrawn, refused_form
+from bot.handlers.core.slack_people import get_to_know
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meetings import NamedMeeting, named_meeting
 from bot.text import Words
+from bot.views.components import pages
 from bot.views.meetings import attendance as views
 from bot.views.meetings.attendance import APOLOGIES, DEPUTY, HERE
-from bot.views.pieces import pages
 
 
 def _by_name(draw: Callable[[NamedMeeting, Words], Mapping[str, Any]], to: str) -> Handler:

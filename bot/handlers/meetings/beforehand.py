@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import done, meant, opens_meeting, opens_next, page_after, which_meeting
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import done, meant, opens_meeting, opens_next, page_after, which_meeting
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.briefs.meeting import MeetingBrief
 from bot.services.meetings.apologies import ShareView, share_view
+from bot.services.read_models.meeting import MeetingBrief
 from bot.views.meetings import apologies
 
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import (
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import (
     RUN,
     done,
     look,
@@ -17,11 +18,8 @@ from bot.handlers.desk.meeting_answers import (
     redrawn,
     which_meeting,
 )
-from bot.handlers.desk.naming import privately
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.naming import privately
 from bot.rules.facts.findings import Refusal
-from bot.services.briefs.meeting import MeetingBrief
-from bot.services.briefs.meetings import MeetingsQuery, meetings_listed
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, CallMeeting, call_meeting, calling
@@ -30,11 +28,13 @@ from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting,
 from bot.services.meetings.on_request import AskingQuery, where_to_ask
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.read_models.meeting import MeetingBrief
+from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
 from bot.text import Words
+from bot.views.components import pages
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import moving as views
 from bot.views.meetings import pages as meeting_pages
-from bot.views.pieces import pages
 from bot.views.votes import petitions
 from storage.facts import PresenceState
 

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import privately
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import privately
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.dates import DatesQuery, dates_of
+from bot.views.components import home_pages, pages
 from bot.views.meetings import dates as views
 from bot.views.meetings import forms
-from bot.views.pieces import home_pages, pages
 
 _CHOSEN = re.compile(r"(\w+) ([\w-]+) (\d{4}-\d\d-\d\d)(?: (\d\d:\d\d))?", re.ASCII)
 """What a button carries: the body, the kind of meeting, the day and perhaps the time. The form checks all of it."""

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from datetime import date
 
-from bot.handlers.desk.answers import after, refusal_page
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, refusal_page
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Refusal
-from bot.rules.typed.references import decision_typed
-from bot.services.acts.files import Tongue
-from bot.services.briefs.asking import AskFile, OfferQuery, ask_file, offered
-from bot.services.briefs.documents import Document, DocumentQuery, document
-from bot.services.briefs.outside import NoticeBrief
+from bot.rules.parsing.references import decision_typed
+from bot.services.common.files import Tongue
+from bot.services.read_models.asking import AskFile, OfferQuery, ask_file, offered
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.read_models.outside import NoticeBrief
+from bot.views.components import pages
 from bot.views.papers.documents import DOCUMENTS
 from bot.views.papers.file_form import asking
-from bot.views.pieces import pages
 
 
 async def ask(desk: Desk, tap: Tap) -> Answer:

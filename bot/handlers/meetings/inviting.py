@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import done, look, meant, seen
-from bot.handlers.desk.slack_people import get_to_know
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import done, look, meant, seen
+from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back, why_not_invite
-from bot.services.briefs.meeting import MeetingBrief
 from bot.services.meetings.guests_invited import InviteGuest, invite_guest
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import MeetingBrief
+from bot.views.components import pages
 from bot.views.meetings import invitations
-from bot.views.pieces import pages
 
 
 async def invite_now(desk: Desk, tap: Tap) -> Answer:

@@ -6,10 +6,9 @@ import re
 from dataclasses import replace
 from functools import partial
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import done, meeting_for, opens_meeting, page_after, refused_form, which
-from bot.handlers.desk.taps import Tap
-from bot.services.briefs.meetings import MeetingsQuery, minutes_meant, named_meeting
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import done, meeting_for, opens_meeting, page_after, refused_form, which
 from bot.services.minutes.copies import SEND, CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.corrections import (
     AmendNotes,
@@ -21,11 +20,12 @@ from bot.services.minutes.corrections import (
 )
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meetings import MeetingsQuery, minutes_meant, named_meeting
+from bot.views.components import pages
 from bot.views.meetings import forms
 from bot.views.meetings.meeting import heading
 from bot.views.minutes import copy_forms, corrections, notes
 from bot.views.minutes.copies import copying_lines
-from bot.views.pieces import pages
 from storage.facts import SittingState
 
 FIELD = "note."

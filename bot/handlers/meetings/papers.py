@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import done, opens_meeting, page_after
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import done, opens_meeting, page_after
 from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
 from bot.views.meetings import papers
 

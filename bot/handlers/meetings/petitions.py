@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import page_after
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import page_after
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.joining import Join, join
@@ -18,8 +18,8 @@ from bot.services.meetings.on_request import (
     where_to_ask,
 )
 from bot.services.meetings.stopping import AskToStop, ask_to_stop
+from bot.views.components import pages
 from bot.views.meetings import forms
-from bot.views.pieces import pages
 from bot.views.votes import petitions
 
 

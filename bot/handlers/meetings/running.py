@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import asking_money
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import (
+from bot.handlers.core.answers import asking_money
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import (
     done,
     look,
     opens_meeting,
@@ -14,12 +15,9 @@ from bot.handlers.desk.meeting_answers import (
     refused_form,
     which,
 )
-from bot.handlers.desk.naming import privately
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.naming import privately
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.briefs.meeting import meeting_of_decision, meeting_of_item
-from bot.services.briefs.meetings import MeetingsQuery, minutes_meant
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
@@ -34,13 +32,15 @@ from bot.services.minutes.actions import (
 )
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
+from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
+from bot.views.components import pages
 from bot.views.decisions.money import MONEY
 from bot.views.meetings import before_vote, closing, confidences
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import pages as meeting_pages
 from bot.views.minutes import actions as points
 from bot.views.minutes import drafted
-from bot.views.pieces import pages
 from storage.facts import ItemState
 
 

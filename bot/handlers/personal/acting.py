@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from bot.handlers.desk.answers import after
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import privately
-from bot.handlers.desk.slack_people import get_to_know
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import privately
+from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.record import Choice
-from bot.rules.typed.references import body_typed
+from bot.rules.parsing.references import body_typed
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
 from bot.services.alternates.overview import ActingBrief, ActingQuery, acting_in
@@ -20,8 +20,8 @@ from bot.services.alternates.standing_in import StandInNamed
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.text import Words, person
+from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.people import overview as views
-from bot.views.pieces.fields import AUTHORITY, FREE
 
 _CHOICES = {f"proxyvote.{choice.value}": choice for choice in Choice}
 

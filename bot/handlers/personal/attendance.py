@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
-from bot.services.briefs.attendance import AttendanceQuery, attendance
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.services.read_models.attendance import AttendanceQuery, attendance
+from bot.views.components import pages
 from bot.views.people import attendance as views
-from bot.views.pieces import pages
 
 
 async def show(desk: Desk, tap: Tap) -> Answer:

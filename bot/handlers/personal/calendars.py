@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import privately
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import privately
 from bot.handlers.personal.feed_addresses import address, digest_of, new_secret
 from bot.rules.facts.findings import Refusal
 from bot.services.reminders.calendars import CalendarQuery, MakeFeed, StopFeed, calendar_of, make_feed, stop_feed
+from bot.views.components import home_pages, pages
 from bot.views.duties import calendars as views
-from bot.views.pieces import home_pages, pages
 
 
 async def show(desk: Desk, tap: Tap) -> Answer:

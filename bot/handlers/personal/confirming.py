@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.desk.answers import after
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.terms.interests import Confirms
 from bot.services.interests.confirmations import ConfirmYearly, YearlyConfirmed, confirm_yearly
 from bot.services.interests.register import InterestsQuery, interests_of
+from bot.views.components import pages
 from bot.views.people import interests
 from bot.views.people import yearly as views
-from bot.views.pieces import pages
 
 
 async def ask(desk: Desk, tap: Tap) -> Answer:

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import privately
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import privately
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.duties.lists import DutiesQuery, duties_of, duties_to_say
 from bot.services.duties.settled import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
+from bot.views.components import pages
 from bot.views.duties import pages as duty_pages
-from bot.views.pieces import pages
 from bot.views.votes import decision_forms
 
 

@@ -10,13 +10,13 @@ from bot.handlers.decisions import looking_up
 from bot.handlers.meetings import calling
 from bot.handlers.personal import acting, calendars, duties, interests
 from bot.handlers.votes import recording
-from bot.views.pieces import home_pages
+from bot.views.components import home_pages
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.handlers.desk.desk import Answer, Desk, Handler
-    from bot.handlers.desk.taps import Tap
+    from bot.handlers.core.context import Answer, Desk, Handler
+    from bot.handlers.core.interactions import Tap
 
 _TYPED: Mapping[str, Handler] = {
     "home.duties": duties.show,

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.desk.answers import after, modal_for, refusal_page
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, modal_for, refusal_page
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.handlers.votes import conflicts
 from bot.rules.facts.findings import Refusal
+from bot.rules.parsing.references import telling
 from bot.rules.terms.interests import NOTHING
-from bot.rules.typed.references import telling
-from bot.services.briefs.register import BriefQuery, brief
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
@@ -28,9 +27,10 @@ from bot.services.interests.register import (
     interest_of,
     interests_of,
 )
+from bot.services.read_models.register import BriefQuery, brief
 from bot.text import Words
+from bot.views.components import pages
 from bot.views.people import interests as views
-from bot.views.pieces import pages
 from bot.views.votes import decision_forms
 
 REGISTER = "page.interests"

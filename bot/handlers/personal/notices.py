@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.slack_people import get_to_know
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.slack_people import get_to_know
 from bot.services.reminders.notices import ChooseNotices, NoticesQuery, choose_notices, notices_of
 from bot.views.people import notices as views
 from storage.facts import Notices

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from bot.handlers.desk.answers import after, modal_for
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.slack_people import get_to_know
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, modal_for
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.findings import Finding
 from bot.services.alternates.candidates import CandidatesQuery, who_can_be_sent
 from bot.services.alternates.nominations import (
@@ -18,10 +18,10 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.briefs.decision import DecisionBrief
+from bot.services.read_models.decision import DecisionBrief
 from bot.text import Words
-from bot.views.pieces import pages
-from bot.views.pieces.fields import AUTHORITY
+from bot.views.components import pages
+from bot.views.components.fields import AUTHORITY
 from bot.views.votes import decision_forms
 
 

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after, opens
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.meeting_answers import done
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, opens
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.meeting_answers import done
 from bot.rules.facts.record import Ruling
-from bot.services.briefs.meeting import meeting_of_item
-from bot.services.briefs.register import BriefQuery, brief
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.conflicts.on_decisions import (
@@ -26,9 +24,11 @@ from bot.services.conflicts.on_items import (
     rule_on_item,
 )
 from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.meeting import meeting_of_item
+from bot.services.read_models.register import BriefQuery, brief
 from bot.text import person
+from bot.views.components import fields, pages
 from bot.views.meetings import item_conflicts
-from bot.views.pieces import fields, pages
 from bot.views.votes import abstaining, decision_forms, rulings
 
 _RULINGS = {f"conflict.rule.{ruling.value}": ruling for ruling in Ruling}

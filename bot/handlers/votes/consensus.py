@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
-from bot.handlers.desk.answers import after, modal_for
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import on_decision, told
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, modal_for
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import on_decision, told
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
 from bot.views.votes import statement_forms
 from storage.facts import Said

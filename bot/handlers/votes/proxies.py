@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after, opens
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, opens
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.record import Choice
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
+from bot.views.components.fields import FREE
 from bot.views.decisions.wording import instruction
-from bot.views.pieces.fields import FREE
 from bot.views.votes import decision_forms
 
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after, opens
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import on_decision, privately
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, opens
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import on_decision, privately
 from bot.rules.facts.record import Choice
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.decisions.presence_denied import Deny, deny

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.rules.facts.findings import Refusal
-from bot.services.briefs.register import BriefQuery, brief
 from bot.services.decisions.reminding import RemindNow, remind_now
+from bot.services.read_models.register import BriefQuery, brief
 from bot.text import person
-from bot.views.pieces import pages
+from bot.views.components import pages
 
 
 async def remind(desk: Desk, tap: Tap) -> Answer:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after, opens
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import on_decision, told
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, opens
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import on_decision, told
 from bot.rules.facts.record import Choice
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.approvals import NeedApproval, need_approval

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.channels import message_deleted
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
 from bot.services.votes.typed_votes import TypedWords, is_like_a_vote, nudge
 
 

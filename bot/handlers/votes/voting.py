@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from bot.handlers.desk.answers import after, modal_for
-from bot.handlers.desk.desk import Answer, Desk
-from bot.handlers.desk.naming import asking
-from bot.handlers.desk.taps import Tap
+from bot.handlers.core.answers import after, modal_for
+from bot.handlers.core.context import Answer, Desk
+from bot.handlers.core.interactions import Tap
+from bot.handlers.core.naming import asking
 from bot.rules.facts.record import Choice
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.typed_votes import is_like_a_vote
 from bot.views.votes import statement_forms

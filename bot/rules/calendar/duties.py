@@ -8,7 +8,7 @@ from datetime import date, timedelta
 
 from bot.rules.days import dates
 from bot.rules.days.ladder import Ladder
-from bot.rules.form.duty_slots import DutyForm
+from bot.rules.schema.duty_slots import DutyForm
 from bot.rules.terms.filling import filled_date
 from bot.rules.terms.parts import Terms
 

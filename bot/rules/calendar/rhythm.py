@@ -12,10 +12,10 @@ from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins, day_of, moment_at
 from bot.rules.facts.findings import Finding
-from bot.rules.form.basics import BlankRef
-from bot.rules.form.meeting_slots import RhythmForm
+from bot.rules.parsing.usual_days import LAST, UsualDay, read_usual
+from bot.rules.schema.basics import BlankRef
+from bot.rules.schema.meeting_slots import RhythmForm
 from bot.rules.terms.parts import Terms
-from bot.rules.typed.usual_days import LAST, UsualDay, read_usual
 
 WEEK = timedelta(days=7)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.rules.facts.findings import Fact, Finding
-from bot.rules.form.basics import Actor, Said
+from bot.rules.schema.basics import Actor, Said
 from bot.rules.terms.parts import Terms
 
 SECRETARIAT = "role:secretariat"

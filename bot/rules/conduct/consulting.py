@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.rules.conduct.actors import not_met
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
-from bot.rules.form.slots import ConsultForm
+from bot.rules.schema.slots import ConsultForm
 from bot.rules.terms.parts import Terms
 
 

@@ -8,8 +8,8 @@ from datetime import date, timedelta
 from bot.rules.conduct.actors import IN_ORDER, SECRETARIAT, is_one_of, named, not_met, outsider
 from bot.rules.conduct.support import Asked, enough_ask, may_call_themselves
 from bot.rules.facts.findings import Finding
-from bot.rules.form.after_slots import RatificationForm
-from bot.rules.form.basics import Office
+from bot.rules.schema.after_slots import RatificationForm
+from bot.rules.schema.basics import Office
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.supporting import MEETING
 

@@ -10,8 +10,8 @@ from bot.rules.days.dates import DAY, after_clear_days, after_working_days, is_w
 from bot.rules.days.local_times import begins, moment_at
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import EDITION, FIRST, Channel, Record
-from bot.rules.form.period_slots import DiscussionForm, OpenFor
-from bot.rules.form.slots import SilenceForm
+from bot.rules.schema.period_slots import DiscussionForm, OpenFor
+from bot.rules.schema.slots import SilenceForm
 from bot.rules.terms.parts import DecisionClass, Terms
 
 A_WEEK, AT_FIVE = 7, time(17)

@@ -10,7 +10,7 @@ from bot.rules.conduct.periods import discussion, earliest_close, latest_close, 
 from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import Alternate, Channel
-from bot.rules.form.basics import Actor
+from bot.rules.schema.basics import Actor
 from bot.rules.terms.by_class import as_for
 from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.seats import Seat

@@ -9,7 +9,7 @@ from bot.rules.decision import rights
 from bot.rules.decision.franchise import Roll
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import Record
-from bot.rules.form.basics import ALL, Said
+from bot.rules.schema.basics import ALL, Said
 from bot.rules.terms.parts import Terms
 
 _MANY = 3

@@ -8,7 +8,7 @@ from bot.rules.decision.franchise import Roll
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Fact, Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Choice, Record
-from bot.rules.form.after_slots import RatificationForm, SignatureForm
+from bot.rules.schema.after_slots import RatificationForm, SignatureForm
 from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.requirements import Rule
 

@@ -9,7 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.lint.remarks import Remark, remark
 
 if TYPE_CHECKING:
-    from bot.rules.form.form import TermsForm
+    from bot.rules.schema.form import TermsForm
 
 _NO_SUMMER = frozenset({"gmt", "gmt0", "greenwich"})
 """What people write who mean the clock on their wall. Whoever writes UTC means UTC."""

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Mapping
 from fractions import Fraction
 
 from bot.rules.facts.problems import Path
-from bot.rules.form.basics import SHARE, Said
-from bot.rules.form.form import TermsForm
-from bot.rules.form.rule_slots import ConditionForm
 from bot.rules.lint.remarks import Remark, remark
+from bot.rules.schema.basics import SHARE, Said
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.rule_slots import ConditionForm
 from bot.rules.terms.checking import rules_of
 from bot.rules.terms.checking_rules import parts_of
 

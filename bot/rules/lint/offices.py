@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from bot.rules.form.form import TermsForm
-from bot.rules.form.slots import OfficeForm
 from bot.rules.lint.remarks import Remark, remark
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.slots import OfficeForm
 from bot.rules.terms.parts import Terms
 
 

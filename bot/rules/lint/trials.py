@@ -9,7 +9,7 @@ from enum import IntEnum
 from itertools import product
 from math import comb, prod
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.parts import Terms

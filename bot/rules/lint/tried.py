@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 from bot.rules.facts.findings import Fact, Outcome, Result
 from bot.rules.facts.problems import Path
 from bot.rules.facts.record import Channel
-from bot.rules.form.after_slots import TieForm
 from bot.rules.lint.remarks import Grade, Remark, remark
 from bot.rules.lint.trials import Stance, State, Trial, trials
+from bot.rules.schema.after_slots import TieForm
 from bot.rules.terms.parts import Terms
 
 _NO_ONE: tuple[int, int, int] = (0, 0, 0)

@@ -10,11 +10,11 @@ from typing import Any
 from bot.rules.facts.comparing import Op
 from bot.rules.facts.problems import Path
 from bot.rules.facts.record import Channel
-from bot.rules.form.basics import SHARE, BlankRef
-from bot.rules.form.form import TermsForm
-from bot.rules.form.gaps import GAP
-from bot.rules.form.rule_slots import ConditionForm, RuleForm, WhoForm
 from bot.rules.lint.remarks import Remark, remark
+from bot.rules.schema.basics import SHARE, BlankRef
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.gaps import GAP
+from bot.rules.schema.rule_slots import ConditionForm, RuleForm, WhoForm
 from bot.rules.terms.checking import rules_of, said_in
 from bot.rules.terms.checking_rules import parts_of
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 
-from bot.rules.form.gaps import is_gap
+from bot.rules.schema.gaps import is_gap
 
 FillValue = str | int | date
 

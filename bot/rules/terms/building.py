@@ -9,9 +9,9 @@ from fractions import Fraction
 from bot.rules.facts.comparing import Count, Measure, Op
 from bot.rules.facts.conditions import AllOf, AnyOf, Condition, negated
 from bot.rules.facts.sets import HEADS, VOTES, Sets, is_of_heads
-from bot.rules.form.basics import ALL, TABLE, BlankRef, Office
-from bot.rules.form.rule_slots import ConditionForm, QuorumForm, RuleForm, WhoForm
-from bot.rules.form.slots import ClassForm, OrganisationForm
+from bot.rules.schema.basics import ALL, TABLE, BlankRef, Office
+from bot.rules.schema.rule_slots import ConditionForm, QuorumForm, RuleForm, WhoForm
+from bot.rules.schema.slots import ClassForm, OrganisationForm
 from bot.rules.terms.parts import DecisionClass
 from bot.rules.terms.requirements import Fallback, Quorums, Rule
 from bot.rules.terms.seats import Seat

@@ -12,11 +12,12 @@ from pydantic import BaseModel
 from bot.rules.facts.comparing import Op
 from bot.rules.facts.problems import MOST_PROBLEMS, Path, Problem, near
 from bot.rules.facts.record import Channel
-from bot.rules.form.after_slots import RatificationForm
-from bot.rules.form.basics import BlankRef, Said
-from bot.rules.form.form import TermsForm
-from bot.rules.form.rule_slots import ConditionForm, QuorumForm, RuleForm
-from bot.rules.form.slots import SeatForm
+from bot.rules.parsing.usual_days import read_usual
+from bot.rules.schema.after_slots import RatificationForm
+from bot.rules.schema.basics import BlankRef, Said
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.rule_slots import ConditionForm, QuorumForm, RuleForm
+from bot.rules.schema.slots import SeatForm
 from bot.rules.terms.checking_putting import putting_problems
 from bot.rules.terms.checking_rules import duty_problems, parts_of, rule_problems, unknown, weight_problems
 from bot.rules.terms.choosing import answer_problems, place_in
@@ -24,7 +25,6 @@ from bot.rules.terms.groups import group_problems
 from bot.rules.terms.growing import growth_problems
 from bot.rules.terms.supporting import support_problems, support_rules
 from bot.rules.terms.titles import title_problems
-from bot.rules.typed.usual_days import read_usual
 
 
 def problems_in(form: TermsForm, data: Mapping[str, Any]) -> tuple[Problem, ...]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.rules.facts.problems import Path, Problem, near
-from bot.rules.form.form import TermsForm
+from bot.rules.schema.form import TermsForm
 
 
 def putting_problems(form: TermsForm) -> Iterator[Problem]:

@@ -7,10 +7,10 @@ from collections.abc import Iterable, Iterator
 from bot.rules.facts.comparing import Op
 from bot.rules.facts.problems import Path, Problem, near
 from bot.rules.facts.sets import HEADS, SUM, VOTES, is_of_heads
-from bot.rules.form.basics import SHARE, TABLE
-from bot.rules.form.duty_slots import NAMED_DUTIES, OWN
-from bot.rules.form.form import TermsForm
-from bot.rules.form.rule_slots import ConditionForm, RuleForm, WhoForm
+from bot.rules.schema.basics import SHARE, TABLE
+from bot.rules.schema.duty_slots import NAMED_DUTIES, OWN
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.rule_slots import ConditionForm, RuleForm, WhoForm
 
 PARTS = ("for", "against", "abstain", "silent", "absent", "recused", "vacant")
 """Sets of which a ratio may be asked: so many times as many for as against."""

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from bot.rules.facts.problems import Problem
-from bot.rules.form.blank_slots import AnswerForm, BlankForm, Reading
-from bot.rules.form.form import TermsForm
+from bot.rules.schema.blank_slots import AnswerForm, BlankForm, Reading
+from bot.rules.schema.form import TermsForm
 from bot.rules.terms.checking_rules import unknown
 
 

@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from pydantic import BaseModel
 
-from bot.rules.form.basics import Said
-from bot.rules.form.duty_slots import DutyForm
+from bot.rules.schema.basics import Said
+from bot.rules.schema.duty_slots import DutyForm
 from bot.rules.terms.filling import filled_with
 from bot.rules.terms.parts import Terms
 

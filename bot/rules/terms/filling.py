@@ -7,10 +7,10 @@ from dataclasses import replace
 from datetime import date
 
 from bot.rules.facts.problems import Problem, near
-from bot.rules.form.basics import BlankRef
-from bot.rules.form.blank_slots import BlankForm
-from bot.rules.form.form import TermsForm
-from bot.rules.form.rule_slots import ConditionForm
+from bot.rules.schema.basics import BlankRef
+from bot.rules.schema.blank_slots import BlankForm
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.rule_slots import ConditionForm
 from bot.rules.terms.blanks import Blank, FillValue
 from bot.rules.terms.seats import Seat
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.rules.facts.problems import Path, Problem
-from bot.rules.form.form import TermsForm
-from bot.rules.form.rule_slots import WhoForm
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.rule_slots import WhoForm
 from bot.rules.terms.checking_rules import who_problems
 
 

@@ -9,9 +9,9 @@ from unicodedata import normalize
 from zlib import crc32
 
 from bot.rules.facts.problems import Path, Problem
-from bot.rules.form.basics import MOST_SEATS
-from bot.rules.form.form import TermsForm
-from bot.rules.form.slots import OrganisationForm, SeatForm
+from bot.rules.schema.basics import MOST_SEATS
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.slots import OrganisationForm, SeatForm
 from bot.rules.terms.checking_rules import unknown
 from bot.rules.terms.titles import each, in_all_languages
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from datetime import date
 from enum import StrEnum
 
-from bot.rules.typed.mutations import named_in
+from bot.rules.parsing.mutations import named_in
 
 KINDS = ("financial", "professional", "personal", "indirect")
 NOTHING = "nothing"

@@ -8,15 +8,15 @@ from dataclasses import dataclass, field
 from bot.rules.days.ladder import Ladder
 from bot.rules.facts.problems import near
 from bot.rules.facts.record import Channel
-from bot.rules.form.after_slots import AbsenceForm, FailureForm, RatificationForm, SignatureForm, TieForm
-from bot.rules.form.basics import Office, Said
-from bot.rules.form.blank_slots import Reading
-from bot.rules.form.duty_slots import DutyForm
-from bot.rules.form.guidance_slots import GuidanceForm
-from bot.rules.form.meeting_slots import MeetingsForm
-from bot.rules.form.people_slots import AlternatesForm, BallotsForm, ConflictsForm, ProxiesForm, VacanciesForm
-from bot.rules.form.period_slots import DiscussionForm, NotAgainForm, NoticeForm, OpenFor
-from bot.rules.form.slots import ChannelForm, ConsensusForm, ConsultForm, SilenceForm
+from bot.rules.schema.after_slots import AbsenceForm, FailureForm, RatificationForm, SignatureForm, TieForm
+from bot.rules.schema.basics import Office, Said
+from bot.rules.schema.blank_slots import Reading
+from bot.rules.schema.duty_slots import DutyForm
+from bot.rules.schema.guidance_slots import GuidanceForm
+from bot.rules.schema.meeting_slots import MeetingsForm
+from bot.rules.schema.people_slots import AlternatesForm, BallotsForm, ConflictsForm, ProxiesForm, VacanciesForm
+from bot.rules.schema.period_slots import DiscussionForm, NotAgainForm, NoticeForm, OpenFor
+from bot.rules.schema.slots import ChannelForm, ConsensusForm, ConsultForm, SilenceForm
 from bot.rules.terms.blanks import Blank
 from bot.rules.terms.requirements import Quorums, Rule
 from bot.rules.terms.seats import Attendee, Seat

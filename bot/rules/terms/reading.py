@@ -13,10 +13,10 @@ from bot.rules.days.ladder import Ladder
 from bot.rules.facts.conditions import weigh
 from bot.rules.facts.problems import Problem, problems_of
 from bot.rules.facts.record import EDITION, FIRST
-from bot.rules.form.basics import BlankRef, Office
-from bot.rules.form.blank_slots import BlankForm
-from bot.rules.form.form import TermsForm
-from bot.rules.form.slots import SeatForm
+from bot.rules.schema.basics import BlankRef, Office
+from bot.rules.schema.blank_slots import BlankForm
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.slots import SeatForm
 from bot.rules.terms import building, filling
 from bot.rules.terms.blanks import Blank
 from bot.rules.terms.checking import problems_in, said_in

@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 
 from bot.rules.facts.conditions import Condition
 from bot.rules.facts.record import Channel
-from bot.rules.form.basics import Said
-from bot.rules.form.rule_slots import MissedQuorumForm
+from bot.rules.schema.basics import Said
+from bot.rules.schema.rule_slots import MissedQuorumForm
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

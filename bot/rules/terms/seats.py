@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.rules.form.basics import Office
+from bot.rules.schema.basics import Office
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from bot.rules.facts.problems import Path, Problem, near
 from bot.rules.facts.record import Channel
-from bot.rules.form.form import TermsForm
-from bot.rules.form.rule_slots import ConditionForm, RuleForm
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.rule_slots import ConditionForm, RuleForm
 from bot.rules.terms.building import Ground, build_rule
 from bot.rules.terms.checking_rules import parts_of
 from bot.rules.terms.requirements import Rule

@@ -9,7 +9,7 @@ from bot.rules.terms.checking_rules import unknown
 
 if TYPE_CHECKING:
     from bot.rules.facts.problems import Problem
-    from bot.rules.form.form import TermsForm
+    from bot.rules.schema.form import TermsForm
     from bot.rules.terms.parts import Terms
 
 _BEARING = ("organisations", "seats", "attendees", "classes", "duties", "guidance")

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from bot.rules.facts.sets import is_of_heads
-from bot.rules.form.form import TermsForm
-from bot.rules.form.rule_slots import ConditionForm, QuorumForm, RuleForm
-from bot.rules.form.slots import ClassForm
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.rule_slots import ConditionForm, QuorumForm, RuleForm
+from bot.rules.schema.slots import ClassForm
 from bot.rules.terms.checking_rules import parts_of
 
 

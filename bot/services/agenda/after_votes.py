@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import unfit
-from bot.services.acts.refusals import refuse, unknown
 from bot.services.agenda.agreement import ask_setters
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.items import enter_item, is_late
 from bot.services.agenda.leftovers import next_after
+from bot.services.common.permissions import unfit
+from bot.services.common.refusals import refuse, unknown
 from bot.services.people.at_meeting import refresh_panel
 from bot.services.people.in_body import roles_in
 from bot.services.record.outcomes import overtaken

@@ -7,17 +7,17 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.typed.links import PAPERS_LIMIT, links_typed
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Phase
+from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.services.agenda.agreement import anything_on, ask_setters, asked_about, proposed, redraw_questions, setters
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.declarations import ask_to_declare
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import is_late
 from bot.services.agenda.leftovers import bring
+from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Phase
 from bot.services.people.at_meeting import (
     actors_at,
     change,

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import barred
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import refresh_card, refresh_result, tell_the_members
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Phase, Role
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import refresh_card, refresh_result, tell_the_members
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Phase, Role
 from bot.services.people.at_meeting import (
     load_meeting,
     out_of_phase,

@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
-from bot.services.acts.authority import unfit
-from bot.services.acts.fields import FieldErrors
-from bot.services.acts.messages import announce, members_of, refresh_card, tell_the_members
-from bot.services.acts.refusals import refuse, unknown
+from bot.services.common.fields import FieldErrors
+from bot.services.common.messages import announce, members_of, refresh_card, tell_the_members
+from bot.services.common.permissions import unfit
+from bot.services.common.refusals import refuse, unknown
 from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.opening import open_ready, ready_to_open
 from bot.services.decisions.reopening import tell_those_who_acted
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.rules.terms.parts import Terms
-    from bot.services.acts.roles import Role
+    from bot.services.common.roles import Role
     from bot.services.decisions.proposal import OpenDecision
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.crowds import told_alone
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import unknown
 from bot.services.agenda.items import note_outcome
+from bot.services.common.crowds import told_alone
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.conflicts.items_ahead import seat_at
 from bot.services.people.absent_partners import CAME
 from bot.services.people.at_meeting import load_meeting, members, refresh_panel, refuse_at, tell_at, unfit_at

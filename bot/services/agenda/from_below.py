@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
-from bot.rules.typed.letters import beginning
-from bot.services.acts.fields import TITLE_LIMIT
-from bot.services.acts.messages import tell_in
+from bot.rules.parsing.letters import beginning
 from bot.services.agenda.items import enter_item, is_late
 from bot.services.agenda.reviews import ask_for_reviews, reviewed
+from bot.services.common.fields import TITLE_LIMIT
+from bot.services.common.messages import tell_in
 from bot.services.people.places import in_charge
 from bot.services.record.outcomes import A_WORD, SETTLED, ended
 from storage.facts import DecisionState, ItemState, SittingState

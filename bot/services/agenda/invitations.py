@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Role
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Role
 from bot.services.conflicts.items_ahead import too_late
 from bot.services.people.at_meeting import (
     load_meeting,

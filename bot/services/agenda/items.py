@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Result
-from bot.rules.typed.lists import lines_typed
+from bot.rules.parsing.lists import lines_typed
 from bot.services.people.at_meeting import days_off
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import AgendaItem, ItemKind, ItemState

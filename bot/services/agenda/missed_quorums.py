@@ -7,10 +7,10 @@ from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
-from bot.services.acts.messages import refresh_card, tell_the_members
+from bot.services.common.messages import refresh_card, tell_the_members
 from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
 from bot.services.decisions.opening import enter
@@ -20,7 +20,7 @@ from bot.services.record.rules_input import load_facts, record_of
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from bot.rules.form.rule_slots import MissedQuorumForm
+    from bot.rules.schema.rule_slots import MissedQuorumForm
     from storage.facts import Decision
     from storage.transaction import Transaction
 

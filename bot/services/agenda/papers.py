@@ -9,12 +9,12 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.typed.links import LINK_LIMIT, PAPERS_LIMIT, link_typed
-from bot.services.acts.authority import TABLE, not_met
-from bot.services.acts.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Phase
+from bot.rules.parsing.links import LINK_LIMIT, PAPERS_LIMIT, link_typed
 from bot.services.agenda.items import lies_ahead
+from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.permissions import TABLE, not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Phase
 from bot.services.people.at_meeting import (
     change,
     days_off,

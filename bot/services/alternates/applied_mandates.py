@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_give_proxy
 from bot.rules.facts.record import Channel
-from bot.services.acts.looking import ALIVE
-from bot.services.acts.messages import refresh_card, tell
 from bot.services.alternates.offers import nominations_for, proxies_of
+from bot.services.common.looking import ALIVE
+from bot.services.common.messages import refresh_card, tell
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.at_meeting import lasts
 from bot.services.people.on_decision import sitting_in

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import may_send
 from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.record import Ruling
-from bot.services.acts.authority import not_met
-from bot.services.acts.looking import ALIVE
-from bot.services.acts.messages import redraw_receipt, tell
 from bot.services.alternates.offers import end_nomination, nominations_for
 from bot.services.alternates.votes_for_members import ask_for_vote, let_act
+from bot.services.common.looking import ALIVE
+from bot.services.common.messages import redraw_receipt, tell
+from bot.services.common.permissions import not_met
 from bot.services.people.at_meeting import after_votes, lasts, named_for, open_at, tell_at
 from bot.services.people.came import sent_enough
 from bot.services.people.recusals import recusals_on

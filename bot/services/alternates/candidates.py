@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.findings import Finding
-from bot.services.acts.authority import not_met, untimely
-from bot.services.acts.looking import ALIVE
 from bot.services.alternates.nominations import seat_settled
+from bot.services.common.looking import ALIVE
+from bot.services.common.permissions import not_met, untimely
 from bot.services.people.names import plain_name
 from bot.services.people.on_decision import seat_held
 from bot.services.people.places import offices_of

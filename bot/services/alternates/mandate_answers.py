@@ -6,16 +6,16 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.looking import ALIVE
-from bot.services.acts.messages import refresh_card
-from bot.services.acts.refusals import refuse_in, unknown
-from bot.services.acts.roles import Role
 from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
 from bot.services.alternates.mandate_messages import tell_mandate
 from bot.services.alternates.mandate_spans import meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry
 from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.common.looking import ALIVE
+from bot.services.common.messages import refresh_card
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.roles import Role
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState
 from storage.queries.inbox import answerable
 

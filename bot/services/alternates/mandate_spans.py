@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import begins
 from bot.rules.facts.findings import Finding
-from bot.services.acts.fields import FieldErrors, read_day
+from bot.services.common.fields import FieldErrors, read_day
 
 if TYPE_CHECKING:
     from datetime import date

@@ -10,12 +10,12 @@ from bot.rules.conduct.actors import outsider
 from bot.rules.conduct.votes import may_give_proxy, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import FieldErrors
-from bot.services.acts.refusals import refuse_in, unknown
 from bot.services.alternates.mandate_messages import on_record, tell_mandate
 from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
+from bot.services.common.fields import FieldErrors
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.at_meeting import days_off
 from bot.services.people.came import sent_enough
 from bot.services.people.on_decision import actor_without_seat

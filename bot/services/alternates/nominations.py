@@ -9,12 +9,12 @@ from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
-from bot.services.acts.authority import not_met, unfit, untimely
-from bot.services.acts.looking import ALIVE
-from bot.services.acts.messages import refresh_card, retell, tell
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
 from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
+from bot.services.common.looking import ALIVE
+from bot.services.common.messages import refresh_card, retell, tell
+from bot.services.common.permissions import not_met, unfit, untimely
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on

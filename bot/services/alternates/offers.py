@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.looking import ALIVE
-from bot.services.acts.messages import retell, tell
+from bot.services.common.looking import ALIVE
+from bot.services.common.messages import retell, tell
 from storage.facts import OfferState
 
 if TYPE_CHECKING:

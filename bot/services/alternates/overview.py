@@ -6,12 +6,12 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.services.acts.authority import not_met
-from bot.services.acts.looking import sees_of
-from bot.services.acts.sight import Shown
 from bot.services.alternates.candidates import People, candidates
 from bot.services.alternates.mandate_spans import MeetingLine, meetings_ahead
 from bot.services.alternates.mandates import seat_in
+from bot.services.common.looking import sees_of
+from bot.services.common.permissions import not_met
+from bot.services.common.visibility import Shown
 from storage.facts import Act, MandateKind, OfferState
 
 if TYPE_CHECKING:

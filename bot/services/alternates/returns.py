@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.refusals import refuse_in, unknown
-from bot.services.acts.roles import Role
 from bot.services.alternates.mandate_messages import tell_mandate
 from bot.services.alternates.mandates import seat_in
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.roles import Role
 from bot.services.people.at_meeting import after_votes, load_meeting, refresh_panel
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState, Presence, PresenceState
 from storage.queries.inbox import answerable

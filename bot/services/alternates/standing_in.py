@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.refusals import unknown
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.people.at_meeting import (
     after_votes,
     change,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.messages import tell
+from bot.services.common.messages import tell
 from bot.services.people.at_meeting import lasts
 from storage.facts import MandateKind, Nomination, OfferState
 

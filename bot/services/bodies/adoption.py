@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.acts.fields import CLOCKS_CHANGE, FieldErrors, check_words, clean_text, read_deadline
 from bot.services.bodies.holders import Place, Term, enrol
 from bot.services.bodies.short_names import KEY, free_key
 from bot.services.bodies.terms_versions import add_contact, first_version
+from bot.services.common.fields import CLOCKS_CHANGE, FieldErrors, check_words, clean_text, read_deadline
+from bot.services.imports.taking_in import EarlierTaken
 from bot.services.people.places import offices_of
-from bot.services.tables.taking_in import EarlierTaken
 from storage.facts import Act, Body, Meeting, PlaceKind
 from storage.queries.inbox import answerable
 

@@ -8,9 +8,6 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import barred
-from bot.services.acts.fields import FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import refuse_in, unknown
 from bot.services.bodies.appointments_told import tell_appointed, tell_ended
 from bot.services.bodies.chairs_elsewhere import follow_chair
 from bot.services.bodies.holders import (
@@ -24,11 +21,14 @@ from bot.services.bodies.holders import (
     settle_places,
     today,
 )
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.decisions.signature import ask_anew
+from bot.services.imports.rosters import may_sit
 from bot.services.people.places import places_of, roles_in
 from bot.services.people.seats import is_signatory
 from bot.services.record.signatories import bar_to_naming
-from bot.services.tables.rosters import may_sit
 from storage.facts import Act, AppointmentState, PlaceKind
 from storage.queries.inbox import answerable
 

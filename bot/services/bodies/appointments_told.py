@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.messages import about_body, tell_channel, tell_in
 from bot.services.bodies.newcomers import what_waits
+from bot.services.common.messages import about_body, tell_channel, tell_in
 from bot.services.meetings.calling import tell_newcomer
 from storage.facts import AppointmentState, PlaceKind
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.messages import about_body, tell_in
 from bot.services.bodies.appointments_told import tell_appointed, tell_ended
 from bot.services.bodies.holders import Place, Term, current, enrol, first_day, leave, today
+from bot.services.common.messages import about_body, tell_in
 from bot.services.people.parents import parent_here
 from bot.services.people.places import in_charge
 from storage.facts import AppointmentState, PlaceKind

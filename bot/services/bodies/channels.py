@@ -6,11 +6,11 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import barred
-from bot.services.acts.looking import seen_as
-from bot.services.acts.messages import about_body, refresh_card, tell, tell_channel
-from bot.services.acts.refusals import refuse_in, unknown
 from bot.services.bodies.holders import today
+from bot.services.common.looking import seen_as
+from bot.services.common.messages import about_body, refresh_card, tell, tell_channel
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.in_body import bodies_of
 from bot.services.people.places import roles_in, tell_those_in_charge
 from bot.services.record.owing_votes import owing

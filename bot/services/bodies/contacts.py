@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.typed.addresses import email_typed
-from bot.services.acts.authority import barred
-from bot.services.acts.fields import FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.rules.parsing.addresses import email_typed
 from bot.services.bodies.adoption import NAME_LIMIT
 from bot.services.bodies.appointments import AGREED_LIMIT
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.places import offices_of, roles_in
 from storage.facts import Act, Contact
 from storage.queries.inbox import answerable

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.findings import Finding
-from bot.services.acts.authority import barred
-from bot.services.acts.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.in_body import bodies_for
 from bot.services.people.places import roles_in
 from storage.facts import Act

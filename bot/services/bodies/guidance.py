@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import barred
-from bot.services.acts.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.places import roles_in
 from storage.facts import Act
 from storage.facts.guidance import Guidance

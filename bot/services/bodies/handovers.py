@@ -6,10 +6,6 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import FieldErrors
-from bot.services.acts.messages import about_body, tell_in
-from bot.services.acts.refusals import refuse_in, unknown
 from bot.services.bodies.appointments import (
     Appoint,
     Appointed,
@@ -20,6 +16,10 @@ from bot.services.bodies.appointments import (
     wrong_in,
 )
 from bot.services.bodies.holders import Place, current
+from bot.services.common.fields import FieldErrors
+from bot.services.common.messages import about_body, tell_in
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import in_charge
 from bot.services.people.seats import signing_office

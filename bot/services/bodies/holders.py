@@ -10,9 +10,9 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins
 from bot.rules.facts.record import Channel
-from bot.services.acts.messages import refresh_card
 from bot.services.alternates.offers import end_choices_of, end_nomination, nominations_for
 from bot.services.bodies.messages_of_office import redraw_for
+from bot.services.common.messages import refresh_card
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_hours import dispersed

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.typed.letters import beginning
-from bot.services.acts.fields import clean_text
+from bot.rules.parsing.letters import beginning
 from bot.services.bodies.channels import person_left
+from bot.services.common.fields import clean_text
 from storage.facts import Act, Person, PersonKind
 from storage.queries.inbox import answerable
 

@@ -7,9 +7,9 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.authority import barred
-from bot.services.acts.messages import refresh_card
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.messages import refresh_card
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.places import roles_in
 from storage.facts import Act, DecisionState, Person
 from storage.queries.inbox import answerable

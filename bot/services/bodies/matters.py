@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.messages import tell_in
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.messages import tell_in
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.confidence import item_told, marks_told
 from bot.services.people.in_body import bodies_for, body_asked, roles_in
 from storage.facts import Act, ItemKind

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import barred
-from bot.services.acts.looking import sees_of
-from bot.services.acts.sight import Shown, sees
 from bot.services.bodies.guidance import guidance_of
 from bot.services.bodies.holders import chair_since
+from bot.services.common.looking import sees_of
+from bot.services.common.permissions import barred
+from bot.services.common.visibility import Shown, sees
 from bot.services.people.in_body import bodies_of
 from bot.services.people.parents import above
 from bot.services.people.places import owe_alternates, places_of, roles_in

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.crowds import is_crowd
-from bot.services.acts.messages import about_body, tell_in
+from bot.services.common.crowds import is_crowd
+from bot.services.common.messages import about_body, tell_in
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState

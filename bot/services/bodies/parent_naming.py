@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.typed.addresses import email_typed
-from bot.services.acts.authority import barred
-from bot.services.acts.fields import FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.rules.parsing.addresses import email_typed
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.parents import above, parent_here
 from bot.services.people.places import roles_in
 from storage.facts import Act, Body

@@ -9,10 +9,10 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.services.acts.refusals import unknown
+from bot.services.common.refusals import unknown
 from bot.services.decisions.form import actors
 from bot.services.decisions.proposals import may_open_some
 from bot.services.people.on_decision import doubled_seats

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.authority import barred
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
 from storage.facts import Act

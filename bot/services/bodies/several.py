@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from bot.services.acts.fields import FieldErrors, clean_text
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from bot.services.bodies.parent_naming import PlaceBelow, place_below
-from bot.services.tables.taking_in import EarlierTaken, TakeEarlier, take_earlier
+from bot.services.common.fields import FieldErrors, clean_text
+from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earlier
 from storage.facts import Act
 
 if TYPE_CHECKING:

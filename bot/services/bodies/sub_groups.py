@@ -7,10 +7,10 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.refusals import refuse_in, unknown
 from bot.services.bodies.holders import today
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
 from storage.facts import Act

@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import begins as day_begins
-from bot.services.acts.messages import about_body, tell_channel
 from bot.services.alternates.mandate_answers import end_for_later
 from bot.services.bodies.holders import Place, SettlePlaces, Term, enrol, leave, places_due
+from bot.services.common.messages import about_body, tell_channel
 from bot.services.decisions.signature import ask_anew
 from bot.services.people.at_meeting import open_at
 from bot.services.people.meeting_hours import dispersed

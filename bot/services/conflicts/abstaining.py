@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.messages import body_of
-from bot.services.acts.refusals import refuse, unknown
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.messages import body_of
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse, unknown
 from bot.services.conflicts.abstention_told import called, called_item, tell_abstention
 from bot.services.conflicts.on_decisions import not_his_to_rule
 from bot.services.conflicts.on_items import copied, not_to_rule, open_under

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.messages import tell_in
-from bot.services.acts.sight import WITHHELD
+from bot.services.common.messages import tell_in
+from bot.services.common.visibility import WITHHELD
 from storage.facts import ItemConflict
 
 if TYPE_CHECKING:

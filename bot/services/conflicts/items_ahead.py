@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import not_met
-from bot.services.acts.roles import Phase
-from bot.services.acts.sight import Shown, sees
+from bot.services.common.permissions import not_met
+from bot.services.common.roles import Phase
+from bot.services.common.visibility import Shown, sees
 from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.confidence import item_told
 from bot.services.people.in_body import acting_in, bodies_for

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Ruling
-from bot.services.acts.authority import not_met, unfit, untimely
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import body_of, refresh_card, retell, tell
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import body_of, refresh_card, retell, tell
+from bot.services.common.permissions import not_met, unfit, untimely
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.conflicts.abstention_told import called, tell_abstention
 from bot.services.conflicts.own_rulings import rule_for_oneself
 from bot.services.conflicts.ruling_effects import (

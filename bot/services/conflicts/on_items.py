@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import KINDS
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import tell_in
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Role
-from bot.services.acts.sight import WITHHELD
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import tell_in
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Role
+from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.abstention_told import called_item, tell_abstention
 from bot.services.conflicts.items_ahead import asked_to_rule, seat_at, too_late
 from bot.services.conflicts.on_decisions import enter_conflict

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import not_met
+from bot.services.common.permissions import not_met
 from bot.services.conflicts.ruling_effects import carry_out_ruling
 
 if TYPE_CHECKING:

@@ -6,10 +6,10 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
-from bot.services.acts.authority import untimely
-from bot.services.acts.looking import ALIVE
-from bot.services.acts.messages import announce, redraw_receipt, refresh_card, refresh_result, tell
 from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.common.looking import ALIVE
+from bot.services.common.messages import announce, redraw_receipt, refresh_card, refresh_result, tell
+from bot.services.common.permissions import untimely
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.reopening import redraw_earlier

@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.typed.numbers import SCALES, WORDS
-from bot.rules.typed.sums import POUNDS, Unclear, sum_typed
-from bot.services.acts.fields import clean_text, parse_amount, unclear
+from bot.rules.parsing.numbers import SCALES, WORDS
+from bot.rules.parsing.sums import POUNDS, Unclear, sum_typed
+from bot.services.common.fields import clean_text, parse_amount, unclear
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

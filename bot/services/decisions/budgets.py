@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import barred
-from bot.services.acts.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, parse_amount, read_day
-from bot.services.acts.looking import sees_of
-from bot.services.acts.refusals import refuse_in, unknown
-from bot.services.acts.sight import Shown
+from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, parse_amount, read_day
+from bot.services.common.looking import sees_of
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.visibility import Shown
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.places import roles_in
 from bot.services.record.budgets import BudgetBrief, budgets_of

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_give_casting_vote
 from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.rules.facts.record import Choice
-from bot.services.acts.authority import not_met, unfit, untimely
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import announce, refresh_card, refresh_result, retell, tell
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import announce, refresh_card, refresh_result, retell, tell
+from bot.services.common.permissions import not_met, unfit, untimely
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
 from bot.services.record.awaited_rulings import ask_to_rule

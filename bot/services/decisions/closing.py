@@ -6,12 +6,12 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.rules.facts.record import Capacity, Channel
-from bot.rules.outlook.early import may_close_early
-from bot.services.acts.crowds import is_crowd
-from bot.services.acts.messages import announce, body_of, refresh_card, taken_alone, tell, tell_the_members
+from bot.rules.forecast.early import may_close_early
+from bot.services.common.crowds import is_crowd
+from bot.services.common.messages import announce, body_of, refresh_card, taken_alone, tell, tell_the_members
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.retired_messages import retire

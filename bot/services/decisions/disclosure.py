@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import unfit
-from bot.services.acts.messages import refresh_card, refresh_result, tell_the_members
-from bot.services.acts.refusals import refuse, unknown
+from bot.services.common.messages import refresh_card, refresh_result, tell_the_members
+from bot.services.common.permissions import unfit
+from bot.services.common.refusals import refuse, unknown
 from bot.services.people.on_decision import offices
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import answerable

@@ -7,8 +7,8 @@ from datetime import UTC
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import voting_begins
-from bot.services.acts.crowds import is_crowd
-from bot.services.acts.messages import members_of, refresh_card, tell_the_members
+from bot.services.common.crowds import is_crowd
+from bot.services.common.messages import members_of, refresh_card, tell_the_members
 from bot.services.decisions.vote_reminders import OPENED, Asked, ask_to_vote, owe_reminder, owe_reminders
 from bot.services.people.clocks import when_awake
 from bot.services.record.rules_input import load_facts

@@ -9,8 +9,8 @@ from bot.rules.conduct.consulting import unconsulted
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
-from bot.rules.typed.links import PAPERS_LIMIT, links_typed
-from bot.services.acts.fields import (
+from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
+from bot.services.common.fields import (
     REASON_LIMIT,
     TEXT_LIMIT,
     TITLE_LIMIT,

@@ -9,11 +9,11 @@ from bot.rules.conduct.periods import open_for, put_off
 from bot.rules.decision.money import class_for_money
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
-from bot.services.acts.authority import not_met, unfit
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, parse_amount
-from bot.services.acts.messages import announce, refresh_card
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, parse_amount
+from bot.services.common.messages import announce, refresh_card
+from bot.services.common.permissions import not_met, unfit
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.decisions.amounts import money_named
 from bot.services.decisions.reopening import tell_those_who_acted
 from bot.services.people.on_decision import Right, not_confirmed, without_authority

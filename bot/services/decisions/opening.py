@@ -8,11 +8,11 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
-from bot.services.acts.authority import not_met, unfit
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import announce, refresh_card, tell_the_members
-from bot.services.acts.refusals import refuse, refuse_in, unknown
 from bot.services.alternates.applied_mandates import carry_over
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import announce, refresh_card, tell_the_members
+from bot.services.common.permissions import not_met, unfit
+from bot.services.common.refusals import refuse, refuse_in, unknown
 from bot.services.decisions.closing import settle
 from bot.services.decisions.discussing import ask_members, with_discussion
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft

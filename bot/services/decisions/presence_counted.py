@@ -8,7 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.services.acts.messages import tell
+from bot.services.common.messages import tell
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
 from bot.services.record.ratification_votes import asked_at

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Waiting
-from bot.services.acts.authority import not_met, unfit
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import announce, refresh_card, refresh_result, retell, tell
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import announce, refresh_card, refresh_result, retell, tell
+from bot.services.common.permissions import not_met, unfit
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.presence_counted import counted_as, said_of, told_of
 from bot.services.decisions.ratification import redraw_requests, settle_answer

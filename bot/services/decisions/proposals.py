@@ -8,8 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.fields import (
+from bot.services.common.fields import (
     REASON_LIMIT,
     TEXT_LIMIT,
     TITLE_LIMIT,
@@ -19,8 +18,9 @@ from bot.services.acts.fields import (
     parse_amount,
     wrong_fields,
 )
-from bot.services.acts.messages import tell_in
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.messages import tell_in
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.in_body import roles_in
 from storage.facts import Act
 from storage.facts.proposals import Proposal

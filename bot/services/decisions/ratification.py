@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.acts.messages import announce, refresh_card, refresh_result, tell
+from bot.services.common.messages import announce, refresh_card, refresh_result, tell
 from bot.services.decisions.presence_counted import tell_ratified
 from bot.services.people.items_done import tick
 from bot.services.people.seats import signing_under

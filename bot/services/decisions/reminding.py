@@ -7,10 +7,10 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import unfit
-from bot.services.acts.crowds import is_crowd
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.crowds import is_crowd
+from bot.services.common.permissions import unfit
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.decisions.vote_reminders import asked_to_vote, owe_reminder, remind_all
 from bot.services.people.on_decision import offices
 from bot.services.people.presiding import presider

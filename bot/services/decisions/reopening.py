@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Result, Waiting
-from bot.services.acts.authority import not_met
-from bot.services.acts.crowds import is_crowd
-from bot.services.acts.looking import known_to
-from bot.services.acts.messages import refresh_card, refresh_result, tell
-from bot.services.acts.refusals import unknown
+from bot.services.common.crowds import is_crowd
+from bot.services.common.looking import known_to
+from bot.services.common.messages import refresh_card, refresh_result, tell
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.lost_before import LOOKED_THROUGH, bare

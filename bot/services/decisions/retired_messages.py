@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.crowds import is_crowd
-from bot.services.acts.messages import retell
+from bot.services.common.crowds import is_crowd
+from bot.services.common.messages import retell
 from bot.services.record.awaited_rulings import redraw_rulings
 from storage.facts import OfferState
 

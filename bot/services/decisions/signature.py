@@ -9,10 +9,10 @@ from bot.rules.conduct.meetings import GROUP, may_sign
 from bot.rules.conduct.periods import veto_ends
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.rules.facts.record import Channel
-from bot.services.acts.authority import not_met, unfit
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import announce, body_of, refresh_card, refresh_result, retell, tell
-from bot.services.acts.refusals import refuse, unknown
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import announce, body_of, refresh_card, refresh_result, retell, tell
+from bot.services.common.permissions import not_met, unfit
+from bot.services.common.refusals import refuse, unknown
 from bot.services.people.on_decision import ROLE_SIGNATORY, offices
 from bot.services.people.presiding import presider
 from bot.services.people.seats import seated_under, signing_under

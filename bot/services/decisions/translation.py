@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.titles import Title
-from bot.services.acts.fields import TEXT_LIMIT, TITLE_LIMIT, check_words, clean_text
+from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, check_words, clean_text
 from bot.services.decisions.amounts import garbled, pounds_named
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.services.acts.authority import not_met
+from bot.services.common.permissions import not_met
 from bot.services.interests.suggestions import bearing
 from bot.services.people.on_decision import decides_alone
 from bot.services.people.presiding import presiding_over

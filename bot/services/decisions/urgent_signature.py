@@ -11,7 +11,7 @@ from bot.rules.days.hours import URGENT_UNTIL, is_quiet, morning, woken
 from bot.rules.days.local_times import moment_at
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
-from bot.services.acts.messages import tell
+from bot.services.common.messages import tell
 from bot.services.decisions.signature import REPEATED, REQUEST, UNSIGNED, signatories
 from bot.services.people.clocks import clocks_of
 from bot.services.record.disputes import waits_for

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.hours import by_day
-from bot.services.acts.crowds import is_crowd
-from bot.services.acts.messages import body_of
+from bot.services.common.crowds import is_crowd
+from bot.services.common.messages import body_of
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import when_awake
 from bot.services.people.presiding import presiding_over

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.rules.calendar.duties import Due
-    from bot.rules.form.duty_slots import DutyForm
+    from bot.rules.schema.duty_slots import DutyForm
     from storage.facts import Body, Decision, Meeting
     from storage.transaction import Transaction
 

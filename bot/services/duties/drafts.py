@@ -6,8 +6,8 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.days.ladder import Ladder
-from bot.services.drafts.checks import others, terms_of
 from bot.services.duties.duty import NO_DAY, Owed
+from bot.services.setup.checks import others, terms_of
 from storage.facts import Body, DraftState
 
 if TYPE_CHECKING:

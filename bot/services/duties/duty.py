@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime
 from typing import TYPE_CHECKING
 
 from bot.rules.days.ladder import Ladder
-from bot.rules.form.duty_slots import OWN
+from bot.rules.schema.duty_slots import OWN
 from bot.rules.terms.titles import titled
 from storage.facts.digests import ToldLine
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
     from bot.rules.days.ladder import RungKind
     from bot.rules.terms.parts import Terms
-    from bot.services.acts.to_rule import ToRule
+    from bot.services.common.to_rule import ToRule
 
 OF_THE_TERMS = frozenset(
     {

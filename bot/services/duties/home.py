@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import NOTHING
-from bot.services.acts.looking import ALIVE
-from bot.services.briefs.decision import RegisterLine
-from bot.services.briefs.register import LIMIT, may_open_in, register_lines
+from bot.services.common.looking import ALIVE
 from bot.services.duties.lists import duties_at_home
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
+from bot.services.read_models.decision import RegisterLine
+from bot.services.read_models.register import LIMIT, may_open_in, register_lines
 from storage.facts import Act, DecisionState, InterestEnd, MandateKind, OfferState
 
 if TYPE_CHECKING:

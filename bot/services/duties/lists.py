@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.titles import titled
-from bot.services.acts.sight import Shown, sees
+from bot.services.common.visibility import Shown, sees
 from bot.services.duties.body_that_day import DUTY_DONE
 from bot.services.duties.drafts import on_drafts
 from bot.services.duties.owed import all_missed, is_missed, to_do

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.calendar.duties import Due
-    from bot.rules.form.duty_slots import DutyForm
+    from bot.rules.schema.duty_slots import DutyForm
     from bot.services.duties.body_that_day import BodyThatDay
     from bot.services.duties.duty import Owed
     from storage.facts import Meeting, Sitting

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.form.basics import Actor, Office
-from bot.rules.form.duty_slots import PARENT_CHAIR
+from bot.rules.schema.basics import Actor, Office
+from bot.rules.schema.duty_slots import PARENT_CHAIR
 from bot.services.people.in_body import members, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.parents import goes_up, parent_here

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.rhythm import last_for_notice, latest_next
 from bot.rules.days.dates import months_after
-from bot.rules.form.basics import Actor
+from bot.rules.schema.basics import Actor
 from bot.rules.terms.interests import Confirms
 from bot.services.duties.staying_away import staying_away
 from bot.services.people.at_meeting import days_off

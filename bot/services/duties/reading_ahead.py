@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.interests import Confirms
-from bot.services.acts.together import read_bodies, read_decisions
+from bot.services.common.batch_reads import read_bodies, read_decisions
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import DecisionState, MinutesState, SittingState
 from storage.queries.meetings import LATELY

@@ -6,23 +6,23 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.typed.letters import beginning
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.messages import tell_in
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.rules.parsing.letters import beginning
 from bot.services.agenda.agenda import WORDS_LIMIT
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.leftovers import next_after
-from bot.services.briefs.asking import AskFile, owe_file
-from bot.services.briefs.documents import Document, DocumentQuery
-from bot.services.briefs.register import register_lines
-from bot.services.briefs.report import began, kind_of, reports
+from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.messages import tell_in
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.duties.owed import to_be_said
 from bot.services.duties.settled import AHEAD, settle_duty
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.parents import above
 from bot.services.people.places import in_charge, roles_in
+from bot.services.read_models.asking import AskFile, owe_file
+from bot.services.read_models.documents import Document, DocumentQuery
+from bot.services.read_models.register import register_lines
+from bot.services.read_models.report import began, kind_of, reports
 from bot.services.record.budgets import budgets_now
 from storage.facts import Act, DecisionState
 from storage.facts.between import Asks, SentUp
@@ -31,9 +31,9 @@ from storage.queries.inbox import answerable
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from bot.services.briefs.decision import RegisterLine
     from bot.services.duties.duty import Owed
     from bot.services.people.parents import Above
+    from bot.services.read_models.decision import RegisterLine
     from bot.services.record.budgets import BudgetBrief
     from storage.facts import Body
     from storage.transaction import Transaction

@@ -6,11 +6,11 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import refresh_card, refresh_result, tell_in
-from bot.services.acts.refusals import refuse_in, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import refresh_card, refresh_result, tell_in
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.roles import Role
 from bot.services.duties.around_meetings import ACCURACY
 from bot.services.duties.owed import missed_alike, to_be_said
 from bot.services.duties.telling import SAID, tell_of, told_of

@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
-from bot.rules.form.basics import Actor
+from bot.rules.schema.basics import Actor
 from bot.rules.terms.titles import titled
-from bot.services.acts.crowds import is_crowd
-from bot.services.acts.messages import tell_channel, tell_in
+from bot.services.common.crowds import is_crowd
+from bot.services.common.messages import tell_channel, tell_in
 from bot.services.duties.around_meetings import HELD, PAPERS
 from bot.services.people.in_body import members, those_presiding
 

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.yearly import Yearly, yearly
 from bot.rules.terms.interests import Confirms
-from bot.services.acts.messages import tell_in
+from bot.services.common.messages import tell_in
 from bot.services.interests.confirmations import PROMPT, outstanding, prompt_data
 from bot.services.people.in_body import members, those_presiding
 from bot.services.people.terms_days import holds_since

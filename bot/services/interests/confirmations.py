@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.terms.interests import NOTHING, Confirms
-from bot.services.acts.authority import barred
-from bot.services.acts.messages import tell_in
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.messages import tell_in
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.people.in_body import members, roles_in, those_presiding
 from storage.facts import Act, Confirmation, Round

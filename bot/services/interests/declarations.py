@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.interests import NOTHING
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.fields import FieldErrors, read_day
-from bot.services.acts.refusals import refuse_in, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.fields import FieldErrors, read_day
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.roles import Role
 from bot.services.interests.form import Declared, day_in, late, misplaced, read_interest, stands
 from bot.services.interests.suggestions import suggest_interest
 from bot.services.people.in_body import roles_in

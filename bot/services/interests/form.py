@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.interests import KINDS, NOTHING, late_by
-from bot.services.acts.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, read_day
+from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, read_day
 from storage.facts import InterestEnd
 
 if TYPE_CHECKING:

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.yearly import clause_on
 from bot.rules.terms.interests import NOTHING, Confirms
-from bot.services.acts.authority import barred
-from bot.services.acts.looking import lasting
-from bot.services.acts.roles import Role
-from bot.services.acts.sight import WITHHELD, Shown, sees
+from bot.services.common.looking import lasting
+from bot.services.common.permissions import barred
+from bot.services.common.roles import Role
+from bot.services.common.visibility import WITHHELD, Shown, sees
 from bot.services.interests.confirmations import latest_answers, outstanding, owed_by
 from bot.services.interests.form import day_in, stands
 from bot.services.people.confidence import decision_told, item_told

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.interests import concerns
-from bot.services.acts.messages import tell
+from bot.services.common.messages import tell
 from bot.services.interests.form import day_in, stands
 from bot.services.people.on_decision import sitting_in
 from storage.facts import DecisionState, OfferState

@@ -6,11 +6,11 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Waiting
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.messages import refresh_card, refresh_result, tell
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Role
 from bot.services.alternates.at_meetings import only_to_attend, put_out
+from bot.services.common.messages import refresh_card, refresh_result, tell
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Role
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import to_notify
 from bot.services.decisions.ratification import ask_to_record

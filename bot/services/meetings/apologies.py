@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.fields import FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import unknown
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.refusals import unknown
 from bot.services.conflicts.items_ahead import too_late
 from bot.services.people.at_meeting import (
     lasts,

@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 from zlib import crc32
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.messages import refresh_card
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Phase
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, take_seat, vouch
+from bot.services.common.messages import refresh_card
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Phase
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
 from bot.services.people.at_meeting import (
     after_votes,

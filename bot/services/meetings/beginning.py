@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.taking_the_chair import may_take_chair
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.refusals import unknown
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.invitations import retell_invited
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.meetings.attendance import Noted, note, noted, own_place
 from bot.services.people.at_meeting import (
     after_votes,

@@ -8,8 +8,11 @@ from typing import TYPE_CHECKING
 from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.typed.links import PLACE_LIMIT, links_typed
-from bot.services.acts.fields import (
+from bot.rules.parsing.links import PLACE_LIMIT, links_typed
+from bot.services.agenda.coming import prepared
+from bot.services.agenda.items import matters_of
+from bot.services.agenda.leftovers import bring
+from bot.services.common.fields import (
     CLOCKS_CHANGE,
     TITLE_LIMIT,
     Deadline,
@@ -18,10 +21,7 @@ from bot.services.acts.fields import (
     clean_text,
     parse_deadline,
 )
-from bot.services.acts.refusals import refuse_in, unknown
-from bot.services.agenda.coming import prepared
-from bot.services.agenda.items import matters_of
-from bot.services.agenda.leftovers import bring
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.decisions.form import actors
 from bot.services.meetings.missing_reports import MissingReport, missing_reports
 from bot.services.meetings.on_request import answer_with, asked_for

@@ -10,8 +10,8 @@ from bot.rules.decision.franchise import roll
 from bot.rules.decision.money import money_class
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import Choice
-from bot.services.acts.authority import not_met
-from bot.services.acts.messages import tell
+from bot.services.common.messages import tell
+from bot.services.common.permissions import not_met
 from bot.services.people.at_meeting import lasts, load_meeting
 from bot.services.record.rules_input import load_facts, record_of
 from storage.facts import DecisionState, MandateKind, OfferState

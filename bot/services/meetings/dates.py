@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from bot.rules.calendar.rhythm import Proposal
     from bot.rules.facts.findings import Finding
-    from bot.rules.form.meeting_slots import RhythmForm
+    from bot.rules.schema.meeting_slots import RhythmForm
     from bot.rules.terms.parts import Terms
     from storage.facts import Body
     from storage.transaction import Transaction

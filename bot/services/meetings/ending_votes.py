@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.outcome import goes_above
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.authority import untimely
-from bot.services.acts.refusals import unknown
 from bot.services.agenda.items import AFTER_A_VOTE
+from bot.services.common.permissions import untimely
+from bot.services.common.refusals import unknown
 from bot.services.decisions.closing import Closed, settle
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.meetings.closing_checks import not_heard, tell_earlier_voters

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.refusals import unknown
 from bot.services.agenda.declarations import declarations_item, silent_seats
 from bot.services.agenda.items import note_outcome
+from bot.services.common.refusals import unknown
 from bot.services.meetings.attendance import Noted, note, noted
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
 from bot.services.people.at_meeting import lasts, load_meeting, refresh_panel, refuse_at, unfit_at
@@ -19,7 +19,7 @@ from storage.queries.inbox import answerable
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.services.acts.fields import FieldErrors
+    from bot.services.common.fields import FieldErrors
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
 

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import unknown
 from bot.services.agenda.invitations import BELONGING
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import change, load_meeting, refuse_at, roles_at, tell_at, unfit_at
 from storage.facts import Act, PersonKind, PresenceState, SittingState

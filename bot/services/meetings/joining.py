@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.meetings.on_request import weigh_meeting
 from bot.services.meetings.seconded import weigh_vote
 from bot.services.meetings.stopping import weigh_stop

@@ -11,7 +11,7 @@ from bot.rules.days.local_times import day_of
 from storage.facts import SittingState
 
 if TYPE_CHECKING:
-    from bot.rules.form.duty_slots import DutyForm
+    from bot.rules.schema.duty_slots import DutyForm
     from bot.rules.terms.parts import Terms
     from storage.transaction import Transaction
 

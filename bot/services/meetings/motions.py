@@ -10,8 +10,8 @@ from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
-from bot.services.acts.fields import FieldErrors
 from bot.services.agenda.items import matters_of
+from bot.services.common.fields import FieldErrors
 from bot.services.meetings.quorum import recused_on
 from bot.services.people.at_meeting import days_off
 

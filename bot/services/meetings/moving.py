@@ -8,12 +8,12 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.typed.links import PLACE_LIMIT, links_typed
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Phase
+from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.invitations import retell_invited
+from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Phase
 from bot.services.meetings.calling import changed_clock, chosen_moment, may_call, wrong_date
 from bot.services.people.at_meeting import (
     announce_at,

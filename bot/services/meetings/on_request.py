@@ -10,12 +10,12 @@ from bot.rules.conduct.actors import is_one_of
 from bot.rules.conduct.support import Asked, enough_ask, last_day_to_call
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Refusal
-from bot.rules.form.basics import Actor
+from bot.rules.schema.basics import Actor
 from bot.rules.terms.supporting import MEETING
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import tell_in
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import tell_in
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.at_meeting import days_off
 from bot.services.people.in_body import bodies_for, body_asked, roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT

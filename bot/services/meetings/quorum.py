@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.franchise import roll, sets_of
 from bot.rules.decision.missed import without_lapsed
 from bot.rules.decision.quorum import Quorum, in_force
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from bot.rules.terms.by_class import as_for

@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_ratify
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.rules.facts.record import MeetingVote
-from bot.rules.outlook.ratified import RULING_NEEDED
-from bot.services.acts.authority import not_met, unfit
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
+from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.agenda.declarations import declarations_first
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.permissions import not_met, unfit
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.decisions.form import actors
 from bot.services.decisions.ratification import ask_to_record, record_answer
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, offices

@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_close_meeting
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import FieldErrors, check_words, clean_text
-from bot.services.acts.files import Wanted, send_file
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Phase
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
 from bot.services.agenda.leftovers import carry_over, next_agenda
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.files import Wanted, send_file
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Phase
 from bot.services.meetings.attendance import note
 from bot.services.people.at_meeting import (
     actors_at,

@@ -10,8 +10,8 @@ from bot.rules.conduct.periods import open_for, put_off, voting_begins
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import moment_at
 from bot.rules.facts.findings import Finding
-from bot.services.acts.fields import parse_deadline
-from bot.services.acts.messages import tell_in
+from bot.services.common.fields import parse_deadline
+from bot.services.common.messages import tell_in
 from bot.services.decisions.form import zone_of
 from bot.services.decisions.opening import Opened, Ready, check_opening, open_ready, ready_to_open
 from bot.services.decisions.proposal import OpenDecision, as_typed

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_stand_down, stands_down
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Phase
 from bot.services.agenda.leftovers import carry_over, next_agenda
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Phase
 from bot.services.people.at_meeting import (
     announce_at,
     change,

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.support import may_stop
 from bot.rules.facts.record import Channel
 from bot.rules.terms.supporting import STOP
-from bot.services.acts.authority import barred, not_met
-from bot.services.acts.refusals import refuse, unknown
 from bot.services.agenda.after_votes import put_on_agenda
 from bot.services.agenda.leftovers import next_after
+from bot.services.common.permissions import barred, not_met
+from bot.services.common.refusals import refuse, unknown
 from bot.services.decisions.opening import take_back
 from bot.services.people.in_body import roles_in
 from bot.services.votes.petitions import asking, back, begin_petition, show, vacant_in

@@ -9,15 +9,15 @@ from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import FieldErrors, clean_text
-from bot.services.acts.messages import refresh_card
-from bot.services.acts.refusals import unknown
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.items import not_in_notice
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.votes_for_members import let_those_there_act
+from bot.services.common.fields import FieldErrors, clean_text
+from bot.services.common.messages import refresh_card
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.conflicts.on_items import bring_conflicts
 from bot.services.decisions.form import FIELD_OF, read_draft
 from bot.services.decisions.opening import enter

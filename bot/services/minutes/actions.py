@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.acts.looking import sees_of
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Role
-from bot.services.acts.sight import Shown
+from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.looking import sees_of
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Role
+from bot.services.common.visibility import Shown
 from bot.services.people.absent_partners import partner_of
 from bot.services.people.at_meeting import (
     load_meeting,

@@ -8,9 +8,9 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import FieldErrors
-from bot.services.acts.refusals import unknown
+from bot.services.common.fields import FieldErrors
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.people.at_meeting import announce_at, change, days_off, load_meeting, refuse_at, retell_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
@@ -21,7 +21,7 @@ from storage.queries.inbox import answerable
 if TYPE_CHECKING:
     from datetime import date, datetime
 
-    from bot.rules.form.duty_slots import DutyForm
+    from bot.rules.schema.duty_slots import DutyForm
     from storage.transaction import Transaction
 
 DUTY, COPIES, MEMBERS = "minutes", "minutes-copies", "members"

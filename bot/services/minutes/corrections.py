@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.terms.titles import Title, elsewhere_of
-from bot.services.acts.authority import not_met
-from bot.services.acts.fields import FieldErrors, check_words, clean_text
-from bot.services.acts.refusals import unknown
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.meetings.running import NOTE_LIMIT
 from bot.services.minutes.minutes import approved_already
 from bot.services.minutes.redrafts import send_redraft

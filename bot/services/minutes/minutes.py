@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.crowds import told_alone
-from bot.services.acts.refusals import unknown
 from bot.services.agenda.items import names_matters
+from bot.services.common.crowds import told_alone
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import unknown
 from bot.services.meetings.quorum import inquorate_there, without_unsent
 from bot.services.people.at_meeting import (
     announce_at,

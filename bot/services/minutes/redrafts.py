@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.acts.files import Tongue, Wanted, send_file
-from bot.services.acts.sight import Shown, sees
+from bot.services.common.files import Tongue, Wanted, send_file
+from bot.services.common.visibility import Shown, sees
 from bot.services.people.at_meeting import members, roles_at, tell_at
 from storage.facts import MinutesState
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.refusals import unknown
+from bot.services.common.refusals import unknown
 from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, unfit_at
 from storage.facts import Act
 from storage.queries.inbox import answerable

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.outcome import goes_above
-from bot.rules.typed.letters import beginning
-from bot.services.acts.messages import body_of, refresh_result
+from bot.rules.parsing.letters import beginning
 from bot.services.agenda.agenda import WORDS_LIMIT
+from bot.services.common.messages import body_of, refresh_result
 from bot.services.decisions.funding import sum_written
 from bot.services.duties.sending_up import arrive, keep_sent
 from bot.services.duties.settled_decisions import SettleDecision, settle_decision

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.services.acts.messages import announce
+from bot.services.common.messages import announce
 from bot.services.decisions.signature import redraw_signing, signatories
 from bot.services.record.disputes import waits_for
 from bot.services.record.rules_input import load_facts

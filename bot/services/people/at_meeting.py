@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import TABLE, barred, not_met
-from bot.services.acts.refusals import refuse_in
-from bot.services.acts.roles import Phase, Role
+from bot.services.common.permissions import TABLE, barred, not_met
+from bot.services.common.refusals import refuse_in
+from bot.services.common.roles import Phase, Role
 from bot.services.people.came import begun_for, sent_enough
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.missed import lapsed_by

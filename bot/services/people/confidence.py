@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
-from bot.services.acts.looking import seen_as
-from bot.services.acts.roles import Role
-from bot.services.acts.sight import WITHHELD, Shown, sees
+from bot.services.common.looking import seen_as
+from bot.services.common.roles import Role
+from bot.services.common.visibility import WITHHELD, Shown, sees
 from bot.services.people.on_decision import SECRETARIAT, acting_for
 from bot.services.people.seats import signs_for
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.roles import Role
+from bot.services.common.roles import Role
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
 from storage.facts import Act, DecisionState, MandateKind, OfferState

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import barred
-from bot.services.acts.looking import seen_as
-from bot.services.acts.refusals import unknown
-from bot.services.acts.roles import Role
+from bot.services.common.looking import seen_as
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import unknown
+from bot.services.common.roles import Role
 from bot.services.people.at_meeting import load_meeting, roles_at
 from storage.facts import Act
 

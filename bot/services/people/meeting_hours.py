@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import not_met
+from bot.services.common.permissions import not_met
 
 if TYPE_CHECKING:
     from datetime import datetime

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.crowds import told_alone
+from bot.services.common.crowds import told_alone
 from bot.services.people.at_meeting import members, redraw_agenda, refresh_notice, retell_at
 from bot.services.people.on_decision import SECRETARIAT
 

@@ -10,8 +10,8 @@ from bot.rules.conduct.actors import ATTENDEE
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Capacity, Channel
-from bot.services.acts.authority import not_met
-from bot.services.acts.roles import Role
+from bot.services.common.permissions import not_met
+from bot.services.common.roles import Role
 from bot.services.people.room import room_of
 from bot.services.people.seats import judged_as_of, seated_under, signing_under, sitting_still
 from bot.services.people.unconfirmed_alternates import only_attends, unsent

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.form.duty_slots import PARENT, PARENT_CHAIR
-from bot.services.acts.together import read_bodies
+from bot.rules.schema.duty_slots import PARENT, PARENT_CHAIR
+from bot.services.common.batch_reads import read_bodies
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms

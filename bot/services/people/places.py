@@ -5,10 +5,10 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.form.basics import Actor, Office
-from bot.rules.form.duty_slots import PARENT, PARENT_CHAIR
-from bot.services.acts.messages import tell_in
-from bot.services.acts.roles import Role
+from bot.rules.schema.basics import Actor, Office
+from bot.rules.schema.duty_slots import PARENT, PARENT_CHAIR
+from bot.services.common.messages import tell_in
+from bot.services.common.roles import Role
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
 from storage.facts import PlaceKind

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.services.acts.authority import not_met
+from bot.services.common.permissions import not_met
 from bot.services.people.came import begun_for
 from bot.services.people.meeting_hours import dispersed
 from storage.facts import PresenceState

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from bot.services.acts.looking import bodies_showing, sees_of
-from bot.services.acts.sight import Shown
+from bot.services.common.looking import bodies_showing, sees_of
+from bot.services.common.visibility import Shown
 from storage.facts import Act
 
 if TYPE_CHECKING:

@@ -7,9 +7,9 @@ from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.rules.outlook.ratified import RULING_NEEDED
-from bot.services.acts.messages import tell
-from bot.services.acts.to_rule import ToRule
+from bot.rules.forecast.ratified import RULING_NEEDED
+from bot.services.common.messages import tell
+from bot.services.common.to_rule import ToRule
 from bot.services.people.presiding import presiding_over
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.owing_votes import reminder_key

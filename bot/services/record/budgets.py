@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Result
-from bot.services.acts.together import read_decisions
+from bot.services.common.batch_reads import read_decisions
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Outcome, Result, Waiting
-from bot.services.acts.authority import not_met
+from bot.services.common.permissions import not_met
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.outcomes import opened_again, outcome_now, overtaken
 from bot.services.record.presence_denials import denials, without

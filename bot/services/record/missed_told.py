@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import reached
-from bot.services.acts.messages import about_body, tell_in
+from bot.services.common.messages import about_body, tell_in
 from bot.services.people.missed import missed_by
 
 if TYPE_CHECKING:

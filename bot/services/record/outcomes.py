@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
-from bot.services.acts.authority import not_met
+from bot.services.common.permissions import not_met
 from bot.services.record.rules_input import load_facts, record_of
 from storage.facts import DecisionState
 

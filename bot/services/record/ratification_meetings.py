@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.meetings import in_time_to_ratify
 from bot.rules.facts.findings import Waiting
-from bot.services.acts.authority import not_met
-from bot.services.acts.messages import refresh_result
+from bot.services.common.messages import refresh_result
+from bot.services.common.permissions import not_met
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.money import class_today
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import MeetingVote
-from bot.rules.outlook.ratified import RULING_NEEDED, ratified_there
-from bot.services.acts.authority import not_met
+from bot.rules.forecast.ratified import RULING_NEEDED, ratified_there
+from bot.services.common.permissions import not_met
 from bot.services.people.missed import lapsed_by
 from bot.services.people.on_decision import doubled_seats
 from bot.services.people.recusals import recusals

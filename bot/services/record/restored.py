@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import barred
-from bot.services.acts.messages import tell_in
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.messages import tell_in
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.people.places import in_charge, roles_in
 from storage.facts import Act
 from storage.queries.inbox import answerable

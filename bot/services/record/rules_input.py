@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import without_lapsed
 from bot.rules.decision.stages import objections
-from bot.rules.doubts.decide import MOST, decide
+from bot.rules.engine.decide import MOST, decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Choice, Proxy, Record, Weighed
 from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import decides_alone, doubled_seats, sitting_in

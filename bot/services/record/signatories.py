@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.services.acts.authority import barred, not_met
+from bot.services.common.permissions import barred, not_met
 from bot.services.people.places import in_charge, roles_in
 from bot.services.people.seats import signing_office
 from bot.services.record.outcomes import outcome_now

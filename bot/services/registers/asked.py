@@ -7,12 +7,12 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.acts.sight import Readers, sees
+from bot.services.common.visibility import Readers, sees
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
-    from bot.services.acts.roles import Role
-    from bot.services.acts.sight import Shown
+    from bot.services.common.roles import Role
+    from bot.services.common.visibility import Shown
     from storage.facts import Body
 
 APRIL = 4

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.acts.together import read_decisions
+from bot.services.common.batch_reads import read_decisions
 from bot.services.people.confidence import decision_told
 from bot.services.record.disputes import dispute_on
 from bot.services.record.outcomes import opened_again, outcome_now

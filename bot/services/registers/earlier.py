@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.looking import sees_of
-from bot.services.acts.sight import Shown
+from bot.services.common.looking import sees_of
+from bot.services.common.visibility import Shown
 from bot.services.people.in_body import bodies_of, body_asked
 from storage.facts import Act
 

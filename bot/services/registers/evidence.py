@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.services.acts.sight import Shown
+from bot.services.common.visibility import Shown
 from bot.services.people.confidence import decision_told, item_told
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.interests import NOTHING
-from bot.services.acts.sight import Readers
+from bot.services.common.visibility import Readers
 from bot.services.interests.register import declarants, reads_all
 
 if TYPE_CHECKING:

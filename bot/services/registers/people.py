@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.sight import Readers
+from bot.services.common.visibility import Readers
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.acts.sight import Readers
+from bot.services.common.visibility import Readers
 from bot.services.registers.asked import Asked
 from bot.services.registers.decisions import decision_lines
 from bot.services.registers.people import names_told

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import in_time_to_ratify
 from bot.rules.facts.findings import Waiting
-from bot.services.acts.sight import Readers, Shown
+from bot.services.common.visibility import Readers, Shown
 from bot.services.record.ratification_meetings import days
 from bot.services.registers.acting import ActingLine, acting_lines
 from bot.services.registers.decisions import DecisionLine, decision_lines

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.record import Channel
-from bot.services.acts.sight import Shown
+from bot.services.common.visibility import Shown
 from bot.services.people.came import Came, came, held, seated_since
 from storage.facts import DecisionState, OfferState
 

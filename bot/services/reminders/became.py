@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
-from bot.rules.form.duty_slots import CALENDAR_DUTIES, OWN
+from bot.rules.schema.duty_slots import CALENDAR_DUTIES, OWN
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.duties.around_meetings import ACCURACY, MINUTES, PAPERS
 from bot.services.meetings.apologies import arranged, chair_is_covered

@@ -12,8 +12,8 @@ from bot.rules.calendar.duties import from_meeting
 from bot.rules.calendar.rhythm import last_for_notice
 from bot.rules.days.local_times import day_of, ends
 from bot.rules.terms.titles import titled
-from bot.services.acts.looking import sees_of
-from bot.services.acts.sight import Shown
+from bot.services.common.looking import sees_of
+from bot.services.common.visibility import Shown
 from bot.services.duties.body_that_day import DUTY_DONE
 from bot.services.duties.owed import owed_by
 from bot.services.people.at_meeting import days_off

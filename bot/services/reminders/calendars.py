@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.acts.authority import barred
-from bot.services.acts.refusals import refuse_in, unknown
+from bot.services.common.permissions import barred
+from bot.services.common.refusals import refuse_in, unknown
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.meetings.dates import may_call_in
 from bot.services.people.in_body import bodies_for, roles_in

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.days.hours import is_quiet, next_morning
 from bot.rules.days.ladder import RungKind
-from bot.services.acts.together import read_bodies
+from bot.services.common.batch_reads import read_bodies
 from bot.services.duties.duty import once_owed
 from bot.services.duties.owed import missed_alike
 from bot.services.duties.reading_ahead import read_ahead

@@ -13,8 +13,8 @@ from bot.rules.days.ladder import RungKind
 from bot.rules.facts.record import Channel
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
+from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.reminders import Call, into_digest, not_gone, owed_now
-from bot.services.reminders.told import WEIGHT, Weight
 from storage.facts import Act, DecisionState, Notices, Person
 from storage.queries.inbox import answerable
 

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.authority import RULES
-from bot.services.briefs.decision import DecisionBrief
+from bot.services.common.permissions import RULES
+from bot.services.read_models.decision import DecisionBrief
 from bot.services.reminders.digests import DigestBrief
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.people.seated import Seated
+    from bot.services.read_models.meeting import MeetingBrief
     from storage.facts import Parcel
 
 OWED, ACTED, TIME, TROUBLE = "somebody-owes-it", "somebody-acted", "its-time-came", "something-went-wrong"

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.authority import not_met
-from bot.services.acts.messages import refresh_result
-from bot.services.acts.refusals import refuse
+from bot.services.common.messages import refresh_result
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse
 from bot.services.votes.statements import Stated, speaker, state, statement_of
 from storage.facts import Act, DecisionState, MinutesState, Said
 

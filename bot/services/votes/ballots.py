@@ -9,11 +9,11 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
-from bot.services.acts.authority import not_met, untimely
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import redraw_receipt, refresh_card, tell
-from bot.services.acts.refusals import refuse, unknown
 from bot.services.alternates.offers import end_proxies_by
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import redraw_receipt, refresh_card, tell
+from bot.services.common.permissions import not_met, untimely
+from bot.services.common.refusals import refuse, unknown
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, right_to_vote, without_authority
 from bot.services.people.recusals import recusals_on

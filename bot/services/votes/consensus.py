@@ -10,11 +10,11 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.stages import knows_block
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
-from bot.services.acts.authority import not_met, unfit, untimely
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import announce, refresh_card, retell, tell
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import announce, refresh_card, retell, tell
+from bot.services.common.permissions import not_met, unfit, untimely
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, right_to_vote, without_authority
 from bot.services.people.presiding import presider

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Capacity, Choice
-from bot.rules.typed.references import Named, decision_typed
-from bot.services.acts.authority import unfit
-from bot.services.acts.looking import bodies_showing, known_to
-from bot.services.acts.refusals import unknown
-from bot.services.acts.sight import Shown
+from bot.rules.parsing.references import Named, decision_typed
+from bot.services.common.looking import bodies_showing, known_to
+from bot.services.common.permissions import unfit
+from bot.services.common.refusals import unknown
+from bot.services.common.visibility import Shown
 from bot.services.people.confidence import decision_told
 from bot.services.people.on_decision import offices
 from bot.services.votes.typed_votes import is_like_a_vote

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
-from bot.services.acts.messages import members_of, tell_in
+from bot.services.common.messages import members_of, tell_in
 from storage.facts.petitions import Backing, Petition, Wanted
 
 if TYPE_CHECKING:

@@ -9,12 +9,12 @@ from bot.rules.conduct.acting import may_be_free
 from bot.rules.conduct.votes import may_give_proxy
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.acts.authority import not_met, unfit, untimely
-from bot.services.acts.looking import ALIVE
-from bot.services.acts.messages import refresh_card, retell, tell
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
 from bot.services.alternates.offers import end_proxies, end_proxies_by, nominations_for, proxies_of
+from bot.services.common.looking import ALIVE
+from bot.services.common.messages import refresh_card, retell, tell
+from bot.services.common.permissions import not_met, unfit, untimely
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on

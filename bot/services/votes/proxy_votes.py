@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.acts.authority import not_met, unfit
-from bot.services.acts.messages import refresh_card, retell, tell
-from bot.services.acts.refusals import refuse, unknown
-from bot.services.acts.roles import Role
+from bot.services.common.messages import refresh_card, retell, tell
+from bot.services.common.permissions import not_met, unfit
+from bot.services.common.refusals import refuse, unknown
+from bot.services.common.roles import Role
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
 from bot.services.record.discussion import still_discussed

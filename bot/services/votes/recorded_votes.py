@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
-from bot.services.acts.authority import not_met, unfit
-from bot.services.acts.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.acts.messages import announce, refresh_card, tell
-from bot.services.acts.refusals import refuse, unknown
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.messages import announce, refresh_card, tell
+from bot.services.common.permissions import not_met, unfit
+from bot.services.common.refusals import refuse, unknown
 from bot.services.people.on_decision import offices, sitting_in
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus

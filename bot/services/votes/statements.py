@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice, Ruling
-from bot.services.acts.authority import not_met, untimely
-from bot.services.acts.fields import FieldErrors, check_words, clean_text
-from bot.services.acts.messages import refresh_card, tell
-from bot.services.acts.refusals import refuse, unknown
+from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.messages import refresh_card, tell
+from bot.services.common.permissions import not_met, untimely
+from bot.services.common.refusals import refuse, unknown
 from bot.services.people.on_decision import Right, not_confirmed, right_to_vote
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on

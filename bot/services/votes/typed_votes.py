@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.services.acts.messages import tell
+from bot.services.common.messages import tell
 from bot.services.people.on_decision import right_to_vote
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.typed.sums import sum_typed
+from bot.rules.parsing.sums import sum_typed
 from bot.terms.asked.questions import BASES, QUESTIONS, SAME, SHARES, Answers, named
 from bot.terms.asked.yaml import flow
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich
+from bot.views.components.earlier import marked
+from bot.views.components.files import file_button
+from bot.views.components.form import Field, question
 from bot.views.decisions.funding import facts_of
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich
-from bot.views.pieces.earlier import marked
-from bot.views.pieces.files import file_button
-from bot.views.pieces.form import Field, question
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -11,7 +11,7 @@ from bot.views.bodies.first_days import told_days
 from bot.views.bodies.renewal import change_lines
 from bot.views.bodies.review import blank_line, channel_lines
 from bot.views.bodies.setup import office_title
-from bot.views.pieces.blocks import (
+from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
     TEXT_IN_MESSAGE,
     Block,
@@ -27,10 +27,10 @@ from bot.views.pieces.blocks import (
     top_text,
     weight,
 )
-from bot.views.pieces.parcel import text_of
+from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 Data = Mapping[str, object]
 MOST = 60

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 
 from bot.services.bodies.channels import LATE, NOT_DRAWN
 from bot.text import Words, own, person
+from bot.views.components.blocks import Block, Message, actions, button, note
+from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.wording import named, running, until
-from bot.views.pieces.blocks import Block, Message, actions, button, note
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 Data = Mapping[str, object]
 

@@ -5,19 +5,19 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.tables.earlier import doubts_in_order
-from bot.tables.earlier import part_of
+from bot.imports.earlier import part_of
+from bot.services.imports.earlier import doubts_in_order
 from bot.text import own
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, paragraph, rich
-from bot.views.pieces.form import question
+from bot.views.components import form
+from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.form import question
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.rules.facts.findings import Finding
     from bot.services.bodies.members import MembersBrief
-    from bot.services.tables.taking_in import EarlierTaken
+    from bot.services.imports.taking_in import EarlierTaken
     from bot.text import Words
 
 NAME, MOST = 100, 10

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import own
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block
-from bot.views.pieces.form import question
+from bot.views.components import form
+from bot.views.components.blocks import Block
+from bot.views.components.form import question
 
 if TYPE_CHECKING:
     from datetime import datetime

@@ -5,17 +5,17 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
-from bot.services.drafts.people import ALL, Post, posts
+from bot.services.setup.people import ALL, Post, posts
 from bot.text import Words, own, person
 from bot.views.bodies.setup import office_title, step
-from bot.views.pieces import form
-from bot.views.pieces.form import Field
+from bot.views.components import form
+from bot.views.components.form import Field
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from bot.services.briefs.drafts import DraftBrief
-    from bot.views.pieces.blocks import Block
+    from bot.services.read_models.drafts import DraftBrief
+    from bot.views.components.blocks import Block
 
 MOST = 90
 """Holders that one form shows; the day of the others comes by the roster, or is the one given for all."""

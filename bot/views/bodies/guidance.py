@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import linked, own, own_lines
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, actions, bullets, button, label_and, paragraph, rich
-from bot.views.pieces.form import Field, question
+from bot.views.components import form
+from bot.views.components.blocks import Block, actions, bullets, button, label_and, paragraph, rich
+from bot.views.components.form import Field, question
 
 if TYPE_CHECKING:
-    from bot.rules.form.guidance_slots import GuidanceForm
+    from bot.rules.schema.guidance_slots import GuidanceForm
     from bot.services.bodies.members import MembersBrief
     from bot.text import Words
 

@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person
 from bot.views.bodies.setup import office_title
-from bot.views.pieces.blocks import Message, actions, bullets, button, message, note, paragraph, rich
-from bot.views.pieces.parcel import text_of
+from bot.views.components.blocks import Message, actions, bullets, button, message, note, paragraph, rich
+from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.services.bodies.handovers import HandoverAsked
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
     Data = Mapping[str, object]
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import own
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, paragraph, rich
-from bot.views.pieces.form import Field, question
+from bot.views.components import form
+from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.form import Field, question
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -5,20 +5,20 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
-from bot.services.tables.rosters import NOBODY, OUTSIDE
-from bot.tables.headings import folded
+from bot.imports.headings import folded
+from bot.services.imports.rosters import NOBODY, OUTSIDE
 from bot.text import Words, own
 from bot.views.bodies.setup import office_title
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, actions, button, context, header, paragraph, plain, rich
-from bot.views.pieces.form import Field
+from bot.views.components import form
+from bot.views.components.blocks import Block, actions, button, context, header, paragraph, plain, rich
+from bot.views.components.form import Field
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from bot.rules.terms.parts import Terms
-    from bot.services.tables.rosters import Doubt, Entry, Roster
+    from bot.services.imports.rosters import Doubt, Entry, Roster
 
 ROWS_OF_A_SECTION = 5
 MOST_LEFT_OUT = 10

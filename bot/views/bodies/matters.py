@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, own_lines, person, stress
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, asking_first, bullets, button, note, paragraph, rich
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
 from bot.views.meetings.recalled import mark_line
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, asking_first, bullets, button, note, paragraph, rich
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
     from bot.services.bodies.matters import MattersBrief

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import own
-from bot.views.pieces.blocks import Block, actions, asking_first, button, divider, paragraph, rich
-from bot.views.pieces.form import modal
+from bot.views.components.blocks import Block, actions, asking_first, button, divider, paragraph, rich
+from bot.views.components.form import modal
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -6,15 +6,15 @@ from typing import TYPE_CHECKING
 
 from bot.terms.asked.questions import CHOICES, LONGEST, MOST_SUM, NUMBERS, QUESTIONS, SAME, SUM, USUAL
 from bot.views.bodies.setup import PART, asking
-from bot.views.pieces import form
-from bot.views.pieces.form import question
+from bot.views.components import form
+from bot.views.components.form import question
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.services.briefs.drafts import DraftBrief
+    from bot.services.read_models.drafts import DraftBrief
     from bot.text import Words
-    from bot.views.pieces.blocks import Block
+    from bot.views.components.blocks import Block
 
 QUORUMS, DAYS = range(2, 31), (1, 2, 3, 5, 7, 10, 14, 21, 28)
 """The numbers that can be chosen besides the usual answers."""

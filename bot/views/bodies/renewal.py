@@ -6,11 +6,11 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, own
-from bot.views.pieces.blocks import Message, actions, bullets, button, message, paragraph, rich
-from bot.views.pieces.parcel import text_of
+from bot.views.components.blocks import Message, actions, bullets, button, message, paragraph, rich
+from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 MOST, LONGEST = 40, 400
 

@@ -7,11 +7,11 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, own, person
-from bot.views.pieces.blocks import Message, actions, asking_first, button, note
-from bot.views.pieces.parcel import text_of
+from bot.views.components.blocks import Message, actions, asking_first, button, note
+from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 

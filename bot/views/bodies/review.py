@@ -7,22 +7,22 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.lint.remarks import Grade
-from bot.services.drafts.blanks import told_blanks
-from bot.services.drafts.people import ALL, told_days
+from bot.services.setup.blanks import told_blanks
+from bot.services.setup.people import ALL, told_days
 from bot.text import Words, body_words, own, person, stress
 from bot.text.naming import facts_in_words
 from bot.views.bodies.first_days import told_days as days_in_words
 from bot.views.bodies.renewal import change_lines
 from bot.views.bodies.setup import CHANGING, STEPS, office_title
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block, actions, bullets, button, context, divider, paragraph, rich
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, actions, bullets, button, context, divider, paragraph, rich
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.rules.lint.remarks import Remark
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.drafts import DraftBrief
+    from bot.services.read_models.drafts import DraftBrief
 
 MOST_REMARKS = 5
 _DAY = re.compile(r"\d{4}-\d{2}-\d{2}")

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 from bot.services.people.on_decision import SECRETARIAT
 from bot.text import Words, body_words, own
 from bot.views.bodies.parents import OUTSIDE, fields
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, actions, button, context, header, paragraph, rich
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.languages import channel_languages
+from bot.views.components import form
+from bot.views.components.blocks import Block, actions, button, context, header, paragraph, rich
+from bot.views.components.form import Field, question
+from bot.views.components.languages import channel_languages
 from storage.facts import DraftState
 
 if TYPE_CHECKING:
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.blanks import Blank
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.drafts import DraftBrief
+    from bot.services.read_models.drafts import DraftBrief
     from storage.facts import Draft
 
 STEPS = ("terms", "blanks", "people", "officers", "days", "review")

@@ -9,10 +9,10 @@ from bot.rules.terms.filling import filled_with
 from bot.text import own
 from bot.views.bodies.guidance import guidance
 from bot.views.bodies.review import blank_line
-from bot.views.pieces import pages
-from bot.views.pieces.blocks import Block, bullets, header, label_and, paragraph, rich
-from bot.views.pieces.clauses import beside, clause_text
-from bot.views.pieces.form import modal
+from bot.views.components import pages
+from bot.views.components.blocks import Block, bullets, header, label_and, paragraph, rich
+from bot.views.components.clauses import beside, clause_text
+from bot.views.components.form import modal
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import body_words
-from bot.views.pieces.blocks import Block, actions, asking_first, button
+from bot.views.components.blocks import Block, actions, asking_first, button
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 CHOICES = ("for", "against", "abstain")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, holder_of, own, own_lines
+from bot.views.components.blocks import Block, Message, header, message, paragraph, quote, rich, spaced
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import many_recused
 from bot.views.decisions.consensus import concerns, deadline_words, steps_taken, to_answer
@@ -19,11 +20,10 @@ from bot.views.decisions.rule import must
 from bot.views.decisions.tallies import ratified_how
 from bot.views.decisions.titles import by_names, heading, some
 from bot.views.decisions.wording import quorum_so_far, until, withdrawn
-from bot.views.pieces.blocks import Block, Message, header, message, paragraph, quote, rich, spaced
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 TEXT = 900
 """Of the words that are decided on: about what a phone shows at once; all of them are one tap away."""

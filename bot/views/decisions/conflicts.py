@@ -12,8 +12,8 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.decision import ConflictBrief, DecisionBrief
     from bot.services.interests.register import DeclaredOn
+    from bot.services.read_models.decision import ConflictBrief, DecisionBrief
     from storage.facts import Conflict, ItemConflict, Nomination
 
 NATURE = 500

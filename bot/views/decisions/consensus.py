@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.text import Words, body_words, holder_of, own, title_of
+from bot.views.components.blocks import Block, actions, asking_first, button
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.money import money_label, money_said
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import clause_of, named, seat_title
-from bot.views.pieces.blocks import Block, actions, asking_first, button
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Statement, Step
 
 LONGEST, SHORT = 1000, 200

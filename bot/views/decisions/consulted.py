@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.consulting import to_consult
 from bot.rules.facts.record import Channel
 from bot.text import own
-from bot.views.pieces import form
-from bot.views.pieces.form import Field
+from bot.views.components import form
+from bot.views.components.form import Field
 
 if TYPE_CHECKING:
-    from bot.rules.form.guidance_slots import GuidanceForm
+    from bot.rules.schema.guidance_slots import GuidanceForm
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
-    from bot.views.pieces.blocks import Block
+    from bot.views.components.blocks import Block
 
 TITLE, SAID = 150, 500
 

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.typed.links import PAPERS_LIMIT
+from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.text import Words, linked, own, own_lines
+from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, spaced
 from bot.views.decisions.consensus import deadline_words
 from bot.views.decisions.consulted import consulted
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.periods import discussed
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import FIRST_WORDS, kind, may_change, reason_kept, secrecy, until
-from bot.views.pieces.blocks import Block, Message, message, paragraph, quote, rich, spaced
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 TEXT = 2900
 

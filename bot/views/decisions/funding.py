@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.text import own, own_lines
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, context
-from bot.views.pieces.form import Field, question
+from bot.views.components import form
+from bot.views.components.blocks import Block, context
+from bot.views.components.form import Field, question
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.budgets import BudgetBrief, FundingBrief
     from bot.text import Words
 

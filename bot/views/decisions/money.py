@@ -7,18 +7,18 @@ from typing import TYPE_CHECKING, Any
 from bot.rules.decision.money import class_for_money
 from bot.rules.facts.findings import Finding
 from bot.text import own, person, title_of
+from bot.views.components import form
+from bot.views.components.form import Field
 from bot.views.decisions.wording import clause_of, who_with_seat
-from bot.views.pieces import form
-from bot.views.pieces.form import Field
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import DecisionClass, Terms
-    from bot.services.briefs.decision import DecisionBrief
-    from bot.services.briefs.readers import ReaderBrief
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.readers import ReaderBrief
     from bot.text import Words
-    from bot.views.pieces.blocks import Block
+    from bot.views.components.blocks import Block
     from storage.facts import MoneyWord
 
 LONGEST = 500

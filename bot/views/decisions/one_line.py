@@ -8,7 +8,7 @@ from bot.text import Words, own
 from bot.views.decisions.hindrances import ended_as, way_out
 
 if TYPE_CHECKING:
-    from bot.services.briefs.items import PutBrief
+    from bot.services.read_models.items import PutBrief
 
 TITLE = 150
 

@@ -8,15 +8,15 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.periods import open_for
 from bot.rules.facts.record import Channel
-from bot.rules.typed.links import PAPERS_LIMIT
+from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.text import Words, body_words, own
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, context, paragraph, rich
+from bot.views.components.clock_fields import WHICH, bank_holiday, twice, which_of
+from bot.views.components.form import Field, question
 from bot.views.decisions import consulted, funding, translation
 from bot.views.decisions.money import MONEY, commits
 from bot.views.decisions.rule import class_needs, class_of
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block, context, paragraph, rich
-from bot.views.pieces.clock_fields import WHICH, bank_holiday, twice, which_of
-from bot.views.pieces.form import Field, question
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding

@@ -10,7 +10,7 @@ from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, clean, plainly
+from bot.views.components.clauses import clauses
 from bot.views.decisions.card import history
 from bot.views.decisions.conflicts import declared, declared_line
 from bot.views.decisions.funding import left_after
@@ -15,11 +16,10 @@ from bot.views.decisions.result import choices, readings, reasons, uncounted
 from bot.views.decisions.rule import carries
 from bot.views.decisions.tallies import tally
 from bot.views.decisions.wording import following, headings, kind, quorum_so_far, until, withdrawn
-from bot.views.pieces.clauses import clauses
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
-    from bot.services.briefs.explanation import Explanation
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.explanation import Explanation
 
 
 def explanation_lines(explanation: Explanation, words: Words) -> list[str]:

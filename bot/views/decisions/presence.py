@@ -11,7 +11,7 @@ from bot.views.decisions.wording import voters
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from bot.services.briefs.decision import DecisionBrief, SeatBrief
+    from bot.services.read_models.decision import DecisionBrief, SeatBrief
     from bot.text import Words
 
 

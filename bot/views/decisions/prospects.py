@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.outlook.missing import out_of_reach
+from bot.rules.forecast.missing import out_of_reach
 from bot.text import body_words, holder_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 PLAIN = frozenset({"heads", "office"})

@@ -9,8 +9,8 @@ from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.wording import clause_of, instruction, running, seat_title, until
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
-    from bot.services.briefs.readers import ReaderBrief
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.readers import ReaderBrief
     from storage.facts import LodgedProxy
 
 VOTES = ("vote", "change-vote")

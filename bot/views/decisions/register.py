@@ -6,15 +6,26 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, stress
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    bullets,
+    button,
+    header,
+    message,
+    paragraph,
+    rich,
+    top_text,
+)
+from bot.views.components.files import as_a_file
 from bot.views.decisions.funding import left_of
 from bot.views.decisions.hindrances import ended_as, way_out
-from bot.views.pieces.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich, top_text
-from bot.views.pieces.files import as_a_file
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from bot.services.briefs.decision import RegisterLine
+    from bot.services.read_models.decision import RegisterLine
     from bot.services.record.budgets import BudgetBrief
     from storage.facts.earlier import EarlierDecision
 

@@ -7,6 +7,18 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.text import Words, body_words, holder_of, own, own_lines
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    bullets,
+    context,
+    header,
+    message,
+    paragraph,
+    quote,
+    rich,
+    spaced,
+)
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import declared
 from bot.views.decisions.consensus import all_said, to_next_agenda
@@ -17,13 +29,12 @@ from bot.views.decisions.presence import did_not_answer, not_there, on_word
 from bot.views.decisions.tallies import tally
 from bot.views.decisions.titles import listed
 from bot.views.decisions.wording import following, named
-from bot.views.pieces.blocks import Block, Message, bullets, context, header, message, paragraph, quote, rich, spaced
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from bot.rules.facts.findings import Finding, Outcome
-    from bot.services.briefs.decision import DecisionBrief, SeatBrief
+    from bot.services.read_models.decision import DecisionBrief, SeatBrief
 
 TEXT, LONGEST_TITLE = 2900, 90
 CHOICES = ("for", "against", "abstain")

@@ -11,7 +11,7 @@ from bot.rules.facts.sets import SUM
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import DecisionClass, Terms
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 

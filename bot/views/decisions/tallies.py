@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
     from bot.rules.facts.record import MeetingVote
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.disputes import Dispute
     from bot.text import Words
     from storage.facts import Ratification

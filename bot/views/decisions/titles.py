@@ -9,7 +9,7 @@ from bot.text import Words, body_words, own, person, title_of
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 TITLE = 110
 """Of a title that stands in a heading: a longer one gives way, and never the sum after it."""

@@ -6,17 +6,17 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
 from bot.rules.terms.titles import elsewhere_of
-from bot.services.briefs.decision import DecisionBrief
+from bot.services.read_models.decision import DecisionBrief
 from bot.text import tongues
-from bot.views.pieces import form
-from bot.views.pieces.form import question
+from bot.views.components import form
+from bot.views.components.form import question
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.services.decisions.proposal import OpeningBrief
     from bot.text import Words
-    from bot.views.pieces.blocks import Block
+    from bot.views.components.blocks import Block
 
 B = TypeVar("B")
 TITLE, TEXT = 150, 2900

@@ -12,7 +12,7 @@ from bot.views.decisions.titles import by_names, presiding
 
 if TYPE_CHECKING:
     from bot.rules.facts.record import Choice
-    from bot.services.briefs.decision import DecisionBrief, SeatBrief
+    from bot.services.read_models.decision import DecisionBrief, SeatBrief
     from bot.services.record.awaited_rulings import Answered
 
 TITLE = 150

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.typed.links import PLACE_LIMIT
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.text import Words, linked, own
-from bot.views.duties.calendar_lines import called
-from bot.views.pieces.blocks import (
+from bot.views.components.blocks import (
     Block,
     Message,
     actions,
@@ -20,8 +19,9 @@ from bot.views.pieces.blocks import (
     paragraph,
     rich,
 )
-from bot.views.pieces.clock_fields import length
-from bot.views.pieces.form import modal
+from bot.views.components.clock_fields import length
+from bot.views.components.form import modal
+from bot.views.duties.calendar_lines import called
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own
+from bot.views.components.blocks import Block, Message, actions, bullets, button, header, paragraph, rich, top_text
 from bot.views.duties.buttons import duty_buttons
 from bot.views.duties.naming import SAID, capital, duty_line, duty_name, waiting_for
-from bot.views.pieces.blocks import Block, Message, actions, bullets, button, header, paragraph, rich, top_text
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence

@@ -5,13 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own
-from bot.views.decisions.register import entry, explain
-from bot.views.decisions.wording import FIRST_WORDS
-from bot.views.duties.buttons import duty_buttons
-from bot.views.duties.home_places import doors, places, urgent
-from bot.views.duties.naming import CALLED, duty_line
-from bot.views.pieces import languages
-from bot.views.pieces.blocks import (
+from bot.views.components import languages
+from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
     Block,
     actions,
@@ -23,14 +18,19 @@ from bot.views.pieces.blocks import (
     paragraph,
     rich,
 )
+from bot.views.decisions.register import entry, explain
+from bot.views.decisions.wording import FIRST_WORDS
+from bot.views.duties.buttons import duty_buttons
+from bot.views.duties.home_places import doors, places, urgent
+from bot.views.duties.naming import CALLED, duty_line
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from bot.services.briefs.decision import RegisterLine
     from bot.services.duties.duty import Owed
     from bot.services.duties.home import HomeBrief
     from bot.services.duties.lists import DutyLine
+    from bot.services.read_models.decision import RegisterLine
 
 MOST, DUE, NATURE = 12, 6, 500
 RECENT = 3

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.text import Words, body_words, own, person, stress
 from bot.views.bodies.setup import office_title
+from bot.views.components.blocks import Block, actions, bullets, button, header, rich
 from bot.views.decisions.wording import instruction
-from bot.views.pieces.blocks import Block, actions, bullets, button, header, rich
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.typed.links import PLACE_LIMIT
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.reminders.calendar_entries import EntryKind
 from bot.text import own
 from bot.views.duties.calendar_lines import called

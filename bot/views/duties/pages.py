@@ -8,10 +8,8 @@ from typing import TYPE_CHECKING
 
 from bot.services.duties.settled import ALWAYS_NEEDED
 from bot.text import Words, cut, own, own_lines, person
-from bot.views.duties.buttons import duty_buttons
-from bot.views.duties.naming import capital, duty_line, duty_name, own_words, waiting_for
-from bot.views.pieces import form
-from bot.views.pieces.blocks import (
+from bot.views.components import form
+from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
     LABEL,
     TEXT_IN_MESSAGE,
@@ -28,8 +26,10 @@ from bot.views.pieces.blocks import (
     rich,
     top_text,
 )
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
+from bot.views.duties.buttons import duty_buttons
+from bot.views.duties.naming import capital, duty_line, duty_name, own_words, waiting_for
 
 if TYPE_CHECKING:
     from bot.services.duties.duty import Owed

@@ -7,13 +7,13 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, own_lines, stress
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, Message, message, note, paragraph, rich
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
 from bot.views.decisions.funding import facts_of
 from bot.views.decisions.register import entry
 from bot.views.duties.naming import duty_line, duty_name
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block, Message, message, note, paragraph, rich
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
     from bot.services.duties.duty import Owed

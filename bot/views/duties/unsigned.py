@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.text import Words, own
+from bot.views.components.blocks import Message, note
 from bot.views.duties.naming import CALLED, waiting_for
-from bot.views.pieces.blocks import Message, note
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 
 def unsigned(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message | None:

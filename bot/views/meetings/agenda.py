@@ -5,20 +5,31 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.rules.typed.links import PAPERS_LIMIT
+from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.text import Words, linked, own, own_lines, person
+from bot.views.components.blocks import (
+    Message,
+    actions,
+    bullets,
+    button,
+    header,
+    message,
+    note,
+    paragraph,
+    rich,
+    top_text,
+)
+from bot.views.components.message_data import text_of
 from bot.views.meetings.declarations import asked_to_declare
 from bot.views.meetings.items import item_now, item_stands, item_title, with_guests
 from bot.views.meetings.meeting import before, heading, named
 from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import who
-from bot.views.pieces.blocks import Message, actions, bullets, button, header, message, note, paragraph, rich, top_text
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
 WORDS = 900

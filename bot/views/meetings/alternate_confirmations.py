@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
 from bot.text import Words, body_words, own, person, title_of
+from bot.views.components.blocks import Message, actions, note
+from bot.views.components.message_data import text_of
 from bot.views.decisions.one_line import TITLE, put_line
 from bot.views.meetings.buttons import sending
 from bot.views.meetings.meeting import when
 from bot.views.meetings.who_is_there import who
-from bot.views.pieces.blocks import Message, actions, note
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.around_meeting import Hanging
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.around_meeting import Hanging
+    from bot.services.read_models.meeting import MeetingBrief
     from storage.facts.around_meetings import Sending
 
 Data = Mapping[str, object]

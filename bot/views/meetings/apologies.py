@@ -6,16 +6,16 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, holder_of, own, own_lines, person, title_of
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import named, sent_until, which
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from storage.facts.around_meetings import ViewShared
 
 Data = Mapping[str, object]

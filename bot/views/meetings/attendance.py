@@ -7,19 +7,19 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.taking_the_chair import may_take_chair
 from bot.services.meetings.attendance import guest_key
 from bot.text import Words, body_words, own, person, title_of
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, button, context, note, paragraph, rich, spaced
+from bot.views.components.fields import NAME, carrier
+from bot.views.components.form import Field
+from bot.views.components.message_data import Data, text_of
+from bot.views.components.pages import page
 from bot.views.meetings.declarations import silent_line
 from bot.views.meetings.meeting import heading, which
 from bot.views.meetings.who_is_there import presence
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, button, context, note, paragraph, rich, spaced
-from bot.views.pieces.fields import NAME, carrier
-from bot.views.pieces.form import Field
-from bot.views.pieces.pages import page
-from bot.views.pieces.parcel import Data, text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
-    from bot.services.briefs.meetings import NamedMeeting
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.meetings import NamedMeeting
 
 HERE, APOLOGIES = "present", "apologies"
 THERE = ("present", "acting", "attending")

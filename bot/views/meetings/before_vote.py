@@ -6,19 +6,19 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.text import Words, holder_of, own
+from bot.views.components import form
+from bot.views.components.blocks import Block, bullets, paragraph, rich, spaced
+from bot.views.components.form import Field
 from bot.views.decisions.money import MONEY
 from bot.views.decisions.one_line import put_line
 from bot.views.meetings.who_is_there import quorum_line
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, bullets, paragraph, rich, spaced
-from bot.views.pieces.form import Field
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.meetings.closing_checks import Unheard
     from bot.services.meetings.quorum import TooFew
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 
 def before_putting(one: ItemBrief, terms: Terms, words: Words) -> list[Block]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.views.pieces.blocks import Block, asking_first, button
+from bot.views.components.blocks import Block, asking_first, button
 
 if TYPE_CHECKING:
     from bot.text import Words

@@ -5,17 +5,17 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own
+from bot.views.components import form
+from bot.views.components.blocks import Block, bullets, paragraph, rich
+from bot.views.components.form import Field, question
 from bot.views.decisions.funding import left_of
 from bot.views.decisions.one_line import put_line
 from bot.views.meetings.items import TITLE, item_title
 from bot.views.meetings.meeting import which
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, bullets, paragraph, rich
-from bot.views.pieces.form import Field, question
 
 if TYPE_CHECKING:
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.budgets import FundingBrief
     from storage.facts import Decision
 

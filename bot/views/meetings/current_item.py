@@ -6,17 +6,17 @@ from typing import TYPE_CHECKING
 
 from bot.services.record.dispute_stage import END, NOTICE
 from bot.text import Words, holder_of
+from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich
 from bot.views.meetings.agenda import details
 from bot.views.meetings.apologies import views_on
 from bot.views.meetings.before_vote import dispute_line, recused_line
 from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.items import declared_on, item_title
-from bot.views.pieces.blocks import Block, actions, bullets, button, paragraph, rich
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 MOST = 5
 

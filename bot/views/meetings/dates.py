@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, kind_of_meeting, own, stress
-from bot.views.pieces.blocks import Block, Message, actions, button, header, message, paragraph, rich
+from bot.views.components.blocks import Block, Message, actions, button, header, message, paragraph, rich
 
 if TYPE_CHECKING:
     from bot.rules.calendar.rhythm import Proposal

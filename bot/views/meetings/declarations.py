@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, person
+from bot.views.components.blocks import Block, Message, actions, button, note, paragraph, rich
+from bot.views.components.fields import declaring_cited
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import named, nothing_to_declare
-from bot.views.pieces.blocks import Block, Message, actions, button, note, paragraph, rich
-from bot.views.pieces.fields import declaring_cited
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
 TAKEN, MOST = ("proposed", "accepted"), 20

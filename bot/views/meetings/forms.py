@@ -6,8 +6,13 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.rules.typed.links import PAPERS_LIMIT, PLACE_LIMIT
+from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
 from bot.text import Words, holder_of, kind_of_meeting, own
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, context, paragraph, rich
+from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
+from bot.views.components.fields import asked_how
+from bot.views.components.form import Field, question
 from bot.views.decisions import consulted, funding
 from bot.views.decisions.rule import class_needs
 from bot.views.meetings.before_vote import before_putting, dispute_line, recused_line
@@ -15,19 +20,14 @@ from bot.views.meetings.items import declared_on, item_title
 from bot.views.meetings.meeting import which
 from bot.views.meetings.partners_away import partners_away
 from bot.views.meetings.recalled import missing_lines
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block, context, paragraph, rich
-from bot.views.pieces.clock_fields import bank_holiday, clock_change, how_long
-from bot.views.pieces.fields import asked_how
-from bot.views.pieces.form import Field, question
 from bot.views.votes.motions import supporters_asked
 
 if TYPE_CHECKING:
-    from bot.rules.form.slots import ConsensusForm
+    from bot.rules.schema.slots import ConsensusForm
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.meetings.calling import CallingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 TITLE, WORDS, NOTE, TEXT, AMOUNT = 150, 1500, 1500, 2900, 30
 

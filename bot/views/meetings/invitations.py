@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.rules.typed.links import PAPERS_LIMIT
+from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.text import Words, linked, own, own_lines, person
-from bot.views.meetings.items import item_now, item_title
-from bot.views.meetings.meeting import WORDS, coming, named, token, when, where, which
-from bot.views.pieces import form
-from bot.views.pieces.blocks import (
+from bot.views.components import form
+from bot.views.components.blocks import (
     Block,
     Message,
     actions,
@@ -23,12 +21,14 @@ from bot.views.pieces.blocks import (
     rich,
     spaced,
 )
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
+from bot.views.meetings.items import item_now, item_title
+from bot.views.meetings.meeting import WORDS, coming, named, token, when, where, which
 
 if TYPE_CHECKING:
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
 AHEAD = ("proposed", "accepted")

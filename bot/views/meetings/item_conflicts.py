@@ -7,11 +7,11 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, own_lines, person
+from bot.views.components import fields, form, pages
+from bot.views.components.blocks import Block, Message, message, note, paragraph, quote, rich
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.pieces import fields, form, pages
-from bot.views.pieces.blocks import Block, Message, message, note, paragraph, quote, rich
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

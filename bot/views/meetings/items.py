@@ -5,15 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, holder_of, own, stress
+from bot.views.components.earlier import marked
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.wording import reason_kept
 from bot.views.meetings.who_is_there import who
-from bot.views.pieces.earlier import marked
 
 if TYPE_CHECKING:
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from storage.facts import AgendaItem
 
 TITLE = 150

@@ -5,12 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.rules.typed.links import PLACE_LIMIT
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.text import Words, body_words, kind_of_meeting, linked, own, own_lines
-from bot.views.decisions.one_line import put_line
-from bot.views.meetings.items import item_line, item_title
-from bot.views.meetings.who_is_there import presence, quorum_line, who
-from bot.views.pieces.blocks import (
+from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
     TEXT_IN_MESSAGE,
     Block,
@@ -30,11 +27,14 @@ from bot.views.pieces.blocks import (
     spaced,
     top_text,
 )
-from bot.views.pieces.clock_fields import length
+from bot.views.components.clock_fields import length
+from bot.views.decisions.one_line import put_line
+from bot.views.meetings.items import item_line, item_title
+from bot.views.meetings.who_is_there import presence, quorum_line, who
 
 if TYPE_CHECKING:
-    from bot.services.briefs.items import PutBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import PutBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
 WORDS, NAME = 900, 100

@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.rules.typed.links import PLACE_LIMIT
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.text import Words, own, own_lines
-from bot.views.meetings.meeting import before, kind_of, when, where
-from bot.views.meetings.who_is_there import who
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import (
+from bot.views.components import form, pages
+from bot.views.components.blocks import (
     Block,
     Message,
     actions,
@@ -23,13 +21,15 @@ from bot.views.pieces.blocks import (
     rich,
     spaced,
 )
-from bot.views.pieces.clock_fields import bank_holiday, clock_change
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
+from bot.views.components.clock_fields import bank_holiday, clock_change
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
+from bot.views.meetings.meeting import before, kind_of, when, where
+from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.meetings.moving import MovingBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
 REASON = 500

@@ -5,6 +5,26 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, holder_of, own
+from bot.views.components.blocks import (
+    BLOCKS_IN_MODAL,
+    Block,
+    Message,
+    actions,
+    asking_first,
+    bounded,
+    bullets,
+    button,
+    context,
+    header,
+    note,
+    paragraph,
+    plain,
+    rich,
+    spaced,
+    top_text,
+)
+from bot.views.components.files import file_button
+from bot.views.components.form import modal
 from bot.views.decisions.buttons import each_about
 from bot.views.meetings.agenda import agenda_line
 from bot.views.meetings.attendance import invite, room
@@ -25,29 +45,9 @@ from bot.views.meetings.meeting import (
 from bot.views.meetings.papers import papers_buttons, papers_lines
 from bot.views.meetings.recalled import missing_lines, recalled
 from bot.views.meetings.who_is_there import presence, quorum_line
-from bot.views.pieces.blocks import (
-    BLOCKS_IN_MODAL,
-    Block,
-    Message,
-    actions,
-    asking_first,
-    bounded,
-    bullets,
-    button,
-    context,
-    header,
-    note,
-    paragraph,
-    plain,
-    rich,
-    spaced,
-    top_text,
-)
-from bot.views.pieces.files import file_button
-from bot.views.pieces.form import modal
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 MOST_MEETINGS = 8
 

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.typed.links import LINK_LIMIT
+from bot.rules.parsing.links import LINK_LIMIT
+from bot.views.components import form
+from bot.views.components.blocks import Block, asking_first, button
+from bot.views.components.form import Field, question
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import which
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, asking_first, button
-from bot.views.pieces.form import Field, question
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 TITLE = 150

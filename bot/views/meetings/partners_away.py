@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import own_lines, title_of
-from bot.views.pieces.blocks import Block, context
+from bot.views.components.blocks import Block, context
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.people.absent_partners import AbsentPartner
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 POSITION = 500

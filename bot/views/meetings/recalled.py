@@ -5,15 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person, title_of
+from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich
 from bot.views.meetings.who_is_there import who
-from bot.views.pieces.blocks import Block, actions, bullets, button, paragraph, rich
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.meetings.missing_reports import MissingReport
+    from bot.services.read_models.meeting import MeetingBrief
     from storage.facts.matters import Marked
 
 TITLE, NAME, EACH = 150, 100, 20

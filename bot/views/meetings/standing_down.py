@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own
+from bot.views.components.blocks import Message, actions, button, note
 from bot.views.meetings.meeting import named
-from bot.views.pieces.blocks import Message, actions, button, note
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
 

@@ -6,10 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own
-from bot.views.meetings.declarations import asked_to_declare
-from bot.views.meetings.items import item_title
-from bot.views.meetings.meeting import NAME, coming, kind_of, token, when, where
-from bot.views.pieces.blocks import (
+from bot.views.components.blocks import (
     Message,
     actions,
     bullets,
@@ -22,9 +19,12 @@ from bot.views.pieces.blocks import (
     rich,
     spaced,
 )
+from bot.views.meetings.declarations import asked_to_declare
+from bot.views.meetings.items import item_title
+from bot.views.meetings.meeting import NAME, coming, kind_of, token, when, where
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
 AHEAD, ALWAYS_THERE, MOST = ("proposed", "accepted"), ("declarations", "minutes"), 10

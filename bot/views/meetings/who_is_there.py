@@ -8,7 +8,7 @@ from bot.text import Words, body_words, own, person, title_of
 
 if TYPE_CHECKING:
     from bot.rules.decision.quorum import Quorum
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from storage.facts import Presence
 
 NAME = 100

@@ -7,7 +7,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person
-from bot.views.pieces.blocks import (
+from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
     TEXT_IN_MESSAGE,
     Block,
@@ -21,12 +21,12 @@ from bot.views.pieces.blocks import (
     rich,
     top_text,
 )
-from bot.views.pieces.earlier import marked
-from bot.views.pieces.parcel import text_of
+from bot.views.components.earlier import marked
+from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.minutes.actions import ActionLine
+    from bot.services.read_models.meeting import MeetingBrief
     from storage.facts import ActionPoint
 
 Data = Mapping[str, object]

@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person
-from bot.views.pieces.blocks import Block, actions, bullets, button, paragraph, rich
+from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
     from bot.services.minutes.copies import Recipient
+    from bot.services.read_models.meeting import MeetingBrief
 
 NAME = 100
 

@@ -8,18 +8,18 @@ from typing import TYPE_CHECKING, Any
 
 from bot.services.minutes.copies import SEND
 from bot.text import Words, clean, own
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, bullets, button, context, note, paragraph, rich
+from bot.views.components.form import Field
 from bot.views.meetings.meeting import dated, which
 from bot.views.minutes.copies import copying_lines
 from bot.views.minutes.drafted import minutes_blocks
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, bullets, button, context, note, paragraph, rich
-from bot.views.pieces.form import Field
 from storage.facts import MinutesState
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
-    from bot.services.briefs.meetings import NamedMeeting
     from bot.services.minutes.copies import Recipient
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.meetings import NamedMeeting
 
 Data = Mapping[str, object]
 WAYS = ("email", "post", "hand")

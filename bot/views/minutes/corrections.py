@@ -6,17 +6,17 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import own, own_lines, person
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
+from bot.views.components.files import file_button
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
 from bot.views.meetings.meeting import dated, which
 from bot.views.minutes.notes import note_fields
 from bot.views.papers.corrected import answer_to, became, redraft
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
-from bot.views.pieces.files import file_button
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
     from storage.facts import Correction
 

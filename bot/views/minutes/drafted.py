@@ -5,15 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.services.acts.sight import Shown
+from bot.services.common.visibility import Shown
 from bot.text import Words, linked, own
-from bot.views.meetings.buttons import minutes_button
-from bot.views.meetings.meeting import dated
-from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
-from bot.views.minutes.notes import untranslated
-from bot.views.papers import minutes as papers
-from bot.views.papers.in_short import in_short
-from bot.views.pieces.blocks import (
+from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
     Block,
     Message,
@@ -26,13 +20,19 @@ from bot.views.pieces.blocks import (
     rich,
     top_text,
 )
-from bot.views.pieces.files import file_button
-from bot.views.pieces.form import modal
-from bot.views.pieces.from_paper import block_of, blocks_of, lines_of
-from bot.views.pieces.pages import page
+from bot.views.components.files import file_button
+from bot.views.components.form import modal
+from bot.views.components.from_paper import block_of, blocks_of, lines_of
+from bot.views.components.pages import page
+from bot.views.meetings.buttons import minutes_button
+from bot.views.meetings.meeting import dated
+from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
+from bot.views.minutes.notes import untranslated
+from bot.views.papers import minutes as papers
+from bot.views.papers.in_short import in_short
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
 
 WHERE = 1_000
 Data = Mapping[str, object]

@@ -6,17 +6,17 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Heading, Paper, Para
 from bot.text import own, words
+from bot.views.components.blocks import Message, actions, bullets, paragraph, rich, top_text
 from bot.views.meetings.meeting import dated
 from bot.views.minutes.copies import copy_button, named, office_called
 from bot.views.papers.runs import NAME, runs
-from bot.views.pieces.blocks import Message, actions, bullets, paragraph, rich, top_text
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.papers.paper import Part
-    from bot.services.briefs.letters import LetterBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.letters import LetterBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 SAID = 300

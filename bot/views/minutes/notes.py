@@ -7,17 +7,17 @@ from typing import TYPE_CHECKING
 
 from bot.rules.terms.titles import elsewhere_of
 from bot.text import BOTH, own
+from bot.views.components import form
+from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.form import Field
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import heading
 from bot.views.meetings.partners_away import partners_away
 from bot.views.papers.head import OTHER
 from bot.views.papers.runs import tongue_of
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, paragraph, rich
-from bot.views.pieces.form import Field
 
 if TYPE_CHECKING:
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 NOTE, MOST, TITLE = 1500, 90, 100

@@ -13,8 +13,8 @@ from bot.views.papers.runs import labelled, runs, typed
 
 if TYPE_CHECKING:
     from bot.papers.paper import Paper, Part, Runs
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 TITLE, REASON = 150, 500

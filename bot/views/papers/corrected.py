@@ -10,7 +10,7 @@ from bot.views.meetings.items import item_title
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
     from storage.facts import Correction
 

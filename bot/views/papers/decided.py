@@ -20,8 +20,8 @@ if TYPE_CHECKING:
 
     from bot.papers.paper import Part
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.items import ItemBrief, PutBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief, PutBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.disputes import Dispute
     from bot.text import Words
     from storage.facts import Decision

@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.papers import Para
-from bot.services.acts.sight import WITHHELD
+from bot.services.common.visibility import WITHHELD
 from bot.text import holder_of, person, title_of
 from bot.views.meetings.items import declared_on, item_title
 from bot.views.papers.runs import runs, typed
 
 if TYPE_CHECKING:
     from bot.papers.paper import Part
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 

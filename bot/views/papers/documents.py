@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Literal
 
 from bot.papers import Paper, Para
-from bot.services.briefs.documents import OF_REGISTERS, Document
-from bot.services.briefs.meeting import MeetingBrief
+from bot.services.read_models.documents import OF_REGISTERS, Document
+from bot.services.read_models.meeting import MeetingBrief
 from bot.views.papers import agenda, minutes
 from bot.views.papers.corrected import put_right
 from bot.views.papers.earlier import earlier_workbook
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from bot.papers import Book
-    from bot.services.briefs.documents import DocumentBrief
+    from bot.services.read_models.documents import DocumentBrief
     from bot.text import Words
 
 Form = Literal["word", "pdf", "workbook", "csv", "json", "zip"]

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
+from bot.imports.earlier import DAYS, NEEDED, SUMS, Part
 from bot.papers import Book, Column, Sheet
-from bot.tables.earlier import DAYS, NEEDED, SUMS, Part
 from bot.text import own
 
 if TYPE_CHECKING:

@@ -5,18 +5,18 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.acts.files import Tongue
-from bot.services.briefs.documents import OF_REGISTERS, Document
+from bot.services.common.files import Tongue
+from bot.services.read_models.documents import OF_REGISTERS, Document
 from bot.text import own
+from bot.views.components import form
+from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.form import question
 from bot.views.papers.documents import DOCUMENTS
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, paragraph, rich
-from bot.views.pieces.form import question
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from bot.services.briefs.asking import Offer
+    from bot.services.read_models.asking import Offer
     from bot.text import Words
 
 NAME, MOST = 30, 100

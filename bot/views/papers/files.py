@@ -6,20 +6,20 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Paper
 from bot.papers.kept import unpacked
-from bot.services.briefs.meeting import MeetingBrief
+from bot.services.read_models.meeting import MeetingBrief
 from bot.text import own
 from bot.text.clean import escape
+from bot.views.components.blocks import BLOCKS_IN_MESSAGE, Block, Message, bounded, message, note, paragraph, rich
+from bot.views.components.from_paper import blocks_of
+from bot.views.components.message_data import text_of
 from bot.views.papers.corrected import redraft
 from bot.views.papers.runs import runs
-from bot.views.pieces.blocks import BLOCKS_IN_MESSAGE, Block, Message, bounded, message, note, paragraph, rich
-from bot.views.pieces.from_paper import blocks_of
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.papers import Book
-    from bot.services.briefs.documents import DocumentBrief
+    from bot.services.read_models.documents import DocumentBrief
     from bot.text import Words
 
 NAME, CHANGED = 100, 600

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Chart
 from bot.text import own, own_lines
+from bot.views.components.earlier import marked
 from bot.views.decisions.funding import facts_of
 from bot.views.papers.books import NAME, book, days, how, sheet, status, title_of_line
-from bot.views.pieces.earlier import marked
 
 if TYPE_CHECKING:
     from bot.papers import Book, Sheet

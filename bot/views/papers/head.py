@@ -6,7 +6,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.papers import Paper, Para
-from bot.rules.typed.links import PLACE_LIMIT
+from bot.rules.parsing.links import PLACE_LIMIT
 from bot.text import body_words, kind_of_meeting, linked, own, title_of, words
 from bot.views.papers.corrected import put_right
 from bot.views.papers.runs import NAME, labelled, runs
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.papers.paper import Part, Runs
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 HALF_A_DAY = timedelta(hours=12)

@@ -20,8 +20,8 @@ from bot.views.papers.tables import actions, money
 
 if TYPE_CHECKING:
     from bot.papers.paper import Paper, Part, Runs
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
 REASON = 500

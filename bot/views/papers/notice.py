@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
-from bot.services.acts.sight import Readers
+from bot.services.common.visibility import Readers
 from bot.text import body_words, holder_of, own, plainly, title_of
 from bot.views.decisions.card import history
 from bot.views.decisions.conflicts import after_close
@@ -23,8 +23,8 @@ from bot.views.papers.runs import NAME, labelled, runs, typed
 if TYPE_CHECKING:
     from bot.papers.paper import Part, Runs
     from bot.rules.facts.findings import Outcome
-    from bot.services.briefs.decision import ConflictBrief, DecisionBrief
-    from bot.services.briefs.outside import NoticeBrief
+    from bot.services.read_models.decision import ConflictBrief, DecisionBrief
+    from bot.services.read_models.outside import NoticeBrief
     from bot.text import Words
 
 TITLE, REASON = 150, 500

@@ -10,8 +10,8 @@ from bot.views.papers.runs import labelled, runs
 
 if TYPE_CHECKING:
     from bot.papers.paper import Part, Runs
-    from bot.services.briefs.items import ItemBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
     from storage.facts import Presence
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.acts.sight import Readers
+from bot.services.common.visibility import Readers
 from bot.services.people.came import Came
 from bot.services.registers.taking_part import PartLine
 from bot.text import body_words, own, title_of
+from bot.views.components.earlier import marked
 from bot.views.papers.books import NAME, REASON, TITLE, days, sheet
-from bot.views.pieces.earlier import marked
 
 if TYPE_CHECKING:
     from bot.papers import Sheet

@@ -13,7 +13,7 @@ from bot.views.papers.runs import NAME, labelled, runs, typed
 
 if TYPE_CHECKING:
     from bot.papers.paper import Part, Runs
-    from bot.services.briefs.report import HeldBrief, ReportBrief
+    from bot.services.read_models.report import HeldBrief, ReportBrief
     from bot.services.registers.decisions import DecisionLine
     from bot.text import Words
 

@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from bot.services.people.came import Came
 from bot.text import own, person, stress
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, bullets, paragraph, rich
-from bot.views.pieces.files import as_a_file
+from bot.views.components import form
+from bot.views.components.blocks import Block, bullets, paragraph, rich
+from bot.views.components.files import as_a_file
 
 if TYPE_CHECKING:
-    from bot.services.briefs.attendance import AttendanceBrief, AttendanceLine
+    from bot.services.read_models.attendance import AttendanceBrief, AttendanceLine
     from bot.text import Words
 
 EACH = 100

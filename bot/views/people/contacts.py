@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 from bot.services.people.places import offices_of
 from bot.text import Words, own
 from bot.views.bodies.setup import office_title
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, paragraph, rich
-from bot.views.pieces.form import Field, question
+from bot.views.components import form
+from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.form import Field, question
 
 if TYPE_CHECKING:
     from bot.services.bodies.contacts import ContactKept

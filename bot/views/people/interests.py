@@ -6,12 +6,23 @@ from typing import TYPE_CHECKING
 
 from bot.services.interests.form import late
 from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, titles_of
+from bot.views.components import form, pages
+from bot.views.components.blocks import (
+    Block,
+    actions,
+    bullets,
+    button,
+    divider,
+    fitted,
+    header,
+    paragraph,
+    rich,
+    spaced,
+)
+from bot.views.components.earlier import marked
+from bot.views.components.files import as_a_file
+from bot.views.components.form import Field, question
 from bot.views.decisions.conflicts import on_matters
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block, actions, bullets, button, divider, fitted, header, paragraph, rich, spaced
-from bot.views.pieces.earlier import marked
-from bot.views.pieces.files import as_a_file
-from bot.views.pieces.form import Field, question
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

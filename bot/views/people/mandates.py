@@ -7,12 +7,12 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, person, stress
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, discreetly, note
+from bot.views.components.message_data import text_of
 from bot.views.decisions.wording import gist, named, running, seat_title, until, who_with_seat
-from bot.views.pieces.blocks import Block, Message, actions, asking_first, button, discreetly, note
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 Data = Mapping[str, object]
 CHOICES = ("for", "against", "abstain")

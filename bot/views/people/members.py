@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, own, person, stress
 from bot.views.bodies.setup import office_title
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich
-from bot.views.pieces.form import Field, question
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich
+from bot.views.components.form import Field, question
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import own
-from bot.views.pieces.blocks import Message, note
-from bot.views.pieces.parcel import text_of
+from bot.views.components.blocks import Message, note
+from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
-    from bot.views.pieces.parcel import Data
+    from bot.views.components.message_data import Data
 
 
 def member_missed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.views.pieces.blocks import Block, actions, bullets, button, paragraph, rich
-from bot.views.pieces.form import modal
+from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich
+from bot.views.components.form import modal
 from storage.facts import Notices
 
 if TYPE_CHECKING:

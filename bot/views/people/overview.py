@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.text import Words, body_words, own, person, title_of
+from bot.views.components import fields, form, pages
+from bot.views.components.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich
+from bot.views.components.form import Field, question
 from bot.views.decisions.wording import instruction
 from bot.views.people.mandates import end_button, end_label, span
-from bot.views.pieces import fields, form, pages
-from bot.views.pieces.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich
-from bot.views.pieces.form import Field, question
 
 if TYPE_CHECKING:
     from bot.services.alternates.overview import ActingBrief, MandateLine

@@ -7,16 +7,16 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, Message, actions, bullets, button, header, note, paragraph, rich
+from bot.views.components.form import Field
+from bot.views.components.message_data import text_of
 from bot.views.decisions.wording import named, running, seat_title, until
 from bot.views.people.interests import NAME, ORGANISATION, own_entries
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block, Message, actions, bullets, button, header, note, paragraph, rich
-from bot.views.pieces.form import Field
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
     from bot.services.interests.register import InterestsBrief
+    from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Round
 
 Data = Mapping[str, object]

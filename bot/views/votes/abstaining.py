@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import own, own_lines, person, title_of
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, button, note, paragraph, rich
-from bot.views.pieces.fields import carrier
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import Data, text_of
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, button, note, paragraph, rich
+from bot.views.components.fields import carrier
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import Data, text_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

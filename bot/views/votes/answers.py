@@ -6,17 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, own_lines, person, spoken, stress
-from bot.views.decisions import buttons
-from bot.views.decisions.conflicts import member_barred
-from bot.views.decisions.consensus import own_lines_for, to_next_agenda, to_open_again
-from bot.views.decisions.details import proposing, to_read
-from bot.views.decisions.periods import is_veto
-from bot.views.decisions.readers import may_fall, proxy_quorum, signing, since_cast
-from bot.views.decisions.result import first_line, result
-from bot.views.decisions.tallies import ratified_how, tally
-from bot.views.decisions.titles import by_names, in_short, sitting
-from bot.views.decisions.wording import instruction, named, running, secrecy, until, what_follows
-from bot.views.pieces.blocks import (
+from bot.views.components.blocks import (
     Message,
     actions,
     bullets,
@@ -29,12 +19,22 @@ from bot.views.pieces.blocks import (
     rich,
     spaced,
 )
-from bot.views.pieces.parcel import Data, text_of
+from bot.views.components.message_data import Data, text_of
+from bot.views.decisions import buttons
+from bot.views.decisions.conflicts import member_barred
+from bot.views.decisions.consensus import own_lines_for, to_next_agenda, to_open_again
+from bot.views.decisions.details import proposing, to_read
+from bot.views.decisions.periods import is_veto
+from bot.views.decisions.readers import may_fall, proxy_quorum, signing, since_cast
+from bot.views.decisions.result import first_line, result
+from bot.views.decisions.tallies import ratified_how, tally
+from bot.views.decisions.titles import by_names, in_short, sitting
+from bot.views.decisions.wording import instruction, named, running, secrecy, until, what_follows
 from bot.views.votes.refused import decision_of, instead, knowing
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
     from bot.services.people.seated import Seated
+    from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Nomination
 
 

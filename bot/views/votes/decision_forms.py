@@ -7,23 +7,23 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.services.record.ratification_votes import EVERYBODY
 from bot.text import Words, body_words, holder_of, own, person, plainly, title_of
+from bot.views.components import fields, form, pages
+from bot.views.components.blocks import Block, context, paragraph, rich
+from bot.views.components.fields import asked_how
+from bot.views.components.form import Field, question
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.readers import proxy_quorum
 from bot.views.decisions.tallies import heads
 from bot.views.decisions.titles import in_short
 from bot.views.decisions.wording import clause_of, seat_title, until
-from bot.views.pieces import fields, form, pages
-from bot.views.pieces.blocks import Block, context, paragraph, rich
-from bot.views.pieces.fields import asked_how
-from bot.views.pieces.form import Field, question
 from bot.views.votes import refused
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.decision import DecisionBrief, SeatBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.decision import DecisionBrief, SeatBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.ratification_votes import MeetingAsked
 
 REASON = 500

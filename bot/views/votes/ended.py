@@ -6,14 +6,14 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, person
+from bot.views.components.blocks import Message, note
+from bot.views.components.message_data import text_of
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.titles import in_short, sitting
 from bot.views.decisions.wording import running, until
-from bot.views.pieces.blocks import Message, note
-from bot.views.pieces.parcel import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Nomination
 
 Data = Mapping[str, object]

@@ -5,6 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, holder_of, own_lines, width
+from bot.views.components.blocks import PIECE, Block, bullets, header, paragraph, quote, rich
+from bot.views.components.clauses import clauses
+from bot.views.components.form import modal
 from bot.views.decisions.card import history
 from bot.views.decisions.consensus import all_said, rows
 from bot.views.decisions.details import by_when, deadline, known, proposal
@@ -16,13 +19,10 @@ from bot.views.decisions.result import parts, readings, told_once
 from bot.views.decisions.rule import carries, must
 from bot.views.decisions.titles import MOST, by_names, heading, listed, some
 from bot.views.decisions.wording import quorum_so_far, running, when_closed, withdrawn
-from bot.views.pieces.blocks import PIECE, Block, bullets, header, paragraph, quote, rich
-from bot.views.pieces.clauses import clauses
-from bot.views.pieces.form import modal
 from bot.views.votes.further_buttons import acts, acts_after
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief, SeatBrief
+    from bot.services.read_models.decision import DecisionBrief, SeatBrief
 
 MOST_TEXT = 20_000
 SAID_ALREADY = frozenset({"inquorate", "recusals", "quorum-office"})

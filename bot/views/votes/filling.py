@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.views.components import pages
+from bot.views.components.blocks import Block, actions
 from bot.views.decisions import buttons, translation
-from bot.views.pieces import pages
-from bot.views.pieces.blocks import Block, actions
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
-    from bot.services.briefs.decision import DecisionBrief
     from bot.services.decisions.proposal import OpeningBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 

@@ -7,19 +7,19 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.terms.supporting import STOP
 from bot.text import Words, own
+from bot.views.components.blocks import Block, Message, actions, button, note
+from bot.views.components.files import file_button
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import awaits_confirmation, move_on, to_next_agenda
 from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.money import keyed, may_say, may_take_back
-from bot.views.pieces.blocks import Block, Message, actions, button, note
-from bot.views.pieces.files import file_button
 from bot.views.votes.recorded_votes import stand_by, withdrawable
 from bot.views.votes.steps import casting
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
-    from bot.services.briefs.decision import DecisionBrief
-    from bot.services.briefs.readers import ReaderBrief
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.readers import ReaderBrief
     from storage.facts import Decision
 
 TITLE, MOST = 50, 10

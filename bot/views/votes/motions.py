@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.record import Channel
 from bot.text import own
-from bot.views.pieces import form
-from bot.views.pieces.form import Field
+from bot.views.components import form
+from bot.views.components.form import Field
 
 if TYPE_CHECKING:
-    from bot.services.briefs.items import PutBrief
-    from bot.services.briefs.meeting import MeetingBrief
+    from bot.services.read_models.items import PutBrief
+    from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
-    from bot.views.pieces.blocks import Block
+    from bot.views.components.blocks import Block
 
 NAME = 75
 TRIED = 100

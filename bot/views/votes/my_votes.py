@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person, stress
-from bot.views.pieces.blocks import Message, bullets, header, message, rich
+from bot.views.components.blocks import Message, bullets, header, message, rich
 
 if TYPE_CHECKING:
     from bot.services.votes.my_votes import MyVote

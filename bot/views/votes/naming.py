@@ -8,7 +8,7 @@ from bot.text import holder_of, own, person
 from bot.views.decisions.wording import seat_title
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 NAME = 100

@@ -7,14 +7,14 @@ from datetime import date, datetime
 from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, own_lines, person
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, button, note, paragraph, quote, rich
-from bot.views.pieces.form import question
-from bot.views.pieces.parcel import text_of
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, button, note, paragraph, quote, rich
+from bot.views.components.form import question
+from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
     from bot.services.meetings.on_request import AskingBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 Data = Mapping[str, object]
 TITLE, TEXT = 150, 2900

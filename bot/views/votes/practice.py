@@ -8,9 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.text import HOME_ZONE, own
-from bot.views.decisions.buttons import CHOICES
-from bot.views.decisions.tallies import ballots, with_needed
-from bot.views.pieces.blocks import (
+from bot.views.components.blocks import (
     Message,
     actions,
     button,
@@ -23,7 +21,9 @@ from bot.views.pieces.blocks import (
     rich,
     spaced,
 )
-from bot.views.pieces.parcel import text_of
+from bot.views.components.message_data import text_of
+from bot.views.decisions.buttons import CHOICES
+from bot.views.decisions.tallies import ballots, with_needed
 
 if TYPE_CHECKING:
     from bot.text import Words

@@ -6,19 +6,19 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import own, own_lines, person
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, message, note, paragraph, quote, rich, spaced
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import to_open_again
 from bot.views.decisions.hindrances import objections
 from bot.views.decisions.wording import named
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, message, note, paragraph, quote, rich, spaced
-from bot.views.pieces.form import Field, question
-from bot.views.pieces.parcel import text_of
 from bot.views.votes import statement_forms
 from bot.views.votes.naming import by_name, speaker
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
     from storage.facts.around_meetings import Denial
 

@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, own_lines, person
-from bot.views.pieces import form
-from bot.views.pieces.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
-from bot.views.pieces.form import question
-from bot.views.pieces.parcel import text_of
+from bot.views.components import form
+from bot.views.components.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
+from bot.views.components.form import question
+from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
     from bot.services.decisions.proposal import OpeningBrief

@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, holder_of, own_lines, person
+from bot.views.components.blocks import Block, Message, actions, message, note, paragraph, quote, rich
+from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import after_close, many_recused, member_barred
 from bot.views.decisions.consensus import to_answer
@@ -16,12 +18,10 @@ from bot.views.decisions.prospects import if_barred, no_way
 from bot.views.decisions.readers import proxy_quorum, signing
 from bot.views.decisions.titles import in_short, sitting
 from bot.views.decisions.wording import named, running, seat_title, until, who_with_seat
-from bot.views.pieces.blocks import Block, Message, actions, message, note, paragraph, quote, rich
-from bot.views.pieces.parcel import text_of
 from bot.views.votes.rulings import by_name, final_rulings, rulings
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import ConflictBrief, DecisionBrief
+    from bot.services.read_models.decision import ConflictBrief, DecisionBrief
 
 Data = Mapping[str, object]
 NATURE = 2000

@@ -5,16 +5,16 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words
+from bot.views.components.blocks import Message, note
+from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import declared_line
 from bot.views.decisions.hindrances import in_dispute, objections
 from bot.views.decisions.titles import in_short
 from bot.views.decisions.wording import clause_of, on_whom
-from bot.views.pieces.blocks import Message, note
-from bot.views.pieces.parcel import Data, text_of
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 
 def ratification_prompt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:

@@ -6,15 +6,15 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person, stress
+from bot.views.components.blocks import Block, Message, actions, asking_first, discreetly, note
+from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import objections
 from bot.views.decisions.wording import named, running, until
-from bot.views.pieces.blocks import Block, Message, actions, asking_first, discreetly, note
-from bot.views.pieces.parcel import text_of
 from bot.views.votes.naming import by_name, member
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from storage.facts import RecordedVote
 
 Data = Mapping[str, object]

@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Protocol
 
-from bot.services.briefs.decision import DecisionBrief
+from bot.services.read_models.decision import DecisionBrief
+from bot.views.components import pages
+from bot.views.components.blocks import actions
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import answering, to_open_again
 from bot.views.decisions.wording import running
-from bot.views.pieces import pages
-from bot.views.pieces.blocks import actions
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.text import Words
-    from bot.views.pieces.blocks import Block
+    from bot.views.components.blocks import Block
 
 
 class Place(Protocol):

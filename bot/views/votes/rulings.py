@@ -6,16 +6,16 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.text import Words, body_words, holder_of, own, person
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, note
+from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import disputed, short_ending
 from bot.views.decisions.titles import by_names, in_short, presiding
 from bot.views.decisions.wording import clause_of, named, running, until, what_follows
-from bot.views.pieces.blocks import Block, Message, actions, asking_first, button, note
-from bot.views.pieces.parcel import Data, text_of
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 Choices = tuple[tuple[str, str], ...]
 

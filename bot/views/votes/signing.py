@@ -8,6 +8,18 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.text import Words, own, own_lines, person
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    asking_first,
+    button,
+    message,
+    note,
+    paragraph,
+    quote,
+    rich,
+)
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import declared_line
 from bot.views.decisions.hindrances import in_dispute, nobody_signs, objections
@@ -17,10 +29,9 @@ from bot.views.decisions.presence import on_word
 from bot.views.decisions.tallies import tally
 from bot.views.decisions.titles import in_short
 from bot.views.decisions.wording import clause_of, kind, named
-from bot.views.pieces.blocks import Block, Message, actions, asking_first, button, message, note, paragraph, quote, rich
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Signature
 
 Data = Mapping[str, object]

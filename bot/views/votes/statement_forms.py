@@ -7,19 +7,19 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding
 from bot.text import Words, body_words, own, person
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block
+from bot.views.components.fields import carrier
+from bot.views.components.form import Field, question
 from bot.views.decisions.buttons import CHOICES
 from bot.views.decisions.consensus import knows_block
 from bot.views.decisions.money import by_money, keyed, may_take_back
 from bot.views.decisions.rule import class_needs
 from bot.views.decisions.wording import clause_of, named, running, seat_title
-from bot.views.pieces import form, pages
-from bot.views.pieces.blocks import Block
-from bot.views.pieces.fields import carrier
-from bot.views.pieces.form import Field, question
 from bot.views.votes.decision_forms import about_decision, no_seat
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
 
 SHORT, LONG, AMOUNT = 500, 1000, 40
 RECEIVED = ("phone", "e-mail", "letter")

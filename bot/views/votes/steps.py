@@ -6,6 +6,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, own_lines, person, title_of
+from bot.views.components.blocks import Block, Message, actions, asking_first, message, note, paragraph, quote, rich
+from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import answering, knows_block, move_on, recused, to_answer
 from bot.views.decisions.hindrances import disputed, in_dispute, objections, short_ending
@@ -13,12 +15,10 @@ from bot.views.decisions.money import classes, how_much, money_told, overtaken, 
 from bot.views.decisions.readers import your_vote
 from bot.views.decisions.rule import carries
 from bot.views.decisions.wording import clause_of, gist, named, running, seat_title, until, what_follows
-from bot.views.pieces.blocks import Block, Message, actions, asking_first, message, note, paragraph, quote, rich
-from bot.views.pieces.parcel import text_of
 from bot.views.votes.naming import by_name, speaker
 
 if TYPE_CHECKING:
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Statement
 
 Data = Mapping[str, object]

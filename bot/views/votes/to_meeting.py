@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.views.pieces.blocks import Block, actions, button
+from bot.views.components.blocks import Block, actions, button
 
 if TYPE_CHECKING:
     from bot.services.agenda.after_votes import Brought

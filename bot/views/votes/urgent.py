@@ -6,18 +6,18 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
 from bot.text import own, own_lines
+from bot.views.components.blocks import Message, message, paragraph, quote, rich, spaced
+from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.card import card, history
 from bot.views.decisions.details import to_read
 from bot.views.decisions.wording import named, reason_kept, what_follows
-from bot.views.pieces.blocks import Message, message, paragraph, quote, rich, spaced
-from bot.views.pieces.parcel import text_of
 from bot.views.votes.naming import by_name
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.services.briefs.decision import DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
 
 REASON, TEXT = 500, 2900

@@ -12,8 +12,8 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot import clock
-from bot.rehearsal import Rehearsal
-from bot.sweep import Alarm
+from bot.jobs import Alarm
+from bot.slack_simulator import Rehearsal
 from storage import store as store_module
 from storage.database import sqlite
 from storage.facts import Act

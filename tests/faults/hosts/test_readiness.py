@@ -12,9 +12,9 @@ import pytest
 from sqlalchemy import event
 
 from bot.app import Quorate
+from bot.jobs import sweep
 from bot.settings import Settings
-from bot.site import server
-from bot.sweep import sweep
+from bot.web import server
 from storage.database.faults import Breaking
 from tests.commands import SECRET, slack, until_status
 from tests.databases import sqlite_url

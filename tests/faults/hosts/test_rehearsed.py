@@ -5,8 +5,8 @@ from __future__ import annotations
 import aiohttp
 import pytest
 
-from bot.rehearsal.errors import DeskError
-from bot.site.rehearsal_faults import WORDS
+from bot.slack_simulator.errors import DeskError
+from bot.web.demo_faults import WORDS
 from storage.database.faults import FAULTS
 from tests.databases import new_database
 from tests.stories.theatre import open_theatre

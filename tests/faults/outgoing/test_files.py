@@ -11,8 +11,8 @@ from functools import partial
 import docx
 import pytest
 
-from bot.delivery import unsent, uploading
-from bot.rehearsal.workspace.world import World
+from bot.delivery import retries, uploading
+from bot.slack_simulator.workspace.world import World
 from storage import tables as t
 from storage.facts import Act, Meeting
 from tests.databases import new_database
@@ -31,8 +31,8 @@ ASKED = {"document": "agenda", "about": "", "on": "", "since": "", "until": "", 
 @pytest.fixture
 def soon(monkeypatch):
     """Nobody waits long for a second try, or for a look."""
-    monkeypatch.setattr(unsent, "MOST_PAUSE_SECONDS", 0.3)
-    monkeypatch.setattr(unsent, "LINGER_SECONDS", 0.3)
+    monkeypatch.setattr(retries, "MOST_PAUSE_SECONDS", 0.3)
+    monkeypatch.setattr(retries, "LINGER_SECONDS", 0.3)
     monkeypatch.setattr(uploading, "SEEN_SECONDS", 0.3)
 
 

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.delivery import pace
+from bot.delivery import rate_limit
 from storage.facts import Act
 from tests.databases import sqlite_url
 from tests.faults.post_office import CHANNEL, PEOPLE, post_office
@@ -38,8 +38,8 @@ async def test_a_busy_card_is_drawn_less_than_fifty_times_a_minute(tmp_path):
 
 def test_many_messages_drawn_anew_wait_for_their_turn_once_and_cards_for_none(monkeypatch):
     clock = SimpleNamespace(now=1000.0)
-    monkeypatch.setattr(pace.asyncio, "get_running_loop", lambda: SimpleNamespace(time=lambda: clock.now))
-    one = pace.Pace(SimpleNamespace(acts=0, under_way=0), lambda: False)
+    monkeypatch.setattr(rate_limit.asyncio, "get_running_loop", lambda: SimpleNamespace(time=lambda: clock.now))
+    one = rate_limit.Pace(SimpleNamespace(acts=0, under_way=0), lambda: False)
     waits = {f"m{n}": one.redraw_in(f"m{n}", "T1", first=False) for n in range(200)}
     assert one.redraw_in("card", "T1", first=True) == 0
     drawn = sorted(clock.now + wait for wait in waits.values())
@@ -50,7 +50,7 @@ def test_many_messages_drawn_anew_wait_for_their_turn_once_and_cards_for_none(mo
 
 
 async def test_who_has_just_tapped_sees_their_message_change_at_once(tmp_path, monkeypatch):
-    monkeypatch.setattr(pace, "REDRAWN", 1)
+    monkeypatch.setattr(rate_limit, "REDRAWN", 1)
     async with post_office(sqlite_url(tmp_path)) as office:
         keys = {f"k{n}": person for n, person in enumerate(PEOPLE[:4])}
         await office.post(*keys.items())

@@ -7,7 +7,7 @@ import socket
 import aiohttp
 import pytest
 
-from bot.delivery import unsent
+from bot.delivery import retries
 from bot.delivery.slack_answers import MEANINGS, Meaning, never_left
 from tests.databases import sqlite_url
 from tests.faults.post_office import CHANNEL, PEOPLE, post_office
@@ -17,8 +17,8 @@ FOR_NOW = sorted(code for code, meaning in MEANINGS.items() if meaning in {Meani
 
 @pytest.fixture
 def soon(monkeypatch):
-    monkeypatch.setattr(unsent, "MOST_PAUSE_SECONDS", 0.3)
-    monkeypatch.setattr(unsent, "SHUT_SECONDS", 0.1)
+    monkeypatch.setattr(retries, "MOST_PAUSE_SECONDS", 0.3)
+    monkeypatch.setattr(retries, "SHUT_SECONDS", 0.1)
 
 
 def _looks(office):

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.calendar.notice import earliest
 from bot.rules.conduct.meetings import may_ratify, may_stand_down
 from bot.rules.conduct.votes import may_cast, may_open
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.rules.terms.reading import read_terms

@@ -11,7 +11,7 @@ from bot.rules.conduct.periods import earliest_close, latest_close, open_for
 from bot.rules.conduct.votes import may_open
 from bot.rules.days.dates import DaysOff, is_working
 from bot.rules.facts.record import Channel
-from bot.rules.form.period_slots import OpenFor
+from bot.rules.schema.period_slots import OpenFor
 from bot.rules.terms.reading import TermsError
 from bot.terms.bank_holidays import bank_holidays
 from bot.terms.strict_yaml import ReadingError

@@ -15,7 +15,7 @@ from bot.rules.conduct.periods import earliest_close, usual_close
 from bot.rules.days.dates import DAY
 from bot.rules.days.ladder import Ladder, rungs
 from bot.rules.days.local_times import begins, day_of, ends, moment_at
-from bot.rules.form.slots import OpenFor
+from bot.rules.schema.slots import OpenFor
 from tests.rules import bodies
 from tests.rules.days.test_local_times import AT_MIDNIGHT, ZONES, changes
 

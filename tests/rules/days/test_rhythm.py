@@ -11,8 +11,8 @@ import pytest
 import bot.terms
 from bot.rules.calendar.notice import earliest
 from bot.rules.calendar.rhythm import Diary, last_for_notice, latest_next, proposals, usual_day
+from bot.rules.parsing.usual_days import LAST, UsualDay, read_usual
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.rules.typed.usual_days import LAST, UsualDay, read_usual
 from bot.terms.bank_holidays import bank_holidays
 from bot.terms.strict_yaml import read_yaml
 from tests.rules import bodies

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import CODES
 from bot.rules.facts.record import Channel
 from tests.rules.bodies import FOR, alternate, cluster, first, pcpg, pmg, proxy, record

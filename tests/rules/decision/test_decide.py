@@ -2,7 +2,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from tests.rules.bodies import (
     ABSTAIN,

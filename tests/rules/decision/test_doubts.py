@@ -10,7 +10,7 @@ from pathlib import Path
 from hypothesis import event
 from hypothesis import strategies as st
 
-from bot.rules.doubts.decide import MOST, decide
+from bot.rules.engine.decide import MOST, decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from bot.terms.reading import load_terms

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.decision.missed import Lapses, Missed, lapses, reached, without_lapsed
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel, Choice, Proxy
 from bot.terms.strict_yaml import ReadingError

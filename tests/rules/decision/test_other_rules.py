@@ -5,7 +5,7 @@ from fractions import Fraction
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.comparing import Count, Measure, Op
 from bot.rules.facts.conditions import AllOf, AnyOf, NotOf, negated
 from bot.rules.facts.findings import Result

@@ -7,7 +7,7 @@ import pytest
 from bot.rules.conduct import votes as conduct
 from bot.rules.decision.franchise import roll
 from bot.rules.decision.people import slot_of
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.filling import filled_with

@@ -1,6 +1,6 @@
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.terms.reading import parse_terms
 from tests.rules.bodies import (

@@ -5,7 +5,7 @@ from dataclasses import replace
 from hypothesis import assume, event, given
 from hypothesis import strategies as st
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from tests.examples import tried

@@ -1,6 +1,6 @@
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from tests.rules.bodies import (
     AGAINST,

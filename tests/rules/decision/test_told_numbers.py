@@ -4,7 +4,7 @@ import pytest
 
 from bot.rules.decision.franchise import roll, sets_of
 from bot.rules.decision.majority import majority
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.terms.reading import read_terms
 from tests.rules.bodies import (

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.terms.reading import read_terms
 from tests.rules.bodies import AGAINST, FOR, finding, record, votes

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.doubts.decide import MOST, decide
+from bot.rules.engine.decide import MOST, decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Weighed
 from bot.terms.reading import load_terms

@@ -11,10 +11,10 @@ from bot.cases.answers import record_of
 from bot.cases.circumstances import facts_of
 from bot.cases.reading import read_case_file
 from bot.cases.run import check
-from bot.rules.doubts.decide import MOST, decide
+from bot.rules.engine.decide import MOST, decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate, Channel, Record
-from bot.rules.outlook.standing import outlook
+from bot.rules.forecast.standing import outlook
 from bot.text import words
 from tests.rules.bodies import (
     AGAINST,

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import ReadingError

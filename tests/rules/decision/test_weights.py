@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.record import EDITION, FIRST, Ballot, Choice, Record
 from bot.rules.terms.editions import in_edition

@@ -3,7 +3,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.outlook.early import may_close_early
+from bot.rules.forecast.early import may_close_early
 from tests.rules.bodies import AGAINST, FOR
 from tests.rules.small_body import (
     EVERY,

@@ -10,13 +10,13 @@ import pytest
 
 from bot.rules.conduct.periods import open_for, put_off
 from bot.rules.decision.money import class_for_money, class_today, covers, money_class
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
-from bot.rules.form.slots import OpenFor
-from bot.rules.outlook.early import may_close_early
-from bot.rules.outlook.reckoning import is_plain
-from bot.rules.outlook.standing import outlook
+from bot.rules.forecast.early import may_close_early
+from bot.rules.forecast.reckoning import is_plain
+from bot.rules.forecast.standing import outlook
+from bot.rules.schema.slots import OpenFor
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
 from tests.rules.bodies import AGAINST, REMOTE, cluster, finding, first, pcpg, pmg, record

@@ -3,7 +3,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.rules.outlook.standing import outlook
+from bot.rules.forecast.standing import outlook
 from tests.rules.bodies import AGAINST, FOR, REMOTE, alternate, cluster, first, pcpg, proxy, record, through_alternate
 
 NOW = datetime(2026, 11, 22, 9, tzinfo=UTC)

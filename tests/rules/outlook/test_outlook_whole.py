@@ -4,10 +4,10 @@ from itertools import product
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Alternate, Choice
-from bot.rules.outlook.standing import outlook
+from bot.rules.forecast.standing import outlook
 from tests.rules.bodies import AGAINST, FOR, REMOTE, cluster, first, pcpg, pmg, proxy, record, votes
 from tests.rules.small_body import (
     BODIES,

@@ -6,11 +6,11 @@ from itertools import product
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot
-from bot.rules.outlook.certainty import ANSWERS, Tried, same_result
-from bot.rules.outlook.reckoning import is_plain
-from bot.rules.outlook.standing import outlook
+from bot.rules.forecast.certainty import ANSWERS, Tried, same_result
+from bot.rules.forecast.reckoning import is_plain
+from bot.rules.forecast.standing import outlook
 from tests.rules.bodies import FOR, REMOTE, cluster, first, proxy
 from tests.rules.bodies import record as facts_of
 from tests.rules.proof.primitives import FRANCHISES

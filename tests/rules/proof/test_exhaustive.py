@@ -4,7 +4,7 @@ from itertools import islice
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from tests.proofs import tries
 from tests.rules.proof.brute import reckon
 from tests.rules.proof.primitives import FRANCHISES

@@ -8,7 +8,7 @@ from collections import Counter
 import pytest
 
 from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.sets import set_of
 from bot.rules.terms.editions import in_edition

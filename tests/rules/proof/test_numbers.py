@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from tests.rules.proof.small import again, body, plain, ready, record
 from tests.rules.proof.ties import PLAIN
 

@@ -7,7 +7,7 @@ from functools import cache
 import pytest
 from hypothesis import strategies as st
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Ballot, Choice, Record
 from tests.examples import tried

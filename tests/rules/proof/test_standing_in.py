@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from bot.cases.run import check
-from bot.rules.doubts.decide import decide
-from bot.rules.outlook.certainty import same_result
+from bot.rules.engine.decide import decide
+from bot.rules.forecast.certainty import same_result
 from tests.rules.proof.brute import gather, reckon
 from tests.rules.proof.small import RICH, STATES, body, every, plain, ready, record, rich
 from tests.rules.proof.test_certainty import every_way, situations, ways_of

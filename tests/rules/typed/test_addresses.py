@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.typed.addresses import NoAddressError, email_typed, people_typed
+from bot.rules.parsing.addresses import NoAddressError, email_typed, people_typed
 
 ANN, BOB = ("Ann Lee", "ann@example.org"), ("Bob Ray", "bob@example.org")
 BARE = tuple((address, address) for _, address in (ANN, BOB))

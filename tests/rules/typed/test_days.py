@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.rules.typed.days import day_typed
+from bot.rules.parsing.days import day_typed
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.rules.typed.letters import beginning, plainly, seen
+from bot.rules.parsing.letters import beginning, plainly, seen
 
 WALES = "\U0001f3f4\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f"
 NURSE, FAMILY, HEART = "👩\u200d⚕️", "👨\u200d👩\u200d👧", "❤️\u200d🔥"

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from bot.rules.parsing.mutations import changed_names
 from bot.rules.terms.interests import concerns
-from bot.rules.typed.mutations import changed_names
 
 
 @pytest.mark.parametrize(

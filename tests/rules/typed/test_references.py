@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.typed.commands import command_typed
-from bot.rules.typed.references import Named, body_typed, decision_typed
+from bot.rules.parsing.commands import command_typed
+from bot.rules.parsing.references import Named, body_typed, decision_typed
 
 REF = Named(refs=("cluster-2026-1",))
 

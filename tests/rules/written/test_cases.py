@@ -7,7 +7,7 @@ import pytest
 
 import bot.terms
 from bot.cases.run import check, run_check
-from bot.rules.form.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES, DutyName
+from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES, DutyName
 
 HERE = Path(__file__).parents[1] / "cases"
 FILES = sorted(HERE.glob("*.yaml"))

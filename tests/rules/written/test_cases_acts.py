@@ -2,7 +2,7 @@ import json
 
 import pytest
 
-from bot.rules.form.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES
+from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES
 from tests.docs.pages import ROOT
 from tests.rules.written.test_cases import run, written
 

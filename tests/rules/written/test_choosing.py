@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel, Choice, Record
 from bot.rules.lint.remarks import Grade

@@ -16,7 +16,7 @@ from bot.cases.run import check
 from bot.cli import whatif
 from bot.rules.conduct.periods import voting_begins
 from bot.rules.conduct.votes import open_long_enough
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Channel
 from bot.services.record import rules_input
 from bot.terms.bank_holidays import bank_holidays

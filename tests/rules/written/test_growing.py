@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Choice, Record
 from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_terms
 from bot.terms.reading import read_terms_data

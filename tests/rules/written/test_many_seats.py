@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Ballot, Choice, Record
-from bot.rules.form.basics import MOST_SEATS
+from bot.rules.schema.basics import MOST_SEATS
 from bot.rules.terms.reading import TermsError, from_canonical, read_terms
 from tests.rules.proof.small import body
 

@@ -227,7 +227,7 @@ class TestProblems:
             read_terms(data)
 
     def test_a_rule_that_rests_wholly_on_an_open_blank_is_not_left_out(self):
-        from bot.rules.doubts.decide import decide
+        from bot.rules.engine.decide import decide
         from bot.rules.facts.findings import Result
         from tests.rules.bodies import first, record
 

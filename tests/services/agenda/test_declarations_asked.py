@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
+from bot.services.common.fields import FieldErrors
 from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemKind, ItemState
 from tests.services.meeting_world import LEAD, SEVEN, gathered, look, matters, put

@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
-from bot.services.briefs.meeting import meeting_of_item
+from bot.services.common.fields import FieldErrors
 from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.meeting import meeting_of_item
 from bot.services.record.frozen import text_digest
 from bot.text import words
 from bot.views.meetings import forms

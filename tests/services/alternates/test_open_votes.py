@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.jobs import sweep
 from bot.rules.facts.record import Choice
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
-from bot.sweep import sweep
 from tests.services.alternates.naming import answer, name
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, refused

@@ -8,16 +8,16 @@ import pytest
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import owed_by
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
+from bot.views.components.blocks import actions
 from bot.views.duties.buttons import duty_buttons
 from bot.views.duties.home import home
 from bot.views.meetings import alternate_confirmations
-from bot.views.pieces.blocks import actions
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
 from tests.services.meeting_world import HELD, add, close, here, look, put

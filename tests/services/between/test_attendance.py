@@ -6,10 +6,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.briefs.attendance import AttendanceQuery, attendance
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.came import Came
+from bot.services.read_models.attendance import AttendanceQuery, attendance
 from storage.facts import PresenceState
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, LEAD, attended, called, here

@@ -7,7 +7,6 @@ from datetime import date, timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.matters import CloseMatter, MarkMatter, MattersQuery, close_matter, mark_matter, matters
 from bot.services.bodies.sub_groups import (
     EndSubGroup,
@@ -17,6 +16,7 @@ from bot.services.bodies.sub_groups import (
     keep_sub_group,
     sub_groups,
 )
+from bot.services.common.fields import FieldErrors
 from tests.services.duties.owing import owed
 from tests.services.meeting_world import LEAD, called, look
 from tests.services.meeting_world import matters as items_of

@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.briefs.documents import Document, DocumentBrief, DocumentQuery, document
 from bot.services.duties.sending_up import SendingQuery, sending
+from bot.services.read_models.documents import Document, DocumentBrief, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.services.between.test_sending_up import UPDATE, above, send

@@ -8,8 +8,8 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.parent_naming import NamedParent, NameParent, name_parent
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.duties.sending_up import SendingQuery, SendUp, WentUp, send_up, sending
 from bot.services.meetings.attendance import NoteOthers, note_others

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.drafts.blanks import FillBlanks, fill_blanks
-from bot.services.drafts.drafts import ChooseTerms, DraftSaved, StartDraft, choose_terms, start_draft
-from bot.services.drafts.people import NameOfficers, SeatPeople, name_officers, seat_people
+from bot.services.setup.blanks import FillBlanks, fill_blanks
+from bot.services.setup.drafts import ChooseTerms, DraftSaved, StartDraft, choose_terms, start_draft
+from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from tests.services.world import FILL, PEOPLE, SECRETARY, terms_data
 
 VALUES = {name: str(value) for name, value in FILL.items()}

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.services.briefs.drafts import DraftsQuery, my_drafts
-from bot.services.drafts.activation import (
+from bot.services.read_models.drafts import DraftsQuery, my_drafts
+from bot.services.setup.activation import (
     AnswerDraft,
     DraftAnswered,
     DraftSubmitted,
@@ -11,9 +11,9 @@ from bot.services.drafts.activation import (
     answer_draft,
     submit_draft,
 )
-from bot.services.drafts.blanks import FillBlanks, fill_blanks
-from bot.services.drafts.drafts import DraftSaved
-from bot.services.drafts.people import NameOfficers, name_officers
+from bot.services.setup.blanks import FillBlanks, fill_blanks
+from bot.services.setup.drafts import DraftSaved
+from bot.services.setup.people import NameOfficers, name_officers
 from storage.facts import DraftState
 from tests.services.bodies.founding import ready
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused

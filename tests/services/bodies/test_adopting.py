@@ -4,9 +4,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.adoption import Adopted
 from bot.services.bodies.known_people import LanguageQuery, RememberPerson, language_of, remember_person
+from bot.services.common.fields import FieldErrors
 from storage.facts import Person
 from tests.databases import sqlite_url
 from tests.examples import each

@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.appointments import (
     Appoint,
     Appointed,
@@ -17,6 +16,7 @@ from bot.services.bodies.appointments import (
 )
 from bot.services.bodies.holders import SettlePlaces, chair_since, places_due
 from bot.services.bodies.members import MembersQuery, members
+from bot.services.common.fields import FieldErrors
 from storage.facts import PlaceKind
 from tests.examples import each
 from tests.services.world import COLLEAGUE, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused

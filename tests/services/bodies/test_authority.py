@@ -10,9 +10,6 @@ from bot.rules.facts.findings import CODES as RULES_CODES
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
 from bot.rules.terms.reading import read_terms
-from bot.services.acts.authority import TABLE, barred
-from bot.services.acts.codes import CODES
-from bot.services.acts.roles import Matter, Phase, Role, State, When
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.alternates.nominations import (
     AnswerNomination,
@@ -20,6 +17,9 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
+from bot.services.common.codes import CODES
+from bot.services.common.permissions import TABLE, barred
+from bot.services.common.roles import Matter, Phase, Role, State, When
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
 from bot.services.decisions.signature import Sign, sign
 from bot.text import words

@@ -5,10 +5,10 @@ from __future__ import annotations
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.decisions.signature import Sign, sign
-from bot.services.drafts.blanks import FillBlanks, fill_blanks
-from bot.services.drafts.drafts import StartDraft, start_draft
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.setup.blanks import FillBlanks, fill_blanks
+from bot.services.setup.drafts import StartDraft, start_draft
 from bot.text import words
 from bot.views.messages import drawn
 from tests.services.alternates.test_alternate_confirmations import named

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.contacts import ContactKept, KeepContact, keep_contact
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.common.fields import FieldErrors
+from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.examples import each
 from tests.services.world import PEOPLE, SECRETARY, refused
 

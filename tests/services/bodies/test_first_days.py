@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
-from bot.services.drafts.activation import AnswerDraft, DraftAnswered, SubmitDraft, answer_draft, submit_draft
-from bot.services.drafts.drafts import ChooseTerms, DraftSaved, choose_terms
-from bot.services.drafts.people import SeatPeople, SetFirstDays, seat_people, set_first_days
+from bot.services.common.fields import FieldErrors
+from bot.services.setup.activation import AnswerDraft, DraftAnswered, SubmitDraft, answer_draft, submit_draft
+from bot.services.setup.drafts import ChooseTerms, DraftSaved, choose_terms
+from bot.services.setup.people import SeatPeople, SetFirstDays, seat_people, set_first_days
 from tests.services.bodies.founding import NEW, SEATS, ready, started
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
 

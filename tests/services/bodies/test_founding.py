@@ -3,11 +3,12 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
-from bot.services.briefs.drafts import DraftQuery, DraftsQuery, draft_brief, my_drafts, remarks_on
-from bot.services.drafts.activation import SubmitDraft, submit_draft
-from bot.services.drafts.blanks import FillBlanks, fill_blanks
-from bot.services.drafts.drafts import (
+from bot.services.common.fields import FieldErrors
+from bot.services.duties.home import HomeQuery, home_of
+from bot.services.read_models.drafts import DraftQuery, DraftsQuery, draft_brief, my_drafts, remarks_on
+from bot.services.setup.activation import SubmitDraft, submit_draft
+from bot.services.setup.blanks import FillBlanks, fill_blanks
+from bot.services.setup.drafts import (
     ChooseTerms,
     DraftSaved,
     DropDraft,
@@ -17,8 +18,7 @@ from bot.services.drafts.drafts import (
     keep_answers,
     start_draft,
 )
-from bot.services.drafts.people import NameOfficers, SeatPeople, name_officers, seat_people
-from bot.services.duties.home import HomeQuery, home_of
+from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from tests.services.bodies.founding import NEW, VALUES, ready, started
 from tests.services.world import COLLEAGUE, FILL, GUEST, PEOPLE, SECRETARY, STRANGER, refused, terms_data
 

@@ -6,9 +6,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment
 from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover, change_places, with_power
+from bot.services.common.fields import FieldErrors
 from tests.services.bodies.test_appointing import holder
 from tests.services.duties.owing import owed
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused

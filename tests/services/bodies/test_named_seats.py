@@ -6,10 +6,10 @@ from datetime import timedelta
 
 from bot.services.bodies.appointments import settle
 from bot.services.bodies.holders import SettlePlaces
-from bot.services.drafts.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.drafts.blanks import FillBlanks, fill_blanks, told_blanks
-from bot.services.drafts.checks import terms_of
-from bot.services.drafts.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
+from bot.services.setup.blanks import FillBlanks, fill_blanks, told_blanks
+from bot.services.setup.checks import terms_of
+from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from tests.services.bodies.test_appointing import AGREED, day, give
 from tests.services.bodies.test_versions import change
 from tests.services.duties.test_confirming import FILL

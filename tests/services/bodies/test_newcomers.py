@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.drafts.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.text import words
 from bot.views.messages import RENDER
 from tests.services.bodies.founding import ready

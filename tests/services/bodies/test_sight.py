@@ -7,17 +7,12 @@ from copy import deepcopy
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.roles import Role
-from bot.services.acts.sight import SIGHT, Shown
 from bot.services.agenda.invitations import Invite, invite
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.briefs.attendance import AttendanceQuery, attendance
-from bot.services.briefs.documents import Document, DocumentQuery, document
-from bot.services.briefs.meeting import meeting_brief
-from bot.services.briefs.meetings import MeetingsQuery, last_minutes
-from bot.services.briefs.register import BriefQuery, brief
+from bot.services.common.roles import Role
+from bot.services.common.visibility import SIGHT, Shown
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.lists import DutiesQuery, duties_of
@@ -27,6 +22,11 @@ from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import ActionsQuery, AddAction, actions_listed, add_action
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.attendance import AttendanceQuery, attendance
+from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.read_models.meeting import meeting_brief
+from bot.services.read_models.meetings import MeetingsQuery, last_minutes
+from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import ItemState
 from tests.services.alternates.test_alternates import answer, nominate
 from tests.services.meeting_world import LEAD, called, gathered, matters, put

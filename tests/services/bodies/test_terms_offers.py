@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import copy
 
-from bot.services.briefs.drafts import DraftQuery, draft_brief
-from bot.services.drafts.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.drafts.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from bot.services.drafts.offers import OfferTerms, offer_terms
+from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
+from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.text import words
 from bot.views.bodies.renewal import terms_offer
 from tests.services.bodies.test_appointing import AGREED, day

@@ -4,13 +4,13 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.bodies.holders import chair_since
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force, version_due
-from bot.services.drafts.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.drafts.blanks import FillBlanks, fill_blanks
-from bot.services.drafts.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.common.fields import FieldErrors
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
+from bot.services.setup.blanks import FillBlanks, fill_blanks
+from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from storage.facts import AppointmentState
 from tests.services.bodies.test_adopting import PCPG
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused, terms_data

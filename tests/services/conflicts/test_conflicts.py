@@ -3,13 +3,13 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.acts.fields import FieldErrors
 from bot.services.alternates.nominations import (
     AnswerNomination,
     NominateAlternate,
     answer_nomination,
     nominate_alternate,
 )
+from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.on_decisions import (
     ConflictDeclared,
     ConflictRuled,

@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.presence_denied import Denied
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, SendMinutes, approve_minutes, send_minutes
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.votes import explanation as pages

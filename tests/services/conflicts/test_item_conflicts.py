@@ -5,8 +5,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.acts.fields import FieldErrors
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import (
@@ -20,6 +19,7 @@ from bot.services.conflicts.on_items import (
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.meetings.running import TakeItem, take_item
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.meetings.item_conflicts import declaring
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, look, matters, put

@@ -7,13 +7,13 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
-from bot.services.briefs.register import RegisterQuery, register
 from bot.services.conflicts.on_decisions import ConflictRuled
 from bot.services.decisions.signature import Sign, Signed, sign
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import owed_by
+from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.read_models.register import RegisterQuery, register
 from tests.services.alternates.test_alternates import answer as answer_nomination
 from tests.services.alternates.test_alternates import nominate
 from tests.services.conflicts.test_conflicts import declare, rule

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.rules.doubts import decide as deciding
+from bot.rules.engine import decide as deciding
 from bot.rules.facts.record import Choice
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers, named

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.amounts import garbled, money_named, pounds_named
 from bot.services.decisions.money import SayMoney, say_money
 from bot.text import words

@@ -3,7 +3,6 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.decisions.casting_vote import (
     CastingGiven,
     Confirmed,
@@ -13,6 +12,7 @@ from bot.services.decisions.casting_vote import (
     give_casting_vote,
 )
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.deciding import TALKS, with_casting_vote
 from tests.services.meetings.test_following import prompted, ratifies, signs

@@ -6,8 +6,8 @@ import pytest
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.duties.test_interests import declare as registers
 from tests.services.votes.test_urgent import URGENT, withdraws

@@ -6,7 +6,7 @@ from contextlib import closing
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.meetings.test_following import carried, ratifies, signs
 from tests.services.world import MEETING, SEATS

@@ -6,16 +6,16 @@ from types import SimpleNamespace
 
 import pytest
 
+from bot.handlers.core.context import Desk
+from bot.handlers.core.interactions import Tap
 from bot.handlers.decisions import looking_up as reading
-from bot.handlers.desk.desk import Desk
-from bot.handlers.desk.taps import Tap
 from bot.handlers.votes import voting
 from bot.rules.facts.record import Choice
-from bot.services.briefs.explanation import ExplainQuery, explain
-from bot.services.briefs.meeting import meeting_brief
-from bot.services.briefs.register import BriefQuery, RegisterQuery, brief, register
 from bot.services.decisions.reopening import ExtendQuery, extend
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.explanation import ExplainQuery, explain
+from bot.services.read_models.meeting import meeting_brief
+from bot.services.read_models.register import BriefQuery, RegisterQuery, brief, register
 from bot.services.votes.my_votes import MeantQuery, meant
 from storage.transaction import Transaction
 from tests.services.alternates.test_alternates import answer, nominate

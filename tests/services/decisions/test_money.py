@@ -6,10 +6,10 @@ import pytest
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.acts.fields import FieldErrors
-from bot.services.briefs.register import RegisterQuery, register
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.money import MoneySaid
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.read_models.register import RegisterQuery, register
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import named

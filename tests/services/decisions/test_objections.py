@@ -8,13 +8,13 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.briefs.explanation import VerifyQuery, verify
-from bot.services.briefs.register import RegisterQuery, register
 from bot.services.decisions.objections import ObjectionWithdrawn, WithdrawObjection, withdraw_objection
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Signed
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
+from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.read_models.register import RegisterQuery, register
 from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.conflicts.test_disputes import closed, dispute
 from tests.services.conflicts.test_unruled_ratification import SIX

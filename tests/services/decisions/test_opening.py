@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.opening import Opened, WithdrawDecision, Withdrawn, withdraw_decision
 from bot.services.record.frozen import electorate_digest, text_digest
 from storage.facts import DecisionState

@@ -4,8 +4,8 @@ from datetime import timedelta
 
 from bot.rules.facts.record import Choice
 from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.briefs.register import MomentsQuery, RegisterQuery, moments, register
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.read_models.register import MomentsQuery, RegisterQuery, moments, register
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from storage.facts import Person
 from tests.services.alternates.test_alternates import nominate

@@ -9,10 +9,10 @@ import pytest
 from bot.rules.facts.record import Channel
 from bot.services.bodies.appointments import Appointed, AppointmentEnded
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.briefs.drafts import DraftsQuery, bodies_in_charge_of
 from bot.services.decisions.signature import Signed
-from bot.services.drafts.activation import SubmitDraft, submit_draft
-from bot.services.drafts.people import NameOfficers, name_officers
+from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
+from bot.services.setup.activation import SubmitDraft, submit_draft
+from bot.services.setup.people import NameOfficers, name_officers
 from tests.services.bodies.founding import ready
 from tests.services.bodies.test_appointing import day, end, give, settled
 from tests.services.duties.owing import owed

@@ -6,10 +6,10 @@ from datetime import timedelta
 
 import pytest
 
+from bot.jobs import sweep
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.redrawn_digests import KEPT, OWED_KEPT
 from bot.services.reminders.reminders import digest_key
-from bot.sweep import sweep
 from storage.queries.meetings import ACTIONS
 from tests.services.reminded import A_DAY, A_SECOND, acted, day, done, entered, give, goes_to, london
 from tests.services.reminded import told as told_in

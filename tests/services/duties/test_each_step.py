@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import fields, replace
 
-import bot.sweep
-from bot.services.reminders.next_look import Look, look
-from bot.sweep import sweep
+import bot.jobs
+from bot.jobs import sweep
+from bot.services.reminders.next_check import Look, look
 from storage.store import Store
 from tests.services.duties.test_looking import planned
 
@@ -34,7 +34,7 @@ async def test_whichever_step_fails_all_are_taken_and_the_body_is_looked_at_agai
         return None
 
     everything.__name__ = "look"
-    monkeypatch.setattr(bot.sweep, "look", everything)
+    monkeypatch.setattr(bot.jobs, "look", everything)
     monkeypatch.setattr(Store, "run", counted)
 
     async def soon():

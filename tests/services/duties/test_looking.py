@@ -11,16 +11,16 @@ from types import SimpleNamespace
 import pytest
 from sqlalchemy import select
 
-import bot.sweep
+import bot.jobs
+from bot.jobs import sweep
 from bot.services.decisions.vote_reminders import Reminded
-from bot.services.reminders.next_look import LookAt, Looked, look, looked
-from bot.sweep import sweep
+from bot.services.reminders.next_check import LookAt, Looked, look, looked
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.facts import DecisionState
 from storage.queries import everywhere
-from storage.queries import next_look as looking
-from storage.queries.next_look import FARTHEST
+from storage.queries import next_check as looking
+from storage.queries.next_check import FARTHEST
 from tests.databases import postgres_url
 from tests.services.world import DEADLINE, MEETING, SEATS, Query, World
 
@@ -37,7 +37,7 @@ def looks(monkeypatch):
         return look(tx, query)
 
     counting.__name__ = "look"
-    monkeypatch.setattr(bot.sweep, "look", counting)
+    monkeypatch.setattr(bot.jobs, "look", counting)
     return counted
 
 
@@ -138,14 +138,14 @@ async def test_a_look_that_was_overtaken_by_a_later_one_says_nothing(either):
 
 async def test_what_fails_is_tried_again_and_holds_up_no_deadline(world, monkeypatch):
     await settled(world)
-    real, failing = bot.sweep.remind, [True]
+    real, failing = bot.jobs.remind, [True]
 
     def stumble(tx, command):
         if failing:
             raise RuntimeError("this one cannot be dealt with")
         return real(tx, command)
 
-    monkeypatch.setattr(bot.sweep, "remind", stumble)
+    monkeypatch.setattr(bot.jobs, "remind", stumble)
     decision = await world.opened()
     world.now = DEADLINE - DAY
     await sweep(world.store)

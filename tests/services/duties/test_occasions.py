@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from bot.services.acts.authority import RULES
-from bot.services.briefs.register import BriefQuery, brief
+from bot.services.common.permissions import RULES
+from bot.services.read_models.register import BriefQuery, brief
 from bot.services.reminders.reasons import KINDS, occasion
 from storage.facts import Parcel
 

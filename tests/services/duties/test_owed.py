@@ -11,7 +11,7 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.corrections import Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from storage.database.link import Link
+from storage.database.connection import Link
 from tests.databases import sqlite_url
 from tests.services.duties.owing import owed
 from tests.services.meeting_world import HELD, attended, begun, called

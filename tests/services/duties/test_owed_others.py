@@ -6,9 +6,9 @@ from datetime import UTC, date, datetime, timedelta
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.drafts.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.drafts.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
+from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from storage.facts import MinutesState, Sitting, SittingState
 from tests.services.conflicts.test_item_conflicts import declare, item_of, rule
 from tests.services.decisions.test_casting import confirms, gives, tied

@@ -8,12 +8,12 @@ from datetime import date, timedelta
 
 from sqlalchemy import select
 
+from bot.jobs import sweep
 from bot.rules.days.ladder import RungKind
 from bot.services.reminders.reminders import LEAD
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.sweep import sweep
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from storage.store import open_store
 from tests.databases import postgres_url, sqlite_url
 from tests.services.conflicts.test_conflicts import declare
@@ -131,7 +131,7 @@ async def test_a_crash_before_the_look_is_noted_enters_nothing_twice(tmp_path, m
         raise RuntimeError("the program is gone")
 
     with monkeypatch.context() as gone:
-        gone.setattr("bot.sweep.looked", crashes)
+        gone.setattr("bot.jobs.looked", crashes)
         await sweep(world.store)
     assert await entered(world, key) == [WEEK]
     await sweep(world.store)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.jobs import sweep
 from bot.rules.facts.findings import Refusal
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.sweep import sweep
 from tests.services.duties.test_owed import owed
 from tests.services.duties.test_years import carried
 from tests.services.meetings.test_following import ratifies, signs

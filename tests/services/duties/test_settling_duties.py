@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.duties.lists import DutiesQuery, duties_at_home, duties_of, duties_to_say
 from bot.services.duties.settled import (
     DutySaidDone,

@@ -7,12 +7,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import select
 
-from bot.handlers.desk.slack_people import read_person
+from bot.handlers.core.slack_people import read_person
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.decisions.form import zone_of
 from bot.services.decisions.vote_reminders import Remind, remind
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from tests.services.reminded import lives_in
 from tests.services.world import PEOPLE, TEAM
 

@@ -8,18 +8,18 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from bot.services.briefs.register import RegisterQuery, register
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.duties.owed import to_do
 from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.read_models.register import RegisterQuery, register
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from storage import tables as t
-from storage.database.far_reading import FarLink
-from storage.database.link import Link
+from storage.database.connection import Link
+from storage.database.pipelined_reads import FarLink
 from tests.services.alternates.test_alternates import nominate
 from tests.services.conflicts.test_conflicts import declare
 from tests.services.conflicts.test_item_conflicts import declare as declare_on_item

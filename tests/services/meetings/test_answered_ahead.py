@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.ratification import AskedToRatify, meeting_asked
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import ItemKind
 from tests.services.meeting_world import HELD, LEAD, called, look
 from tests.services.meetings.test_everybody_heard import sits

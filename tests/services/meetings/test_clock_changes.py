@@ -6,8 +6,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.opening import Opened
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving

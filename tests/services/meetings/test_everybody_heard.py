@@ -7,13 +7,13 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.acts.fields import FieldErrors
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record import rules_input
 from storage.facts.around_meetings import Denies
 from tests.services.deciding import adopt

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel, Choice
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.signature import Sign, Signed, sign
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.agenda.invitations import Invite, invite
 from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.common.fields import FieldErrors
 from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.guests_invited import InviteGuest, invite_guest

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.minutes import SendMinutes, send_minutes
+from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from storage.facts import ItemState
 from tests.services.meeting_world import HELD, LEAD, SEVEN, agree, call, called, close, gathered, look, matters, put
 from tests.services.world import CHANNEL, PEOPLE, SECRETARY, refused

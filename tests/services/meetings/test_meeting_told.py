@@ -7,13 +7,13 @@ import re
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
-from bot.services.briefs.meeting import meeting_of_item
-from bot.services.briefs.meetings import MeetingsQuery, last_minutes
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.meeting import meeting_of_item
+from bot.services.read_models.meetings import MeetingsQuery, last_minutes
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.standing_down import StandDown, stand_down

@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.agenda.invitations import Invite, invite
+from bot.services.common.fields import FieldErrors
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
 from bot.services.meetings.standing_down import StandDown, stand_down
 from storage.facts import PresenceState

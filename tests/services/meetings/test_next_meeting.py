@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.briefs.meetings import MeetingsQuery, meetings_meant
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called
 from tests.services.meetings.test_following import carried, ratifies
 from tests.services.meetings.test_moving import move

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.acts.fields import FieldErrors
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
+from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin

@@ -6,12 +6,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.services.briefs.meetings import named_meeting
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meetings import named_meeting
 from storage.facts import MinutesState
 from tests.services.duties.owing import owed
 from tests.services.duties.test_confirming import FILL, SEATS

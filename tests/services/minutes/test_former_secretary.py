@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.briefs.meeting import meeting_brief
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.looking_at_meetings import MayQuery, why_not
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.messages import AT_MEETINGS
 from tests.services.bodies.test_appointing import end, give

@@ -14,9 +14,9 @@ from bot.delivery.mailing import GIVE_UP, Mail
 from bot.delivery.outbox import Delivery
 from bot.delivery.sending import Lease
 from bot.services.bodies.languages import ChannelLanguage, SetChannelLanguage, set_channel_language
-from bot.services.briefs.meetings import named_meeting
 from bot.services.minutes.copies import LETTER, SEND
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meetings import named_meeting
 from bot.text import words
 from bot.views.messages import drawn
 from bot.views.minutes import copy_forms

@@ -2,9 +2,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.jobs import sweep
 from bot.services.record.checkpoints import latest_checkpoint, words_at_close
-from bot.sweep import sweep
-from storage.database.link import Link
+from storage.database.connection import Link
 from storage.proof.phrases import WORDS
 from storage.queries.audit import root
 from tests.services.world import SEATS

@@ -10,14 +10,14 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as verified
 from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.appointments import EndAppointment
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.handovers import change_places
-from bot.services.briefs.explanation import VerifyQuery, verify
-from bot.services.briefs.issuing import IssueFile, issue_file
+from bot.services.common.fields import FieldErrors
 from bot.services.interests.declarations import DeclareInterest, declare_interest
-from storage.database.link import Prepared
+from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.read_models.issuing import IssueFile, issue_file
+from storage.database.connection import Prepared
 from storage.proof.erasing import NOT_TYPED, OF_TEAM, TYPED
 from storage.tables import METADATA
 from tests.services.registers.a_year import tree

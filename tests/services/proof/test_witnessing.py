@@ -2,10 +2,10 @@ from __future__ import annotations
 
 import json
 
-from bot.services.briefs.meeting import meeting_brief
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.messages import AT_MEETINGS

@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
-from bot.services.briefs.documents import Document, DocumentBrief, DocumentQuery, document
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decisions.signature import Sign, sign
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.read_models.documents import Document, DocumentBrief, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
 from tests.services.bodies.test_budgets import enters

@@ -11,9 +11,9 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.acts.sight import Readers
-from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.common.visibility import Readers
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import DOCUMENTS, drawn
 from bot.writers import written

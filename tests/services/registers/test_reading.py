@@ -7,14 +7,14 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.ratification import Ratify, ratify
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.registers.asked import Asked
 from bot.services.registers.decisions import decision_lines
-from storage.database.link import Link
+from storage.database.connection import Link
 from tests.services.meeting_world import LEAD, SEVEN
 from tests.services.registers.a_year import rows, tree
 from tests.services.registers.written import played

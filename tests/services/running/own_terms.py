@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from bot.services.briefs.explanation import VerifyQuery, verify
-from bot.sweep import sweep
+from bot.jobs import sweep
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.messages import RENDER
 from tests.databases import new_database

@@ -8,8 +8,8 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.findings import Result
-from bot.services.acts.crowds import MOST_TOLD, is_crowd, told_alone
 from bot.services.bodies.adoption import Adopted
+from bot.services.common.crowds import MOST_TOLD, is_crowd, told_alone
 from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.text import words

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from datetime import timedelta
 
+from bot.jobs import sweep
 from bot.rules.facts.record import Choice
 from bot.services.bodies.practice import (
     LASTS,
@@ -16,7 +17,6 @@ from bot.services.bodies.practice import (
     end_practice,
     try_vote,
 )
-from bot.sweep import sweep
 from tests.services.planning import planning_group
 from tests.services.world import ATTENDING, CHANNEL, GUEST, PEOPLE, SEATS, TEAM, refused
 

@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.votes.recorded_votes import RecordVote, VoteRecorded, record_vote
 from storage.facts import ReceivedBy
 from tests.databases import new_database

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.terms.titles import elsewhere_of
-from bot.services.acts.fields import FieldErrors
-from bot.services.briefs.explanation import VerifyQuery, verify
-from bot.services.briefs.register import RegisterQuery, register
+from bot.services.common.fields import FieldErrors
+from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.read_models.register import RegisterQuery, register
 from bot.services.record.frozen import text_digest
 from bot.text import words
 from bot.views.decisions.register import register as drawn_register

@@ -9,18 +9,18 @@ from datetime import date, timedelta
 from bot.cli.replay import PastQuery, history
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as check
-from bot.services.acts.fields import FieldErrors
-from bot.services.acts.sight import Readers
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.common.fields import FieldErrors
+from bot.services.common.visibility import Readers
+from bot.services.imports.earlier import doubts_in_order
+from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import ActionFinished, AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, approve_minutes
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record.budgets import budgets_of
 from bot.services.registers.asked import Asked
 from bot.services.registers.earlier import EarlierQuery, earlier_shown
 from bot.services.registers.registers import registers
-from bot.services.tables.earlier import doubts_in_order
-from bot.services.tables.taking_in import TakeEarlier, take_earlier
 from bot.text import words
 from bot.views.decisions.register import register
 from bot.views.meetings.items import item_title

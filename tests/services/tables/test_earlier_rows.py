@@ -6,11 +6,11 @@ from datetime import date
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
-from bot.services.tables.earlier import EarlierReader
-from bot.services.tables.known import KnownPeople
-from bot.services.tables.taking_in import EarlierTaken
-from bot.tables.earlier import MOST_LINES, lines_in
+from bot.imports.earlier import MOST_LINES, lines_in
+from bot.services.common.fields import FieldErrors
+from bot.services.imports.earlier import EarlierReader
+from bot.services.imports.known import KnownPeople
+from bot.services.imports.taking_in import EarlierTaken
 from bot.text import words
 from bot.views.bodies.earlier import taken as shown
 from tests.services.tables.test_earlier import WORKBOOK, take

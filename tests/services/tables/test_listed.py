@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.services.acts.fields import FieldErrors
-from bot.services.drafts.drafts import DraftSaved
-from bot.services.drafts.listed import ListQuery, TakeList, listed, take_list
-from bot.services.drafts.people import SeatPeople, seat_people
+from bot.services.common.fields import FieldErrors
+from bot.services.setup.drafts import DraftSaved
+from bot.services.setup.listed import ListQuery, TakeList, listed, take_list
+from bot.services.setup.people import SeatPeople, seat_people
 from tests.services.bodies.founding import ready
 from tests.services.world import COLLEAGUE, PEOPLE, SECRETARY
 

@@ -5,7 +5,7 @@ from copy import deepcopy
 import pytest
 
 from bot.rules.terms.reading import read_terms
-from bot.services.tables.reading import read_roster
+from bot.services.imports.reading import read_roster
 from storage.facts import Person, PersonKind
 from tests.services.world import FILL, TEAM, terms_data
 

@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import EDITION, FIRST, Choice
-from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.services.deciding import TALKS, adopt
 from tests.services.world import DEADLINE, FILL, PEOPLE, Query, terms_data
 

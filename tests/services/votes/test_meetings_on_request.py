@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.duties.owed import to_do
 from bot.services.meetings.calling import CallingQuery, CallMeeting, call_meeting, calling
 from bot.services.meetings.joining import Join, join

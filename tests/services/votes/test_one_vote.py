@@ -10,7 +10,7 @@ import pytest
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from tests.services.alternates.test_alternates import answer, nominate

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.proposals import (
     DeclineProposal,
     ProposalQuery,

@@ -3,9 +3,9 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.acts.fields import FieldErrors
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.objections import Objected, ObjectToVote, object_to_vote
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.recorded_votes import RecordVote, VoteRecorded, record_vote
 from storage.facts import ReceivedBy
 from tests.services.alternates.test_alternates import answer as answers_nomination

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers
 from tests.services.deciding import adopt

@@ -1,9 +1,9 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from bot.services.briefs.explanation import ExplainQuery, explain
-from bot.services.briefs.register import RegisterQuery, register
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.read_models.explanation import ExplainQuery, explain
+from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.services.alternates.test_alternates import answer as answers_nomination
 from tests.services.alternates.test_alternates import nominate

@@ -6,11 +6,11 @@ import json
 
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
-from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage import tables as t
-from storage.database.link import Prepared
+from storage.database.connection import Prepared
 from tests.services.votes.test_recording import takes_down
 from tests.services.world import PEOPLE, Query
 

@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 
 from storage import migrations
-from storage.database import server_line
+from storage.database import server_connection
 from storage.database.failures import NotStoredError
 from storage.store import open_store
 from tests.databases import postgres_url
@@ -113,7 +113,7 @@ async def test_a_pooler_that_ignores_start_parameters_changes_no_setting(url):
 
 
 async def test_whoever_migrates_waits_for_another_however_long_the_server_is_silent(url, monkeypatch):
-    monkeypatch.setattr(server_line, "SILENT_SECONDS", 0.3)
+    monkeypatch.setattr(server_connection, "SILENT_SECONDS", 0.3)
     store = open_store(url)
     with psycopg.connect(url) as another:
         another.execute(f"SELECT pg_advisory_xact_lock({migrations._ONE_AT_A_TIME})")

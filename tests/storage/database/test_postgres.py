@@ -10,8 +10,8 @@ from psycopg import errors
 from sqlalchemy import literal, select
 
 from storage.database import postgres
+from storage.database.connection import Prepared
 from storage.database.failures import ForgetfulError, NotStoredError
-from storage.database.link import Prepared
 from storage.store import open_store
 from tests.databases import postgres_url
 from tests.patience import PATIENCE

@@ -25,16 +25,16 @@ from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.proposals import Propose, propose
-from bot.services.drafts.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.drafts.blanks import FillBlanks, fill_blanks
-from bot.services.drafts.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from bot.services.drafts.people import NameOfficers, SeatPeople, name_officers, seat_people
 from bot.services.duties.sending_up import SendUp, send_up
 from bot.services.duties.settled import SayDutyDone, say_duty_done
+from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from bot.services.interests.declarations import ChangeInterest, DeclareInterest, change_interest, declare_interest
 from bot.services.reminders.calendars import MakeFeed, make_feed
-from bot.services.tables.taking_in import TakeEarlier, take_earlier
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
+from bot.services.setup.blanks import FillBlanks, fill_blanks
+from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from storage.facts import Person
 from tests.services.duties.test_confirming import FILL as GROUP_FILL
 from tests.services.planning import CHAIR, PCPG

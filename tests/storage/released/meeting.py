@@ -7,8 +7,6 @@ from datetime import UTC, datetime
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
-from bot.services.briefs.issuing import IssueFile, issue_file
-from bot.services.briefs.letterheads import KeepLetterhead, keep_letterhead
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.presence_denied import Deny, deny
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
@@ -22,6 +20,8 @@ from bot.services.minutes.copies import CopyMinutes, copy_minutes
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
+from bot.services.read_models.issuing import IssueFile, issue_file
+from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from storage.facts import ItemState, PresenceState
 from storage.facts.around_meetings import Denies
 from tests.services.meeting_world import LEAD, agree, attended, called, close, here, look, matters, put

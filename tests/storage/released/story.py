@@ -10,8 +10,8 @@ from typing import Any
 
 from bot.delivery.guests import DOORS, carry_guest
 from bot.rules.facts.findings import Refusal
-from bot.services.acts.fields import FieldErrors
 from bot.services.bodies.practice import BeginPractice, begin_practice
+from bot.services.common.fields import FieldErrors
 from bot.services.decisions.signature import Sign, sign
 from tests.services.agenda.test_guests import Slack
 from tests.services.meeting_world import HELD

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.views.pieces.help import FIRST
+from bot.views.components.help import FIRST
 from tests.stories.deciding.talks import answered, opens, page, theatre
 from tests.stories.theatre import CHANNEL
 from tests.stories.years import YEAR

@@ -9,7 +9,7 @@ from unittest.mock import patch
 import pytest
 
 from bot.delivery import outbox as delivery
-from bot.delivery import pace
+from bot.delivery import rate_limit
 from tests.clauses.cluster.held import NINE, there
 from tests.clauses.room import Room
 from tests.databases import sqlite_url
@@ -25,7 +25,7 @@ VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
 @pytest.fixture
 async def room(tmp_path):
     unpaced = {"A_SECOND": 1e6, "AT_A_STRETCH": 1e6, "REDRAWN": 10**6}
-    with patch.multiple(pace, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
+    with patch.multiple(rate_limit, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
         async with open_theatre(sqlite_url(tmp_path)) as theatre:
             now = datetime.fromisoformat((await theatre.move(seconds=1))["now"])
             yield Room(theatre, "C0CLUSTER", now)

@@ -6,10 +6,10 @@ import dataclasses
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
 from bot.rules.facts.findings import Finding
 from bot.services.bodies.members import Held
-from bot.services.briefs.drafts import remarks_on
+from bot.services.read_models.drafts import remarks_on
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.terms.reading import load_terms
 from bot.views.bodies import setup as founding
 from bot.views.bodies.first_days import first_days

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 
-from bot.services.briefs.drafts import remarks_on
+from bot.services.read_models.drafts import remarks_on
 from bot.views.bodies.review import is_looking, review
 from bot.views.messages import RENDER
 from tests.views.bodies.test_bodies import told

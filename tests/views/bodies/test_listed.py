@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.terms.reading import read_terms
-from bot.services.tables.reading import read_roster
+from bot.services.imports.reading import read_roster
 from bot.text import words
 from bot.views.bodies.listed import listed
 from storage.facts import Person

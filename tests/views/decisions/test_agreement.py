@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message
 from bot.rules.facts.findings import Finding, Outcome, Result
+from bot.slack_simulator.blocks.surfaces import check_message
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
 from bot.views.duties.buttons import duty_buttons

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_view
-from bot.services.acts.fields import parse_deadline
+from bot.services.common.fields import parse_deadline
+from bot.slack_simulator.blocks.surfaces import check_view
 from bot.text import words
+from bot.views.components.clock_fields import WHICH, which_of
 from bot.views.decisions import opening_form
 from bot.views.meetings import forms as meeting_forms
-from bot.views.pieces.clock_fields import WHICH, which_of
 from tests.views.decisions.test_forms import _opening
 from tests.views.meetings.meeting_briefs import calling
 from tests.views.reading import read

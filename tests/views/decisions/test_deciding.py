@@ -6,11 +6,11 @@ import dataclasses
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.votes.my_votes import MyVote
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.views.decisions import opening_form
 from bot.views.decisions.card import card
 from bot.views.messages import RENDER

@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
-from bot.services.briefs.explanation import Explanation
+from bot.services.read_models.explanation import Explanation
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.plain import explanation_lines

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.terms.reading import read_terms
-from bot.services.briefs.explanation import Explanation
+from bot.services.read_models.explanation import Explanation
+from bot.views.components.clauses import clause_text
 from bot.views.decisions.plain import explanation_lines
 from bot.views.decisions.result import result
-from bot.views.pieces.clauses import clause_text
 from bot.views.votes import explanation as pages
 from tests.services.world import FILL, terms_data
 from tests.views import briefs as b

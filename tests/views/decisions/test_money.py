@@ -6,12 +6,12 @@ import dataclasses
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding
-from bot.services.briefs.explanation import Explanation
 from bot.services.decisions.money import MoneyBrief
 from bot.services.meetings.closing_checks import Unheard
+from bot.services.read_models.explanation import Explanation
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.plain import explanation_lines

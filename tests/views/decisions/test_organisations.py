@@ -6,7 +6,7 @@ import dataclasses
 
 import pytest
 
-from bot.services.briefs.decision import SeatBrief
+from bot.services.read_models.decision import SeatBrief
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.presence import silent

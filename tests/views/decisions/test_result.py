@@ -8,10 +8,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.doubts.decide import decide
+from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Ballot, Channel, Choice, Proxy, Record
-from bot.services.briefs.decision import Via
+from bot.services.read_models.decision import Via
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import choices, result, told_once

@@ -10,9 +10,9 @@ import pytest
 from bot.rules.conduct.own import Own
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Choice
-from bot.rules.form.slots import EarlyCloseForm, OpenFor
-from bot.rules.outlook.missing import Missing
-from bot.rules.outlook.standing import Numbers, Ruling
+from bot.rules.forecast.missing import Missing
+from bot.rules.forecast.standing import Numbers, Ruling
+from bot.rules.schema.slots import EarlyCloseForm, OpenFor
 from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
 from bot.views.decisions import opening_form

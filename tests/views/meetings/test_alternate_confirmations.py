@@ -6,7 +6,7 @@ import dataclasses
 
 import pytest
 
-from bot.services.briefs.around_meeting import Around
+from bot.services.read_models.around_meeting import Around
 from bot.text import words
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes.drafted import minutes_blocks

@@ -6,8 +6,8 @@ import dataclasses
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
-from bot.services.briefs.meetings import NamedMeeting
+from bot.services.read_models.meetings import NamedMeeting
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
 from bot.views.meetings import apologies, moving
 from bot.views.meetings import forms as meeting_forms

@@ -7,13 +7,13 @@ from datetime import date
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
 from bot.rules.calendar.rhythm import Proposal
 from bot.rules.facts.findings import Finding
 from bot.services.meetings.dates import DatesBrief
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
+from bot.views.components import home_pages
 from bot.views.meetings.dates import dates
-from bot.views.pieces import home_pages
 from tests.rules import bodies
 from tests.views import briefs as b
 from tests.views.reading import buttons

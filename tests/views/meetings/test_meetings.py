@@ -6,11 +6,11 @@ import dataclasses
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_message, check_view
 from bot.rules.facts.findings import Finding
-from bot.services.briefs.items import ItemBrief
-from bot.services.briefs.meetings import NamedMeeting
 from bot.services.minutes.actions import ActionLine
+from bot.services.read_models.items import ItemBrief
+from bot.services.read_models.meetings import NamedMeeting
+from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.views.meetings import attendance, closing
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import invitations as inviting

@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rehearsal.blocks.surfaces import check_view
-from bot.services.briefs.items import ItemBrief
 from bot.services.meetings.quorum import TooFew
+from bot.services.read_models.items import ItemBrief
 from bot.services.record.disputes import Dispute
+from bot.slack_simulator.blocks.surfaces import check_view
 from bot.text import words
 from bot.views.duties.buttons import duty_buttons
 from bot.views.meetings import forms as meeting_forms

@@ -8,10 +8,10 @@ from datetime import timedelta
 import pytest
 
 from bot.papers import Heading, Table
-from bot.services.acts.sight import Readers
-from bot.services.briefs.documents import Document, DocumentBrief
-from bot.services.briefs.items import ItemBrief
-from bot.services.briefs.minuted import Minuted
+from bot.services.common.visibility import Readers
+from bot.services.read_models.documents import Document, DocumentBrief
+from bot.services.read_models.items import ItemBrief
+from bot.services.read_models.minuted import Minuted
 from bot.text import words
 from bot.views.papers import agenda, minutes
 from bot.views.papers.documents import file_name

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.findings import CODES as RULES
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
-from bot.services.acts.codes import CODES as SERVICES
+from bot.services.common.codes import CODES as SERVICES
 from bot.services.people.seated import Seated
 from bot.text import words
 from bot.views.votes import refused

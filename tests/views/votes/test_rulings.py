@@ -7,12 +7,12 @@ import dataclasses
 import pytest
 
 from bot.rules.facts.record import Channel, Ruling
-from bot.rules.outlook.missing import Missing
-from bot.rules.outlook.standing import Numbers
-from bot.rules.outlook.standing import Ruling as Pending
+from bot.rules.forecast.missing import Missing
+from bot.rules.forecast.standing import Numbers
+from bot.rules.forecast.standing import Ruling as Pending
 from bot.text import words
+from bot.views.components import pages as pages_views
 from bot.views.messages import RENDER
-from bot.views.pieces import pages as pages_views
 from bot.views.votes import decision_forms, rulings
 from tests.views import briefs as b
 from tests.views.reading import buttons, read

@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.services.acts.fields import FieldErrors
+from bot.services.common.fields import FieldErrors
 from bot.services.duties.lists import DutiesQuery, duties_at_home, duties_of, duties_to_say
 from bot.services.duties.settled import DutySaidDone, SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from tests.services.duties.owing import FUNDS, named, owed

@@ -7,9 +7,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from bot.jobs import sweep
 from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.urgent_signature import asked_again_at, decider_told_at
-from bot.sweep import sweep
 from tests.services.duties.owing import owed
 from tests.services.reminded import goes_to, lives_in
 from tests.services.votes.test_urgent import URGENT

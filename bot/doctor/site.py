@@ -1,0 +1,68 @@
+"""The site: whether its public address leads here, and Slack's requests would be believed."""
+
+from __future__ import annotations
+
+import json
+from http import HTTPStatus
+
+import aiohttp
+from slack_sdk.signature import SignatureVerifier
+
+from bot.clock import Clock
+from bot.doctor.remark import Remark, note, trouble, well
+from bot.settings import Settings
+
+PATIENCE_SECONDS = 10.0
+_TRIED = "quorate-doctor"
+
+
+async def look_at_site(settings: Settings) -> list[Remark]:
+    """What comes back from the public address; the program has to run for it."""
+    by_http = not settings.socket_mode
+    if not settings.quorate_url:
+        if by_http:
+            mend = "Set QUORATE_URL to the address that stands in the app's settings, without /slack/events."
+            return [note("Whether Slack reaches this program was not tried: QUORATE_URL is not set.", mend)]
+        return [
+            note("QUORATE_URL is not set, so nobody can subscribe to a calendar.", "Nothing need be done without them.")
+        ]
+    async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=PATIENCE_SECONDS)) as session:
+        if (away := await _away(session, settings.quorate_url)) is not None:
+            return [away]
+        found = [well(f"{settings.quorate_url} leads to Quorate.")]
+        if by_http and settings.slack_signing_secret is not None:
+            found.append(await _knocked(session, settings, settings.slack_signing_secret.get_secret_value()))
+        return found
+
+
+async def _away(session: aiohttp.ClientSession, url: str) -> Remark | None:
+    mend = "Start `quorate serve`, and let the proxy lead to QUORATE_HOST and QUORATE_PORT."
+    try:
+        async with session.get(f"{url}/healthz") as answer:
+            if answer.status == HTTPStatus.OK:
+                return None
+            return trouble(f"{url} answers {answer.status}.", mend)
+    except (aiohttp.ClientError, TimeoutError) as error:
+        return trouble(f"{url} is not reached: {type(error).__name__}.", mend)
+
+
+async def _knocked(session: aiohttp.ClientSession, settings: Settings, secret: str) -> Remark:
+    """As Slack does when somebody enters the address: a signed word that is to come back."""
+    body = json.dumps({"type": "url_verification", "challenge": _TRIED})
+    at = str(int(Clock().now().timestamp()))
+    signature = SignatureVerifier(secret).generate_signature(timestamp=at, body=body)
+    headers = {
+        "Content-Type": "application/json",
+        "X-Slack-Request-Timestamp": at,
+        "X-Slack-Signature": signature or "",
+    }
+    url = f"{settings.quorate_url}/slack/events"
+    try:
+        async with session.post(url, data=body, headers=headers) as answer:
+            said, status = await answer.text(), answer.status
+    except (aiohttp.ClientError, TimeoutError) as error:
+        return trouble(f"{url} is not reached: {type(error).__name__}.", "Let the proxy pass POST requests on.")
+    if _TRIED in said:
+        return well("What Slack sends would be believed. In the app's settings Socket Mode has to be off.")
+    mend = "Give the running program the same SLACK_SIGNING_SECRET, and let the proxy change neither body nor headers."
+    return trouble(f"A request signed as Slack signs it is refused ({status}).", mend)

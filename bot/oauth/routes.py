@@ -1,0 +1,115 @@
+"""“Add to Slack”: where an administrator begins to install the app, and where Slack sends them back to."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Sequence
+from datetime import timedelta
+from html import escape
+from urllib.parse import urljoin
+
+from aiohttp import web
+from slack_bolt.oauth.async_callback_options import AsyncCallbackOptions, AsyncFailureArgs, AsyncSuccessArgs
+from slack_bolt.oauth.async_oauth_flow import AsyncOAuthFlow
+from slack_bolt.oauth.async_oauth_settings import AsyncOAuthSettings
+from slack_bolt.request.async_request import AsyncBoltRequest
+from slack_bolt.response import BoltResponse
+from slack_sdk.web.async_client import AsyncWebClient
+
+from bot.manifests import scopes
+from bot.oauth.accounts import Accounts, Renew
+from bot.oauth.sdk_stores import STATE_LIVES, KeptInstallations, KeptStates
+from bot.oauth.vault import Tokens
+
+INSTALL, REDIRECT = "/slack/install", "/slack/oauth_redirect"
+_WHY = {
+    "access_denied": "You did not allow it, so nothing was installed.",
+    "invalid_browser": "This began in another browser, or too long ago.",
+    "invalid_state": "This began too long ago, or was ended already.",
+}
+
+
+class InstallDoor:
+    """The two pages, by Bolt's own flow."""
+
+    def __init__(self, accounts: Accounts, client: AsyncWebClient, *, site: str, ident: str, secret: str) -> None:
+        self.flow = AsyncOAuthFlow(
+            client=client,
+            settings=AsyncOAuthSettings(
+                client_id=ident,
+                client_secret=secret,
+                scopes=sorted(scopes()),
+                redirect_uri=f"{site}{REDIRECT}",
+                install_path=INSTALL,
+                redirect_uri_path=REDIRECT,
+                authorization_url=urljoin(client.base_url, "/oauth/v2/authorize"),
+                installation_store=KeptInstallations(accounts),
+                installation_store_bot_only=True,
+                state_store=KeptStates(accounts),
+                state_expiration_seconds=int(STATE_LIVES.total_seconds()),
+                install_page_rendering_enabled=False,
+                callback_options=AsyncCallbackOptions(success=_succeeded, failure=_failed),
+            ),
+        )
+
+    def routes(self) -> list[web.RouteDef]:
+        return [
+            web.get(INSTALL, self._by(self.flow.handle_installation)),
+            web.get(REDIRECT, self._by(self.flow.handle_callback)),
+        ]
+
+    def _by(
+        self, part: Callable[[AsyncBoltRequest], Awaitable[BoltResponse]]
+    ) -> Callable[[web.Request], Awaitable[web.Response]]:
+        async def answer(request: web.Request) -> web.Response:
+            headers: dict[str, str | Sequence[str]] = {name: [value] for name, value in request.headers.items()}
+            given = await part(AsyncBoltRequest(body="", query=request.query_string, headers=headers))
+            answered = web.Response(status=given.status, text=given.body)
+            for name, values in given.headers.items():
+                for value in values:
+                    if name.lower() == "content-type":
+                        answered.content_type = value.partition(";")[0]
+                    else:
+                        answered.headers.add(name, value)
+            return answered
+
+        return answer
+
+
+def renewing(client: AsyncWebClient, *, ident: str, secret: str) -> Renew:
+    """Asks Slack for new tokens in the place of those that expire."""
+
+    async def renew(tokens: Tokens) -> tuple[Tokens, timedelta | None]:
+        given = await client.oauth_v2_access(
+            client_id=ident, client_secret=secret, grant_type="refresh_token", refresh_token=tokens.refresh
+        )
+        life = given.get("expires_in")
+        return Tokens(given["access_token"], given.get("refresh_token") or ""), life and timedelta(seconds=int(life))
+
+    return renew
+
+
+async def _succeeded(args: AsyncSuccessArgs) -> BoltResponse:
+    installed = args.installation
+    where = installed.enterprise_name if installed.is_enterprise_install else installed.team_name
+    link = f"slack://app?team={installed.team_id or ''}&id={installed.app_id or ''}"
+    said = (
+        f"<p>Quorate is in {escape(where or 'your workspace')}.</p>"
+        "<p>Invite it into the channel of your body with <code>/invite @Quorate</code>.</p>"
+        "<p>Then type <code>/quorate setup</code> there.</p>"
+        f'<p><a href="{escape(link)}">Open it in Slack</a></p>'
+    )
+    return _page(200, "Quorate is installed", said)
+
+
+async def _failed(args: AsyncFailureArgs) -> BoltResponse:
+    why = _WHY.get(args.reason, "Slack did not let it through. Nothing was installed.")
+    said = f'<p>{escape(why)}</p><p><a href="{INSTALL}">Begin again</a></p>'
+    return _page(args.suggested_status_code, "Quorate is not installed", said)
+
+
+def _page(status: int, title: str, said: str) -> BoltResponse:
+    style = "body{font:1.1rem/1.5 system-ui,sans-serif;max-width:34rem;margin:4rem auto;padding:0 1rem}"
+    head = f'<!doctype html><html lang="en"><meta charset="utf-8"><title>{title}</title>'
+    look = f'<meta name="viewport" content="width=device-width"><style>{style}</style>'
+    headers: dict[str, str | Sequence[str]] = {"Content-Type": "text/html; charset=utf-8"}
+    return BoltResponse(status=status, body=f"{head}{look}<main><h1>{title}</h1>{said}</main></html>", headers=headers)

@@ -1,0 +1,87 @@
+"""Did a meeting ratify? What was decided elsewhere is judged as if the same were put to that meeting."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.rules.conduct.actors import IN_ORDER, not_met
+from bot.rules.engine.decide import MOST, decide, however_ruled
+from bot.rules.facts.findings import Finding, Result
+from bot.rules.facts.record import EDITION, Alternate, Ballot, Capacity, Channel, Choice, MeetingVote, Record
+from bot.rules.terms.parts import Terms
+
+RULING_NEEDED = "ruling-needed"
+
+
+def ratified_there(
+    terms: Terms,
+    decision_class: str,
+    vote: MeetingVote,
+    *,
+    ratified: bool = True,
+    opened_as: str = "",
+    edition: int = EDITION,
+) -> Finding:
+    """Whether a meeting could decide, and where it `ratified`, whether all agreed or the vote of this class carried it.
+
+    A meeting without a quorum has not refused either: it decides nothing. Where rulings are missing, the answer is the
+    one that holds whichever way they go; where there is none, it waits for them. `opened_as`, `edition`: the record's.
+    """
+    put = replace(_put_there(decision_class, vote), opened_as=opened_as, edition=edition)
+    ways = however_ruled(terms, put) if len(vote.unruled) <= MOST else ()
+    answers = [_answer(terms, _as_agreed(terms, one), vote, ratified=ratified) for one in ways]
+    if len({one.met for one in answers}) == 1:
+        return answers[0]
+    return not_met(RULING_NEEDED, terms.conflicts, seats=vote.unruled)
+
+
+def _put_there(decision_class: str, vote: MeetingVote) -> Record:
+    """The decision as it would be, had it been put to a vote of this meeting."""
+    said = {**dict.fromkeys(vote.abstained, Choice.ABSTAIN), **dict.fromkeys(vote.against, Choice.AGAINST)}
+    return Record(
+        decision_class=decision_class,
+        channel=Channel.MEETING,
+        vacant=frozenset(vote.vacant),
+        doubled=frozenset(vote.doubled),
+        present=frozenset(vote.present).difference(vote.acting),
+        alternates=tuple(Alternate(seat=seat) for seat in vote.acting),
+        recused=frozenset(vote.recused),
+        unruled=frozenset(vote.unruled),
+        presiding=vote.presiding or None,
+        stands_in=vote.stands_in,
+        ballots=tuple(
+            Ballot(
+                seat=seat,
+                choice=said.get(seat, Choice.FOR),
+                capacity=Capacity.ALTERNATE if seat in vote.acting else Capacity.SELF,
+            )
+            for seat in vote.present
+        ),
+    )
+
+
+def _as_agreed(terms: Terms, put: Record) -> Record:
+    """The record without a vote, where all who may vote agreed and the terms know consensus."""
+    ballots = tuple(one for one in put.ballots if one.seat in terms.voters and one.seat not in put.recused)
+    agreed = all(one.choice is Choice.FOR for one in ballots)
+    voted = not agreed or terms.consensus is None
+    return replace(put, ballots=ballots if voted else (), objections=frozenset() if agreed else None)
+
+
+def _answer(terms: Terms, put: Record, vote: MeetingVote, *, ratified: bool) -> Finding:
+    """What the meeting could say, where nothing is left to rule on."""
+    outcome = decide(terms, put)
+    if outcome.quorate and (outcome.result is Result.CARRIED or not ratified):
+        return IN_ORDER
+    lacking = [one for one in outcome.findings if one.met is False and one.code != "inquorate"]
+    if outcome.quorate:
+        lacking = [one for one in lacking if not one.code.startswith("quorum-")]
+    else:
+        lacking.sort(key=_needed, reverse=True)
+    return lacking[0] if lacking else not_met("inquorate", terms.inquorate, present=len(vote.counted), needed=0)
+
+
+def _needed(finding: Finding) -> int:
+    """How many a finding asks for: the larger of two quorums is the one to be told."""
+    needed = finding.facts.get("needed")
+    return needed if isinstance(needed, int) else 0

@@ -1,0 +1,171 @@
+"""Says what comes of so many votes, from numbers alone: who they are matters only as far as a rule looks at it.
+
+`decide` gives the reasons; this gives the same result, faster, where many ways to vote are to be tried.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+
+from bot.rules.conduct.periods import assent, too_early
+from bot.rules.decision.franchise import Roll
+from bot.rules.decision.money import covers
+from bot.rules.decision.people import many_recused
+from bot.rules.decision.stages import escalation
+from bot.rules.decision.sufficiency import missing_facts
+from bot.rules.decision.tie import CASTING, by_one_more, judging, with_casting
+from bot.rules.facts.comparing import Measure
+from bot.rules.facts.conditions import Condition
+from bot.rules.facts.findings import Result
+from bot.rules.facts.record import FIRST, Channel, Record
+from bot.rules.forecast.quantities import Gauge, Quantity, Scale, Test, Values, every
+from bot.rules.terms.parts import DecisionClass, Terms
+
+_CAST_IN = frozenset({"for", "votes_cast", "responded"})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Vote:
+    """`carried`: what carries it; `broken`: what must hold with a casting vote; `level`: a tie (None: that is lost)."""
+
+    carried: Test
+    level: Test | None
+    broken: Test
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Plan:
+    """What a class of decisions is judged by in a channel, in numbers. `casting`: what a casting vote adds to each."""
+
+    quantities: tuple[Quantity, ...]
+    quorum: Test
+    fallback: Test | None
+    vote: Vote
+    vote_instead: Vote | None
+    votes_for: Gauge
+    responded: Gauge | None
+    """How many voted, where nothing more than ratification is needed unless somebody does."""
+    casting: tuple[int, ...]
+
+
+@lru_cache(maxsize=256)
+def plan_of(
+    terms: Terms, decision_class: str, channel: Channel, edition: int, presiding: str | None, *, had_quorum: bool
+) -> Plan:
+    """The plan, worked out once for these terms. Only for bodies whose seats have the votes."""
+    kind = terms.decision_class(decision_class)
+    needs, scale = terms.quorum_of(kind, channel), Scale(frozenset([*terms.seat_by_id, CASTING]))
+    if had_quorum and channel is Channel.MEETING:
+        needs = needs.once_begun()
+    instead = needs.fallback
+    quorum = every([scale.test(rule.condition) for rule in needs.rules])
+    fallback = None if instead is None else scale.test(instead.rule.condition)
+
+    def judged(condition: Condition) -> Vote:
+        cast = with_casting(terms, condition, presiding, edition)
+        tied = terms.tie.casting_vote or terms.tie.otherwise != "lost"
+        level = _level(terms, scale, condition, edition) if tied else None
+        return Vote(carried=scale.test(condition), level=level, broken=scale.test(cast))
+
+    vote = judged(kind.vote_in(channel).condition)
+    vote_instead = None if instead is None or instead.vote is None else judged(instead.vote.condition)
+    votes_for = scale.gauge("for", None)
+    responded = scale.gauge("responded", None) if kind.ratification_only else None
+    quantities = tuple(scale.listed)
+    return Plan(
+        quantities=quantities,
+        quorum=quorum,
+        fallback=fallback,
+        vote=vote,
+        vote_instead=vote_instead,
+        votes_for=votes_for,
+        responded=responded,
+        casting=tuple(
+            int(not _CAST_IN.isdisjoint(one.parts) and (one.seats is None or CASTING in one.seats))
+            for one in quantities
+        ),
+    )
+
+
+def _level(terms: Terms, scale: Scale, condition: Condition, edition: int) -> Test:
+    """Whether there are as many votes for as against, as `tie` judges it."""
+    by_body = Measure(by="", weights=terms.weights) if terms.weights else None
+    body = (scale.gauge("for", None, by_body), scale.gauge("against", None, by_body))
+    sides = [
+        (scale.test(one), (scale.gauge("for", one.among, one.measure), scale.gauge("against", one.among, one.measure)))
+        for one in (() if edition == FIRST else judging(condition))
+    ]
+
+    def level(values: Values) -> bool:
+        unmet = [pair for test, pair in sides if test(values) is not True]
+        pairs = unmet or [pair for _, pair in sides] or [body]
+        votes = [(one(values), other(values)) for one, other in pairs]
+        return max(votes)[0] > 0 and all(one == other for one, other in votes)
+
+    return level
+
+
+def is_plain(terms: Terms, record: Record) -> bool:
+    """Whether the result follows from numbers: a vote of seats, with no fact that bears on it in another way."""
+    kind = terms.decision_class(record.decision_class)
+    voted = terms.ballots.unit == "seat" and (terms.consensus is None or record.objections is None)
+    usual = record.channel is not Channel.URGENT and terms.channels[record.channel].allowed
+    usual = usual and terms.decision_class(record.decision_class).taken_in(record.channel)
+    bare = record.casting is None and record.ratified is not False and not record.lacks_authority | record.unsure
+    bare = bare and not (record.stands_in and terms.stand_in is not None)
+    planned = kind.ratification_only and bool(record.proxies or record.objections is not None)
+    own = record.opened_as
+    one_class = not own or covers(terms, record.decision_class, own, record.channel)
+    return voted and usual and bare and one_class and not planned and not missing_facts(terms, record)
+
+
+class Reckoning:
+    """What comes of one decision, whatever the votes are. `facts`: the roll of any way in which they may fall."""
+
+    def __init__(self, terms: Terms, record: Record, facts: Roll) -> None:
+        """Work out what no vote changes."""
+        presiding = record.presiding or terms.chair
+        self.plan = plan_of(
+            terms, record.decision_class, record.channel, record.edition, presiding, had_quorum=record.had_quorum
+        )
+        kind: DecisionClass = terms.decision_class(record.decision_class)
+        fallback = terms.quorum_of(kind, record.channel).fallback
+        self._falls_back = fallback is not None and fallback.holds_at(record.attempt, record.channel)
+        self._too_many = many_recused(terms, facts) is not None
+        self._silence = assent(kind, record.channel, record.edition) is not None
+        self._early = too_early(kind, record) is not None
+        self._tie, self._by_one_more = terms.tie, by_one_more(terms, record.edition)
+        self._lost = escalation(terms, record)[0]
+
+    def result(self, values: Values) -> Result:
+        """The result that `decide` gives when the plan's quantities have these values."""
+        plan = self.plan
+        if plan.responded is not None and not plan.responded(values):
+            return Result.CARRIED
+        met, vote = plan.quorum(values), plan.vote
+        if met is False and self._falls_back and plan.fallback is not None:
+            met = plan.fallback(values)
+            vote = plan.vote_instead or vote if met else vote
+        if met is False or self._too_many:
+            return Result.INQUORATE
+        return Result.UNDETERMINED if met is None else self._voted(values, vote)
+
+    def _voted(self, values: Values, vote: Vote) -> Result:
+        carried = vote.carried(values)
+        if carried and not self._silence and not self.plan.votes_for(values):
+            carried = False
+        if carried is None or (carried and self._early):
+            return Result.UNDETERMINED
+        return Result.CARRIED if carried else self._level(values, vote)
+
+    def _level(self, values: Values, vote: Vote) -> Result:
+        """Lost, unless it is a tie that the terms do not count as lost."""
+        if vote.level is None or not vote.level(values):
+            return self._lost
+        if not self._by_one_more:
+            return Result.CARRIED if self._tie.otherwise == "carried" else Result.REFERRED
+        broken = vote.broken([value + more for value, more in zip(values, self.plan.casting, strict=True)])
+        if broken is not True:
+            return self._lost
+        return Result.TIED if self._tie.casting_vote else Result.CARRIED

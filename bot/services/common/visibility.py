@@ -1,0 +1,76 @@
+"""Who may see what of a body: one table, asked before a page, a message or a file shows any of it."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+from bot.rules.terms.titles import Title
+from bot.services.common.roles import Role
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+
+class Shown(StrEnum):
+    """What there is to see; the value is how the page of documentation calls it."""
+
+    DECISION = "a decision: its text, its result, and the votes where the terms show them"
+    MEETING = "a meeting: when and where"
+    AGENDA = "its agenda, and who is there"
+    ITEM = "one agenda item, with its papers and the decisions put under it"
+    CONFIDENTIAL = "what is confidential: its title and words, papers, decisions and minutes"
+    PEOPLE = "who sits where, and who acts for whom"
+    MINUTES = "draft and approved minutes, corrections, actions"
+    INTERESTS = "declared interests and conflicts, in their own words"
+    NOTES = "the notes of minutes before the draft is sent"
+    ADDRESSES = "e-mail addresses of people outside the workspace"
+    BUDGETS = "budgets, what was decided on and what is left"
+    DUTIES = "what everybody owes"
+    ATTENDANCE = "how often each member came; their own line everybody sees"
+    EVIDENCE = "the evidence of its whole record, for an auditor"
+    VIEWS = "what an absent member wants to be said, until it is minuted"
+
+
+class Readers(StrEnum):
+    """For whom a document is: what they may not read is left out of it while it is drawn up."""
+
+    MEMBERS = "members"
+    OUTSIDE = "outside"
+    """Parent bodies, and those whom the terms name for copies."""
+    PUBLIC = "public"
+
+
+OF_THE_BODY = (Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE, Role.SECRETARIAT, Role.SIGNATORY, Role.OFFICER)
+_IN_CHARGE = (Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT)
+
+SIGHT: Mapping[Shown, frozenset[Role]] = {
+    Shown.DECISION: frozenset({*OF_THE_BODY, Role.INVOLVED, Role.IN_CHANNEL}),
+    Shown.MEETING: frozenset({*OF_THE_BODY, Role.INVITED, Role.IN_CHANNEL}),
+    Shown.AGENDA: frozenset({*OF_THE_BODY, Role.IN_CHANNEL}),
+    Shown.ITEM: frozenset({*OF_THE_BODY, Role.INVITED, Role.IN_CHANNEL}),
+    Shown.CONFIDENTIAL: frozenset({Role.HOLDER, Role.ALTERNATE, Role.SECRETARIAT, Role.SIGNATORY, Role.INVOLVED}),
+    Shown.PEOPLE: frozenset({*OF_THE_BODY, Role.IN_CHANNEL}),
+    Shown.MINUTES: frozenset(OF_THE_BODY),
+    Shown.INTERESTS: frozenset({Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE, Role.SECRETARIAT, Role.SIGNATORY}),
+    Shown.NOTES: frozenset(_IN_CHARGE),
+    Shown.ADDRESSES: frozenset(_IN_CHARGE),
+    Shown.BUDGETS: frozenset(OF_THE_BODY),
+    Shown.DUTIES: frozenset(_IN_CHARGE),
+    Shown.ATTENDANCE: frozenset({Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}),
+    Shown.EVIDENCE: frozenset({Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}),
+    Shown.VIEWS: frozenset({Role.PRESIDING}),
+}
+"""Whoever is in the body's channel sees what is said there; all else is for those who belong to the body, or fewer.
+
+Somebody is `invited` for one item, and sees no other. Nobody's choice is in this table: before the close it is shown to
+whoever made it, and after it as the terms say. Nor is what is confidential shown to whom a ruling keeps from it.
+"""
+
+WITHHELD = Title("A confidential matter", {"cy": "Mater cyfrinachol"})
+"""What others read in place of the title of what is confidential."""
+
+
+def sees(shown: Shown, roles: frozenset[Role]) -> bool:
+    """Whether somebody in these roles may see it."""
+    return not roles.isdisjoint(SIGHT[shown])

@@ -1,0 +1,225 @@
+"""Puts together what may be shown of a decision to one reader, and nothing more."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import TYPE_CHECKING, Any
+
+from bot.rules.facts.findings import Result, Waiting
+from bot.rules.facts.record import Channel
+from bot.rules.forecast.standing import outlook
+from bot.services.common.messages import body_of
+from bot.services.decisions.money import money_brief
+from bot.services.decisions.signature import signatories
+from bot.services.people.confidence import to_everybody
+from bot.services.people.presiding import presider, presiding_over
+from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
+from bot.services.read_models.readers import reader_on
+from bot.services.read_models.seats import seat_briefs
+from bot.services.read_models.withheld import decision_shown
+from bot.services.record.approvals import approvals_missing
+from bot.services.record.awaited_rulings import answered, awaited
+from bot.services.record.budgets import funding_of
+from bot.services.record.checkpoints import words_at_close
+from bot.services.record.dispute_stage import led_to_dispute
+from bot.services.record.disputes import dispute_of
+from bot.services.record.facts import DecisionFacts
+from bot.services.record.outcomes import opened_again, outcome_now
+from bot.services.record.periods import periods_of
+from bot.services.record.ratification_meetings import may_be_asked
+from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.signatories import naming_of
+from storage.facts import DecisionState
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import datetime
+
+    from bot.rules.facts.findings import Outcome
+    from bot.rules.facts.record import Choice
+    from bot.rules.forecast.standing import Outlook
+    from bot.rules.terms.parts import Terms
+    from storage.facts import Conflict, Decision, LodgedProxy, RecordedVote
+    from storage.transaction import Transaction
+
+_MOMENT = timedelta(microseconds=1)
+
+
+def brief_of(
+    tx: Transaction, decision: Decision, reader: str | None, now: datetime, *, reckon: bool = True, names: bool = False
+) -> DecisionBrief:
+    """A decision as `reader` may see it (None: as everybody may): choices after the close, one's own at any time.
+
+    `reckon`: with its outlook, which takes longer than all the rest, and with names. `names`: with names alone.
+    """
+    names = names or reckon or decision.state is DecisionState.CLOSED
+    reckon = reckon and decision.state is DecisionState.OPEN
+    facts, body, terms = load_facts(tx, decision), body_of(tx, decision), tx.terms_on(decision)
+    outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
+    signing = _signing(tx, facts, terms, outcome)
+    brief = DecisionBrief(
+        **_as_opened(tx, decision, terms),
+        outlook=_outlook(facts, terms, reader, now) if reckon else None,
+        outcome=outcome,
+        announced=decision.outcome,
+        seats=seat_briefs(facts, terms, outcome),
+        conflicts=_conflicts(tx, facts, terms),
+        nominations=facts.nominations,
+        proxies=_proxies(facts, terms, reader),
+        signature=facts.signature,
+        ratification=None if facts.fallen else facts.ratification,
+        next_meeting=next(iter(tx.meetings(body.id, after=now)), None),
+        asked_meeting=may_be_asked(tx, decision, now) if _ratifies(outcome) else None,
+        answered=answered(tx, facts) if _ratifies(outcome) else None,
+        reader=reader_on(tx, facts, terms, reader, presiding.person if presiding else None) if reader else None,
+        attendees=tx.attendees(body.id),
+        votes_received=len(facts.responded),
+        free_proxies=frozenset(proxy.id for proxy in facts.proxies if proxy.instruction is None),
+        chosen=_chosen(facts, reader),
+        names=_names(tx, facts, signing, recorded) if names else {},
+        consenting=facts.consenting,
+        statements=facts.statements,
+        steps=facts.steps,
+        money=money_brief(tx, decision, presiding.person if presiding else None),
+        recorded=recorded,
+        taken_down=frozenset(vote.ballot for vote in recorded) & {ballot.id for ballot in facts.ballots},
+        presiding=presiding.person if presiding else None,
+        dispute=dispute_of(tx, facts),
+        **signing,
+        room=facts.room,
+        periods=periods_of(tx, decision, outcome, now),
+    )
+    return decision_shown(tx, brief, decision, reader or tx.act.person)
+
+
+def _in_place_of(tx: Transaction, decision: Decision) -> Replaced | None:
+    """What one person decides alone holds up nothing that the group has decided."""
+    earlier = tx.decision(decision.again_of) if decision.again_of and decision.channel is not Channel.URGENT else None
+    if earlier is None:
+        return None
+    announced = earlier.outcome
+    follows = announced is not None and (announced.result is Result.CARRIED or bool(announced.waiting_for))
+    halted = follows and decision.id in {one.id for one in opened_again(tx, earlier)}
+    title, disputed = to_everybody(earlier).title, led_to_dispute(tx, earlier.id)
+    return Replaced(ref=earlier.ref, title=title, halted=halted, disputed=disputed)
+
+
+def _ratifies(outcome: Outcome | None) -> bool:
+    return outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
+
+
+def _signing(tx: Transaction, facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> dict[str, Any]:
+    """While a signature is waited for: who is asked, or who names a signatory where nobody in post may sign."""
+    if outcome is None or Waiting.SIGNATURE not in outcome.waiting_for:
+        return {}
+    if asked := signatories(tx, terms, facts):
+        return {"signatories": asked}
+    return {"unsigned": naming_of(tx, body_of(tx, facts.decision), terms)}
+
+
+def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, Any]:
+    """What was settled when it was opened, and how far it has come."""
+    return {
+        "id": decision.id,
+        "ref": decision.ref,
+        "body": body_of(tx, decision),
+        "title": decision.title,
+        "text": decision.text,
+        "decision_class": decision.judged_as,
+        "class_title": terms.classes[decision.judged_as].title,
+        "opened_as": decision.decision_class,
+        "channel": decision.channel,
+        "amount_pence": decision.amount_pence,
+        "reason": decision.reason,
+        "plan_line": decision.plan_line,
+        "funding": funding_of(tx, decision),
+        "confidential": decision.confidential,
+        "consulted": decision.consulted,
+        "papers": decision.papers,
+        "corrected_as": decision.corrected_as,
+        "approvals": approvals_missing(tx, decision),
+        "opened_by": decision.opened_by,
+        "opened_at": decision.opened_at,
+        "closes_at": decision.closes_at,
+        "zone": decision.zone,
+        "state": decision.state,
+        "closed_at": decision.closed_at,
+        "check": words_at_close(tx, decision.id) if decision.state is DecisionState.CLOSED else "",
+        "terms": terms,
+        "in_place_of": _in_place_of(tx, decision),
+    }
+
+
+def _outlook(facts: DecisionFacts, terms: Terms, reader: str | None, now: datetime) -> Outlook:
+    """How it stands now, for the seat of the reader: after the last ballot, and before the close even if due."""
+    held = [seat for seat, person in facts.holders.items() if person == reader and reader is not None]
+    held.sort(key=lambda seat: not terms.seat(seat).votes)
+    at = max([now, *(ballot.cast_at + _MOMENT for ballot in facts.ballots)])
+    if facts.decision.closes_at is not None:
+        at = min(at, facts.decision.closes_at - _MOMENT)
+    pending = sorted({conflict.seat for conflict in facts.conflicts if conflict.ruling is None})
+    return outlook(terms, record_of(facts), at, held[0] if held else None, pending=pending)
+
+
+def _conflicts(tx: Transaction, facts: DecisionFacts, terms: Terms) -> tuple[ConflictBrief, ...]:
+    """The declared interests, with who is to rule: while it is open, and after it where something waits for it."""
+    running = facts.decision.state is DecisionState.OPEN
+    asked = [one for one in facts.conflicts if one.ruling is None] if running else awaited(tx, facts)
+    return tuple(_conflict(tx, facts.decision, terms, one, pending=one in asked) for one in facts.conflicts)
+
+
+def _conflict(tx: Transaction, decision: Decision, terms: Terms, conflict: Conflict, *, pending: bool) -> ConflictBrief:
+    presiding = presiding_over(tx, decision, terms, conflict) if pending else None
+    return ConflictBrief(
+        id=conflict.id,
+        seat=conflict.seat,
+        declared_by=conflict.declared_by,
+        kind=conflict.kind,
+        nature=conflict.nature,
+        declared_at=conflict.declared_at,
+        ruling=conflict.ruling,
+        ruled_by=conflict.ruled_by,
+        ruled_at=conflict.ruled_at,
+        asked=presiding.person if presiding else None,
+        asked_as=presiding.as_what if presiding else "",
+        of_member=conflict.bars_seat,
+        raised_by=conflict.raised_by,
+    )
+
+
+def _proxies(facts: DecisionFacts, terms: Terms, reader: str | None) -> tuple[LodgedProxy, ...]:
+    """The proxies, with their instructions only when and where the terms show how people voted."""
+    if facts.decision.state is DecisionState.CLOSED and terms.ballots.shown != "never":
+        return facts.proxies
+    return tuple(_hidden(proxy, reader) for proxy in facts.proxies)
+
+
+def _chosen(facts: DecisionFacts, reader: str | None) -> dict[str, tuple[Choice, str]]:
+    """By proxy: what the reader has chosen for a free one, with its reference."""
+    return {vote.proxy: (vote.choice, vote.id) for vote in facts.proxy_votes if vote.cast_by == reader}
+
+
+def _names(
+    tx: Transaction, facts: DecisionFacts, signing: Mapping[str, Any], recorded: tuple[RecordedVote, ...]
+) -> dict[str, str]:
+    """The names of those in the seats, who acted or are asked about `signing`, as they are or were at the close."""
+    sitting = [person for person in facts.holders.values() if person is not None]
+    acted = [*(one.cast_by for one in facts.ballots), *(one.lodged_by for one in facts.proxies_in_force)]
+    acted += [one.person for one in (facts.signature, *facts.steps) if one is not None]
+    acted += [facts.decision.opened_by, *(one.declared_by for one in facts.conflicts)]
+    acted += [one.recorded_by for one in recorded]
+    acted += signing["unsigned"].people if "unsigned" in signing else signing.get("signatories", ())
+    known, closed = tx.people([*sitting, *acted]), facts.decision.closed_at
+    return {ident: one.name if closed is None else tx.name_at(one, closed) for ident, one in known.items()}
+
+
+def _recorded(tx: Transaction, facts: DecisionFacts, reader: str | None) -> tuple[RecordedVote, ...]:
+    """Votes taken down; the evidence may name the choice, so only its member and whoever wrote it see it."""
+    votes = tx.recorded_votes(facts.decision.id)
+    return tuple(vote if reader in {vote.person, vote.recorded_by} else replace(vote, evidence="") for vote in votes)
+
+
+def _hidden(proxy: LodgedProxy, reader: str | None) -> LodgedProxy:
+    """A proxy without its instruction, except for whoever gave it."""
+    return proxy if proxy.lodged_by == reader else replace(proxy, instruction=None)

@@ -1,0 +1,242 @@
+"""Why a decision ended as it did, and whether what was announced still follows from what is on record."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+from bot.rules.decision.money import money_class
+from bot.rules.facts.record import Choice
+from bot.services.bodies.erasure import ERASED
+from bot.services.common.looking import known_to
+from bot.services.decisions import money
+from bot.services.decisions.closing import closes_early
+from bot.services.read_models.decision_for_reader import brief_of
+from bot.services.record.facts import DecisionFacts
+from bot.services.record.frozen import electorate_digest, text_digest
+from bot.services.record.outcomes import outcome_at_close, outcome_now
+from bot.services.record.ratification_votes import judged_there, on_record
+from bot.services.record.rules_input import load_facts
+from storage.facts import Act, DecisionState
+from storage.proof.going_through import GoingThrough
+from storage.queries.audit import verify_chain
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from bot.rules.facts.findings import Outcome
+    from bot.rules.terms.parts import Terms
+    from bot.services.read_models.decision import DecisionBrief
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+ALL = 1_000_000
+CAST = frozenset({"slack:ballot:cast", "slack:ballot:recorded"})
+CLOSED = "clock:decision:closed"
+UNOPPOSED = "clock:veto:lapsed"
+MONEY = frozenset({"slack:money:said", "slack:money:taken-back"})
+RATIFIED = {"slack:ratification:recorded": False, "slack:ratification:awaits-ruling": True}
+"""What a meeting answered, and whether that waited for a ruling."""
+SIGNED = frozenset({"slack:signature:given", "slack:signature:declined"})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExplainQuery:
+    """`ref_or_id`: `cluster-2026-3`, or the opaque id; `reader`: for whom, None for everybody."""
+
+    act: Act
+    ref_or_id: str
+    reader: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VerifyQuery:
+    """One body by its key or id, or None: every body of the workspace."""
+
+    act: Act
+    body: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VerifyReport:
+    """What a check of the audit log and a replay of every outcome found; `problems` is empty when all agrees.
+
+    `earlier`: decisions from before a body had Quorate, which nobody can count.
+    """
+
+    bodies: int
+    events: int
+    decisions: int
+    problems: tuple[str, ...]
+    earlier: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Explanation:
+    """A decision with its outcome as announced and as replayed from the database."""
+
+    brief: DecisionBrief
+    outcome: Outcome | None
+    announced_equals_replay: bool
+
+
+def explain(tx: Transaction, query: ExplainQuery) -> Explanation | None:
+    """A decision with its outcome as it is now, and whether a replay gives what was announced; None: no such one."""
+    decision = known_to(tx, query.ref_or_id, query.act.person)
+    if decision is None:
+        return None
+    facts = load_facts(tx, decision)
+    same = decision.state is not DecisionState.CLOSED or outcome_at_close(tx, facts) == decision.outcome
+    return Explanation(
+        brief=brief_of(tx, decision, query.reader, tx.now()),
+        outcome=outcome_now(tx, facts),
+        announced_equals_replay=same,
+    )
+
+
+def verify(tx: Transaction, query: VerifyQuery) -> VerifyReport:
+    """Check each body's audit log, hash by hash, and replay every outcome from frozen terms and stored facts.
+
+    What it cannot see: a log that was replaced as a whole together with the database (that needs a witness outside).
+    """
+    named = query.body
+    bodies = [body for body in tx.bodies() if named is None or named in (body.id, body.key)]
+    problems = [f"{named}: no such body"] if named is not None and not bodies else []
+    problems += _workspace_problems(tx) if named is None else []
+    events = decisions = 0
+    for body in bodies:
+        size, leaf = tx.audit_head(body.id)
+        through = GoingThrough(tx, body.id)
+        found = verify_chain(through.log(), origin=tx.origin(body.id), size=size, leaf=leaf)
+        problems += [f"{body.key}: {problem}" for problem in found]
+        events += through.events
+        idents = tx.decision_ids(body.id)
+        decisions += len(idents)
+        kept = filter(None, map(tx.decision, idents))
+        problems += [f"{d.ref}: {problem}" for d in kept for problem in _problems(tx, d, through.about(d.id))]
+    earlier = sum(len(tx.earlier_decisions(body.id)) for body in bodies)
+    said = tuple(problems)
+    return VerifyReport(bodies=len(bodies), events=events, decisions=decisions, problems=said, earlier=earlier)
+
+
+def _workspace_problems(tx: Transaction) -> list[str]:
+    """What is wrong with the workspace's own log, and with the free texts that its logs stand for."""
+    size, leaf = tx.audit_head("")
+    found = verify_chain(tx.audit(""), origin=tx.origin(""), size=size, leaf=leaf)
+    problems = [f"{tx.team}: {problem}" for problem in found]
+    if altered := tx.altered_texts():
+        problems.append(f"{tx.team}: free texts that are not what the log stands for: {altered}")
+    return problems
+
+
+def _problems(tx: Transaction, decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:
+    """Everything about one decision that does not follow from the rest."""
+    facts = load_facts(tx, decision)
+    if text_digest(decision) != decision.text_sha and not any(event["type"].endswith(ERASED) for event in events):
+        yield "its words are not those that were frozen"
+    if electorate_digest(facts.electorate) != decision.electorate_sha:
+        yield "its electorate is not the one that was frozen"
+    yield from _ballot_problems(tx, decision, events)
+    yield from _money_problems(tx, facts, [event["data"] for event in events if event["type"] in MONEY])
+    closings = [event for event in events if event["type"] == CLOSED]
+    if decision.state is not DecisionState.CLOSED:
+        if closings:
+            yield "the log closes it, the database does not"
+        return
+    if len(closings) != 1:
+        yield f"the log closes it {len(closings)} times"
+    yield from _outcome_problems(tx, facts, closings)
+    yield from _signature_problems(tx, decision, [event["data"] for event in events if event["type"] in SIGNED])
+    if (decision.unopposed_at is not None) is not any(event["type"] == UNOPPOSED for event in events):
+        yield "whether the time for a veto has passed is not what the log says"
+    yield from _ratification_problems(tx, facts, [event for event in events if event["type"] in RATIFIED])
+
+
+def _money_problems(tx: Transaction, facts: DecisionFacts, logged: list[Mapping[str, Any]]) -> Iterator[str]:
+    """Whether the class that judges it, and its deadline since, are those in the log, and follow from the terms."""
+    decision = facts.decision
+    words = tx.money_words(decision.id)
+    told = [(data.get("seat"), data.get("person"), data.get("commits", True)) for data in logged]
+    now = money.on_record(decision, words[-1]) if words else {}
+    if words and decision.extended_at is not None and decision.extended_at > words[-1].at:
+        del now["closes_at"]  # it was put off since, for want of a quorum
+    if told != [(one.seat, one.person, one.commits) for one in words] or any(
+        logged[-1].get(name) != now[name] for name in now
+    ):
+        yield "what is said to commit money is not what the log says"
+    kind = money_class(tx.terms_on(decision), decision.decision_class, decision.channel)
+    judged = kind.id if kind and words and words[-1].commits else decision.decision_class
+    if decision.money_class != (judged if words else None):
+        yield "the class that judges it does not follow from its terms and the log"
+
+
+def _outcome_problems(tx: Transaction, facts: DecisionFacts, closings: list[Mapping[str, Any]]) -> Iterator[str]:
+    decision = facts.decision
+    if not _closed_in_time(tx.terms_on(decision), facts):
+        yield "it was not closed as of its deadline"
+    if outcome_at_close(tx, facts) != decision.outcome:
+        yield "its outcome does not follow from its terms and record"
+    for event in closings:
+        data = event["data"]
+        if decision.outcome is not None and data["result"] != decision.outcome.result:
+            yield "the log announces another result"
+        if data["ballots"] != sorted(ballot.id for ballot in facts.ballots):
+            yield "the log counts other ballots"
+
+
+def _signature_problems(tx: Transaction, decision: Decision, logged: list[Mapping[str, Any]]) -> Iterator[str]:
+    """Whether the latest answer of a signatory is the one in the log."""
+    kept = tx.signature(decision.id)
+    told = (logged[-1]["person"], logged[-1]["signed"]) if logged else None
+    if told != (None if kept is None else (kept.person, kept.signed)):
+        yield "its signature is not what the log says"
+
+
+def _ratification_problems(tx: Transaction, facts: DecisionFacts, logged: list[Mapping[str, Any]]) -> Iterator[str]:
+    """Whether the meeting's answer is the one in the log, and follows from who was there and how they voted."""
+    answer = facts.ratification
+    told = [(RATIFIED[event["type"]], event["data"]) for event in logged]
+    said = [(waits, data["meeting"], data["ratified"], data.get("vote")) for waits, data in told]
+    given = tx.meeting_answers(facts.decision.id)
+    if said != [(one.waits, one.meeting, one.ratified, on_record(one.vote)) for one in given]:
+        yield "its ratification is not what the log says"
+    if answer is None or answer.vote is None:
+        return
+    if not judged_there(tx, facts.decision, answer.vote, ratified=answer.ratified).met:
+        yield "its ratification does not follow from who was at the meeting"
+
+
+def _closed_in_time(terms: Terms, facts: DecisionFacts) -> bool:
+    """As of its deadline; or before it, where its terms let it; at a meeting, when whoever presided closed the vote."""
+    closed, deadline = facts.decision.closed_at, facts.decision.closes_at
+    if deadline is None and facts.room is not None:
+        return closed is not None
+    if closed is None or deadline is None or closed >= deadline:
+        return closed == deadline
+    return closes_early(terms, facts, closed).met is True
+
+
+def _choice(tx: Transaction, logged: str) -> str | None:
+    """The choice that an event stands for; the first releases wrote it out."""
+    return logged if logged in set(Choice) else tx.text_of(logged)
+
+
+def _ballot_problems(tx: Transaction, decision: Decision, events: list[Mapping[str, Any]]) -> Iterator[str]:
+    """Every ballot stored is in the log and the other way round; each counts, was replaced or was made void."""
+    stored = {ballot.id: ballot for ballot in tx.ballots(decision.id, live_only=False)}
+    logged = {str(event["data"]["ballot"]): event["data"] for event in events if event["type"] in CAST}
+    for ident in sorted(stored.keys() - logged.keys()):
+        yield f"ballot {ident} is not in the log"
+    for ident in sorted(logged.keys() - stored.keys()):
+        yield f"ballot {ident} is in the log alone"
+    for ident in sorted(stored.keys() & logged.keys()):
+        ballot, data = stored[ident], logged[ident]
+        said = (data.get("seat", data.get("of_seat")), _choice(tx, data["choice"]), data.get("capacity", "self"))
+        if said != (ballot.seat, ballot.choice.value, ballot.capacity.value):
+            yield f"ballot {ident} is not what the log says"
+        if decision.closes_at is not None and ballot.cast_at >= decision.closes_at:
+            yield f"ballot {ident} was cast after the deadline"
+        if ballot.live != (not ballot.ended):
+            yield f"ballot {ident} neither counts nor says why not"
+    if len({b.seat for b in stored.values() if b.live}) != sum(b.live for b in stored.values()):
+        yield "two ballots of one seat count"

@@ -1,0 +1,247 @@
+"""Puts together what is shown of a meeting: notice, agenda, attendance, quorum, votes, minutes and actions."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.calendar.notice import check_notice
+from bot.rules.conduct.meetings import stands_down
+from bot.services.agenda.agenda import agenda_waits_for
+from bot.services.common.visibility import Shown, sees
+from bot.services.meetings.quorum import out_of_reach, quorum_at
+from bot.services.meetings.standing_down import agreed_to_stand_down
+from bot.services.people.at_meeting import days_off, load_meeting
+from bot.services.people.looking_at_meetings import seen_at
+from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
+from bot.services.people.meeting_hours import EARLY
+from bot.services.people.room import THERE
+from bot.services.people.seats import held_on, judged_as_of, terms_on
+from bot.services.people.unconfirmed_alternates import not_sent
+from bot.services.read_models.around_meeting import Around, around
+from bot.services.read_models.items import ItemBrief, PutBrief, items_of
+from bot.services.read_models.meeting_as_seen import Parts, as_seen
+from bot.services.read_models.minuted import Minuted, minuted
+from bot.services.read_models.named_there import named_after, named_there
+from bot.services.read_models.readers import MeetingReader, reader_of
+from bot.services.read_models.withheld import actions_shown, items_shown
+from bot.services.record.budgets import budgets_now, budgets_of
+from storage.facts import ItemKind, SittingState
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import datetime
+
+    from bot.rules.decision.quorum import Quorum
+    from bot.rules.facts.findings import Finding
+    from bot.rules.terms.parts import Terms
+    from bot.services.common.roles import Role
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.budgets import BudgetBrief
+    from storage.facts import ActionPoint, Body, Correction, Meeting, Presence, Sitting
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingBrief:
+    """Everything that a notice, a panel, an agenda or minutes show."""
+
+    meeting: Meeting
+    body: Body
+    terms: Terms
+    sitting: Sitting
+    items: tuple[ItemBrief, ...]
+    presences: tuple[Presence, ...]
+    holders: Mapping[str, str | None]
+    attendees: Mapping[str, str]
+    quorum: Quorum
+    notice: Finding | None
+    """Whether the notice was long enough; None where it was never called."""
+    agenda_waits: tuple[str, ...]
+    """Seats whose agreement to the agenda is still needed."""
+    stand_down_waits: tuple[str, ...]
+    actions: tuple[ActionPoint, ...]
+    corrections: tuple[Correction, ...]
+    reader: MeetingReader | None
+    now: datetime
+    around: Around = field(default_factory=Around)
+    stand_in: str = ""
+    """The seat of the member who stands in for the chair, or will."""
+    shown: frozenset[Shown] = frozenset(Shown)
+    """What of it the reader may see; the rest is left out."""
+    budgets: tuple[BudgetBrief, ...] = ()
+    """As they stood at its close, or stand now; for the financial log."""
+    names: Mapping[str, str] = field(default_factory=dict)
+    """The names of those in the seats, of those who came and of those on the agenda, by person."""
+    minuted: Minuted = field(default_factory=Minuted)
+    """Of a closed meeting, what only its minutes tell."""
+    named_until: datetime | None = None
+    """By when members name who comes in their place; None: the terms set no deadline."""
+
+    @property
+    def held(self) -> Mapping[str, str]:
+        """The names of those in the seats, by seat."""
+        return {seat: name for seat, one in self.holders.items() if one and (name := self.names.get(one))}
+
+    @property
+    def mine(self) -> frozenset[str]:
+        """The seats in which the reader sits."""
+        return frozenset(self.reader.seats if self.reader else ())
+
+    @property
+    def missed(self) -> bool:
+        """Its day is over, and nobody began it here: it may have been held all the same."""
+        zone = ZoneInfo(self.terms.time_zone)
+        over = self.meeting.held_at.astimezone(zone).date() < self.now.astimezone(zone).date()
+        return over and self.sitting.state is SittingState.CALLED
+
+    @property
+    def begins_at(self) -> datetime | None:
+        """From when on it can begin; None once it can, or has."""
+        begins = self.meeting.held_at - EARLY
+        return begins if self.sitting.state is SittingState.CALLED and self.now < begins else None
+
+    @property
+    def current(self) -> ItemBrief | None:
+        """The item that is being taken."""
+        return next((one for one in self.items if one.item.id == self.sitting.item), None)
+
+    @property
+    def open_votes(self) -> tuple[PutBrief, ...]:
+        return tuple(put for one in self.items for put in one.put if put.is_open)
+
+    @property
+    def money(self) -> tuple[PutBrief, ...]:
+        """Decisions about money, for the financial log."""
+        put_here = (put for one in self.items for put in one.put)
+        return tuple(put for put in put_here if put.decision.amount_pence or put.decision.said_money)
+
+
+def meeting_brief(tx: Transaction, query: MeetingQuery) -> MeetingBrief | None:
+    """A meeting as the reader may see it; None where there is none, or none for whoever asks."""
+    asks = "" if query.owed else query.act.person
+    house = meeting_known_to(tx, query.meeting, asks, query.channel)
+    if house is None:
+        return None
+    whole = told_to(tx, _whole(tx, house, query.reader), asks or query.reader or "")
+    return _for(whole, asks, seen_at(tx, house, asks, query.channel)) if asks else whole
+
+
+def brief_of_house(tx: Transaction, house: MeetingFacts, reader: str, channel: str = "") -> MeetingBrief:
+    """A meeting as somebody who asks in `channel` may see it."""
+    whole = told_to(tx, _whole(tx, house, reader), reader)
+    return _for(whole, reader, seen_at(tx, house, reader, channel))
+
+
+def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
+    """A meeting without the words of what is confidential, unless its reader ("": everybody) is to read them."""
+    earlier = actions_shown(tx, brief.minuted.earlier, person)
+    told = replace(brief.minuted, earlier=earlier)
+    return replace(brief, minuted=told, **items_shown(tx, brief.items, brief.sitting, brief.actions, person))
+
+
+def _for(brief: MeetingBrief, person: str, roles: frozenset[Role]) -> MeetingBrief:
+    parts = Parts(items=brief.items, sitting=brief.sitting, presences=brief.presences, around=brief.around)
+    return replace(brief, **as_seen(parts, person, frozenset(one for one in Shown if sees(one, roles))))
+
+
+def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingBrief:
+    waits = () if house.sitting.state is SittingState.CLOSED else agenda_waits_for(tx, house)
+    agreed, then = agreed_to_stand_down(tx, house), as_held(tx, house)
+    beside = around(tx, house, reader, then)
+    presences, items = presences_held(tx, house), items_of(tx, house)
+    actions = tuple(one for one in tx.actions(house.body.id) if one.meeting == house.meeting.id)
+    corrections, told = tx.corrections(house.meeting.id), minuted(tx, house)
+    named = {*named_there(then, presences, items, beside), *named_after(corrections, (*actions, *told.earlier))}
+    return MeetingBrief(
+        meeting=house.meeting,
+        body=house.body,
+        terms=then.terms,
+        sitting=house.sitting,
+        items=items,
+        presences=presences,
+        holders=then.holders,
+        attendees=tx.attendees(house.body.id),
+        quorum=quorum_at(then.terms, then),
+        notice=_notice(then),
+        agenda_waits=waits,
+        stand_down_waits=tuple(seat for seat in stands_down(house.terms) if seat not in agreed),
+        actions=actions,
+        corrections=corrections,
+        reader=reader_of(tx, house, reader, waits, agreed) if reader else None,
+        now=tx.now(),
+        around=beside,
+        stand_in=then.stand_in,
+        budgets=_budgets(tx, house, reader),
+        names={ident: one.name for ident, one in tx.people(named).items()},
+        minuted=told,
+        named_until=house.named_until,
+    )
+
+
+def _budgets(tx: Transaction, house: MeetingFacts, reader: str | None) -> tuple[BudgetBrief, ...]:
+    """Not for the panel, which is drawn anew with each vote."""
+    sitting = house.sitting
+    logged = house.terms.meetings.closing.financial_log and sitting.state in (SittingState.SITTING, SittingState.CLOSED)
+    if not logged or (reader is None and sitting.state is SittingState.SITTING):
+        return ()
+    return budgets_of(tx, house.body, sitting.closed_at)
+
+
+def _notice(house: MeetingFacts) -> Finding | None:
+    sitting = house.sitting
+    if not (house.stored and sitting.called_by):
+        return None
+    off = days_off(house.terms, sitting.called_at)
+    kind, held = house.meeting.kind, house.meeting.held_at
+    return check_notice(house.terms, kind=kind, given=sitting.called_at, held=held, holidays=off)
+
+
+def meeting_of_item(tx: Transaction, query: ItemQuery) -> tuple[MeetingBrief, ItemBrief] | None:
+    """The meeting on whose agenda an item stands, and the item."""
+    item = tx.item(query.about)
+    house = meeting_known_to(tx, item.meeting, query.act.person) if item else None
+    if house is None:
+        return None
+    brief = brief_of_house(tx, house, query.act.person)
+    one = next((one for one in brief.items if one.item.id == query.about), None)
+    if one is None:
+        return None
+    held = house.sitting.state is SittingState.SITTING and one.item.kind is ItemKind.MATTER
+    if not held:
+        return brief, one
+    return brief, replace(one, out_of_reach=out_of_reach(tx, house, one.item), budgets=budgets_now(tx, house.body))
+
+
+def meeting_of_decision(tx: Transaction, query: ItemQuery) -> str | None:
+    """The meeting to which a decision was put."""
+    tabled = tx.tabled(query.about)
+    return tabled.meeting if tabled else None
+
+
+def as_held(tx: Transaction, house: MeetingFacts) -> MeetingFacts:
+    """What is shown of a closed meeting stays as it was; one that is not closed is as it is now."""
+    closed = house.sitting.closed_at
+    if closed is None:
+        return house
+    at = judged_as_of(house.meeting, closed)
+    terms = tx.terms(terms_on(tx, house.body.id, at))
+    there = {one.seat: one.person for one in presences_held(tx, house) if one.state in THERE}
+    return replace(house, terms=terms, holders=held_on(tx, house.body.id, terms, at), there=there)
+
+
+def presences_held(tx: Transaction, house: MeetingFacts) -> tuple[Presence, ...]:
+    """How it was with each seat when the meeting closed; where a member had sent nobody, as it was with the member."""
+    then, now = tx.presences(house.meeting.id, until=house.sitting.closed_at), tx.presences(house.meeting.id)
+    strangers = not_sent(tx.sendings(house.meeting.id))
+    since = {one.seat: one for one in now}
+    return tuple(since[one.seat] if (one.seat, one.person) in strangers else one for one in then)
+
+
+def meeting_known_to(tx: Transaction, meeting: str, person: str, channel: str = "") -> MeetingFacts | None:
+    """The meeting with this id, if this person may know of it here; those invited to it may too."""
+    house = load_meeting(tx, meeting, lock=False)
+    if house is None or not person:
+        return house
+    return house if sees(Shown.MEETING, seen_at(tx, house, person, channel)) else None

@@ -1,0 +1,76 @@
+"""A decision and a meeting as a document tells them: whole to the body, to others without what only members know."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from operator import itemgetter
+from typing import TYPE_CHECKING
+
+from bot.services.common.visibility import Readers, Shown
+from bot.services.read_models.decision_for_reader import brief_of
+from bot.services.read_models.meeting import told_to
+from bot.services.read_models.withheld import decision_shown
+from bot.services.registers.people import names_told
+
+if TYPE_CHECKING:
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.registers.asked import Asked
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+LOOKED_THROUGH = 50
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NoticeBrief:
+    """`interests`: its readers may read what exactly members declared."""
+
+    decision: DecisionBrief
+    asked: Asked
+    interests: bool
+
+
+def notice(tx: Transaction, asked: Asked, decision: Decision) -> NoticeBrief:
+    """What a notice of a decision is drawn from, without what these readers may not know."""
+    brief = brief_of(tx, decision, asked.reader or None, asked.now, reckon=False, names=True)
+    if not asked.reader:
+        brief = decision_shown(tx, brief, decision, "")
+    if asked.within:
+        return NoticeBrief(decision=brief, asked=asked, interests=not asked.reader or asked.sees(Shown.INTERESTS))
+    return NoticeBrief(decision=_in_numbers(tx, asked, brief), asked=asked, interests=False)
+
+
+def _in_numbers(tx: Transaction, asked: Asked, brief: DecisionBrief) -> DecisionBrief:
+    """Without anybody's choice, words on it or interest; rulings are for the parent body alone.
+
+    Nor what is left of its budget: others that are confidential are taken off that.
+    """
+    ruled = brief.conflicts if asked.readers is Readers.OUTSIDE else ()
+    return replace(
+        brief,
+        names=names_told(tx, asked, brief.names),
+        seats=tuple(replace(one, voted=None, via=None, cast_by="", reason="") for one in brief.seats),
+        conflicts=tuple(replace(one, nature="") for one in ruled),
+        steps=tuple(replace(one, words="") for one in brief.steps if one.choice is None),
+        proxies=(),
+        funding=None,
+        statements=(),
+        recorded=(),
+        signature=replace(brief.signature, reason="") if brief.signature else None,
+        ratification=replace(brief.ratification, note="") if brief.ratification else None,
+    )
+
+
+def last_closed(tx: Transaction, body: str) -> str:
+    """The decision of a body that was closed last, of several at one moment the newest; "" where none was."""
+    found = [(one.closed_at, one.id) for one in tx.decisions(body=body, limit=LOOKED_THROUGH) if one.closed_at]
+    return max(found, key=itemgetter(0))[1] if found else ""
+
+
+def told_outside(tx: Transaction, asked: Asked, brief: MeetingBrief) -> MeetingBrief:
+    """Names are those that these readers may read; corrections have been dealt with by the minutes themselves."""
+    brief = told_to(tx, brief, "")
+    around = replace(brief.around, views=(), sendings=(), marks=())
+    names = names_told(tx, asked, brief.names)
+    return replace(brief, names=names, corrections=(), around=around, reader=None)

@@ -1,0 +1,122 @@
+"""What somebody who looks at a decision or a meeting is to it, and may do about it now."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.meetings import stands_down
+from bot.services.agenda.correcting import may_correct
+from bot.services.common.permissions import TABLE
+from bot.services.common.roles import Role
+from bot.services.decisions.presence_counted import counted_as
+from bot.services.decisions.reminding import may_remind
+from bot.services.people.at_meeting import roles_at, unfit_at
+from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.on_decision import offices
+from bot.services.record.owing_votes import owing
+from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
+
+if TYPE_CHECKING:
+    from bot.rules.facts.record import Choice
+    from bot.rules.terms.parts import Terms
+    from bot.services.decisions.presence_counted import Counted
+    from bot.services.record.facts import DecisionFacts
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReaderBrief:
+    """What one reader is to this decision, with the reader's own ballot; made for that reader alone."""
+
+    person: Person
+    seats: tuple[str, ...]
+    """Seats of the frozen electorate that the reader holds."""
+    acting_for: tuple[str, ...]
+    """Seats in which the reader acts as an accepted alternate."""
+    is_chair: bool
+    is_signatory: bool
+    is_secretariat: bool
+    my_ballot: tuple[Choice, str] | None
+    """(choice, reference) of the ballot that the reader handed in and that counts now."""
+    owes: bool
+    """The reader is the one to vote for a seat that has not answered."""
+    recused: bool
+    proxies_held: tuple[str, ...]
+    """Seats whose accepted proxies the reader carries."""
+    attendee: str | None = None
+    """The reader's place in attendance, if that is what the reader has."""
+    counted: Counted | None = None
+    """How the reader is counted at a meeting on somebody else's word."""
+    reminds: bool = False
+    """The reader may have those reminded now who have not answered."""
+    corrects: bool = False
+    """The reader may put a mistake in it right: nobody has answered yet."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingReader:
+    """What a reader may do about the meeting now."""
+
+    person: str
+    may_run: bool
+    belongs: bool
+    sets_agenda: bool
+    """The reader's agreement to the agenda is still needed."""
+    stands_down: bool
+    """The reader is one of those who can stand it down, and has not agreed yet."""
+    seats: tuple[str, ...]
+    invites: bool = False
+    """The reader may invite somebody for an item."""
+    presides: bool = False
+    adds: bool = True
+    """The reader may bring an item."""
+
+
+def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, presiding: str | None) -> ReaderBrief:
+    """What the reader is to the decision, with the reader's own ballot."""
+    decision = facts.decision
+    seats = tuple(seat for seat, person in facts.holders.items() if person == reader)
+    accepted = (n.seat for n in facts.nominations if n.person == reader and n.state is OfferState.ACCEPTED)
+    acting = tuple(dict.fromkeys(accepted))
+    roles = offices(tx, decision, terms, reader) | ({Role.PRESIDING} if presiding == reader else set())
+    own = next((ballot for ballot in facts.ballots if ballot.cast_by == reader), None)
+    is_open = decision.state is DecisionState.OPEN
+    barred = facts.ruled.barred(dict.fromkeys(seats, reader)).intersection(seats)
+    barred |= facts.ruled.barred(dict.fromkeys(acting, reader), acting=True).intersection(acting)
+    return ReaderBrief(
+        person=tx.person(reader) or Person(team=decision.team, id=reader, name=reader, kind=PersonKind.STRANGER),
+        seats=seats,
+        acting_for=acting,
+        is_chair=Role.CHAIR in roles,
+        is_signatory=Role.SIGNATORY in roles,
+        is_secretariat=Role.SECRETARIAT in roles,
+        my_ballot=(own.choice, own.id) if own is not None else None,
+        owes=is_open and any(person == reader for _, person in owing(terms, facts)),
+        recused=bool(barred),
+        proxies_held=tuple(p.grantor for p in facts.proxies_in_force if p.holder_person == reader),
+        attendee=next((place for place, person in tx.attendees(decision.body).items() if person == reader), None),
+        counted=counted_as(tx, facts, reader),
+        reminds=may_remind(terms, facts, roles, reader, tx.now()),
+        corrects=may_correct(tx, facts, terms, roles),
+    )
+
+
+def reader_of(
+    tx: Transaction, house: MeetingFacts, person: str, waits: tuple[str, ...], agreed: frozenset[str]
+) -> MeetingReader:
+    """What somebody may do. `waits`: seats still to agree to the agenda; `agreed`: to stand the meeting down."""
+    roles, ahead = roles_at(tx, house, person), house.sitting.state is SittingState.CALLED
+    seats = house.seats_of(person)
+    mine = [seat for seat in seats if seat in stands_down(house.terms)]
+    return MeetingReader(
+        person=person,
+        may_run=not roles.isdisjoint(TABLE["beginning" if ahead else "item"].roles),
+        belongs=not roles.isdisjoint(TABLE["presence"].roles),
+        sets_agenda=any(seat in waits for seat in seats),
+        stands_down=bool(mine) and not agreed.issuperset(mine),
+        seats=seats,
+        presides=house.presider == person,
+        invites=unfit_at(tx, "invitation", house, person) is None,
+        adds=not roles.isdisjoint(TABLE["agenda-item"].roles),
+    )

@@ -1,0 +1,203 @@
+"""A draft goes live only when a second person has looked at it: of chair and secretariat, the other one."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.terms.reading import TermsError, read_terms
+from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
+from bot.services.bodies.holders import today
+from bot.services.bodies.languages import ENGLISH
+from bot.services.bodies.newcomers import welcome_members
+from bot.services.bodies.parent_naming import keep_parent
+from bot.services.bodies.terms_versions import NewVersion, add_version
+from bot.services.common.fields import FieldErrors
+from bot.services.common.messages import about_body, tell_channel
+from bot.services.common.refusals import refuse_in, unknown
+from bot.services.people.places import offices_of
+from bot.services.setup.blanks import told_blanks
+from bot.services.setup.checks import others, parties, terms_of, wanting
+from bot.services.setup.drafts import draft_of, terms_finding
+from bot.services.setup.offers import changes_of
+from bot.services.setup.people import ALL, first_days, told_days
+from storage.facts import Act, Body, Draft, DraftState
+from storage.queries.inbox import answerable
+
+if TYPE_CHECKING:
+    from bot.rules.terms.parts import Terms
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SubmitDraft:
+    """`lint_errors`: how many errors a look through the terms has found (see `bot.rules.lint`)."""
+
+    act: Act
+    draft: str
+    lint_errors: int = 0
+
+
+@answerable
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DraftSubmitted:
+    """`asked`: the people of whom one is to activate it."""
+
+    draft: str
+    asked: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnswerDraft:
+    act: Act
+    draft: str
+    activate: bool
+
+
+@answerable
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DraftAnswered:
+    draft: str
+    body: str
+    activated: bool
+
+
+def submit_draft(tx: Transaction, command: SubmitDraft) -> DraftSubmitted | FieldErrors | Refusal:
+    """Ask the second person to activate a draft in which nothing is wanting."""
+    draft = draft_of(tx, command.draft, command.act.person)
+    if isinstance(draft, Refusal):
+        return draft
+    terms = terms_of(draft)
+    errors = wanting(tx, draft, terms)
+    if command.lint_errors:
+        facts = {"count": command.lint_errors}
+        errors["source"] = Finding(code="terms-faults-unreadable", met=False, facts=facts, reading="entry")
+    if errors or terms is None:
+        return FieldErrors(errors=errors)
+    person = command.act.person
+    asked = others(tx, draft, terms, person)
+    if not asked:
+        code = "not-chair-or-secretariat"
+        finding = Finding(code=code, clause=terms.membership.clause, met=False, reading=terms.membership.reading)
+        return refuse_in(tx, "activation", finding, body=draft.body or "")
+
+    now = tx.now()
+    tx.update_draft(draft.id, state=DraftState.SUBMITTED, submitted_by=person, submitted_at=now)
+    tx.log(draft.body or "", "setup:draft:submitted", {"draft": draft.id, "asked": list(asked)})
+    for one in asked:
+        _ask(tx, draft, terms, one, {"by": person, "round": now.isoformat(), "state": DraftState.SUBMITTED.value})
+    return DraftSubmitted(draft=draft.id, asked=asked)
+
+
+def _ask(tx: Transaction, draft: Draft, terms: Terms, person: str, more: dict[str, object]) -> None:
+    """Owe the question to one of those who may activate it, or draw it anew once it was answered."""
+    body = _as_body(draft)
+    data = {
+        **about_body(body, terms),
+        "draft": draft.id,
+        "change": draft.body is not None,
+        "key": draft.key,
+        "terms": terms.title,
+        "channel_name": draft.channel_name,
+        "shared": draft.shared,
+        "blanks": told_blanks(terms),
+        "changes": changes_of(tx, draft, terms),
+        "seats": [[seat.title, draft.seats.get(seat.id)] for seat in terms.seats] if draft.body is None else [],
+        "language": draft.language,
+        "since": told_days(draft, terms) if draft.body is None else [],
+        "since_all": draft.since.get(ALL),
+        "officers": [[office, draft.officers.get(office) or []] for office in offices_of(terms)],
+        "holds_from": draft.holds_from,
+        "agreed": draft.agreed,
+        **more,
+    }
+    key = f"activation-request:{draft.id}:{person}"
+    tx.post("activation-request", body=draft.body or "", to=person, key=key, data=data, share=True)
+
+
+def _as_body(draft: Draft) -> Body:
+    """The body that a draft would make."""
+    return Body(team=draft.team, id=draft.id, key=draft.key, name=draft.name, channel=draft.channel, terms="")
+
+
+def answer_draft(tx: Transaction, command: AnswerDraft) -> DraftAnswered | Refusal:
+    """The second person activates what was submitted, or sends it back; whoever submitted it may take it back."""
+    draft = tx.lock_draft(command.draft)
+    if draft is None:
+        return unknown("no-such-draft")
+    terms, person = terms_of(draft), command.act.person
+    by = draft.submitted_by or draft.started_by
+    if draft.state is not DraftState.SUBMITTED or terms is None:
+        finding = Finding(code="draft-ended", met=False, reading="state")
+        return refuse_in(tx, "activation", finding, body=draft.body or "")
+    asked = others(tx, draft, terms, by)
+    if person not in (asked if command.activate else {by, *asked, *frozenset().union(*parties(tx, draft, terms))}):
+        said = terms.membership
+        finding = Finding(code="not-the-second-person", clause=said.clause, met=False, reading=said.reading)
+        return refuse_in(tx, "activation", finding, body=draft.body or "")
+    body = _live(tx, draft, terms) if command.activate else draft.body or ""
+    if isinstance(body, Finding):
+        return refuse_in(tx, "activation", body, body=draft.body or "")
+
+    state = DraftState.ACTIVATED if command.activate else DraftState.OPEN
+    tx.update_draft(draft.id, state=state, answered_by=person, answered_at=tx.now())
+    tx.log(body, "setup:draft:answered", {"draft": draft.id, "activated": command.activate})
+    for one in asked:
+        _ask(tx, draft, terms, one, {"by": by, "answered_by": person, "state": state.value})
+    told = {**about_body(_as_body(draft), terms), "by": person, "activated": command.activate}
+    if person != by:
+        about = f"{draft.id}:{draft.submitted_at}"
+        tx.post("activation-answered", body=body, to=by, key=f"activation-answered:{about}", data=told)
+    return DraftAnswered(draft=draft.id, body=body, activated=command.activate)
+
+
+def _live(tx: Transaction, draft: Draft, terms: Terms) -> str | Finding:
+    """Make it so; the body's id, or what has come in the way since it was submitted."""
+    if draft.body is not None:
+        return _changed(tx, draft)
+    command = AdoptBody(
+        act=tx.act,
+        key=draft.key,
+        name=draft.name,
+        channel=draft.channel,
+        terms=draft.terms,
+        fill=draft.fill,
+        seats={seat: str(person) for seat, person in draft.seats.items()},
+        attendees={place: str(person) for place, person in draft.attendees.items()},
+        officers={office: tuple(people) for office, people in draft.officers.items()},  # type: ignore[arg-type]  # lists
+        outside={o: tuple((n, e) for n, e in them) for o, them in draft.outside.items()},  # type: ignore[attr-defined]
+        language=draft.language or ENGLISH,
+        since=first_days(draft, terms, today(tx.now(), terms)),
+    )
+    adopted = adopt_body(tx, command)
+    if not isinstance(adopted, Adopted):
+        return next(iter(adopted.errors.values()))
+    body = tx.body(adopted.body)
+    if body is not None:
+        if draft.above:
+            keep_parent(tx, body, {name: str(value) for name, value in draft.above.items()})
+        tell_channel(tx, "body-live", body, body.id, about_body(body, terms))
+        welcome_members(tx, body, terms)
+    return adopted.body
+
+
+def _changed(tx: Transaction, draft: Draft) -> str | Finding:
+    body = tx.lock_body(draft.body or "")
+    if body is None:
+        return Finding(code="no-such-body", met=False, reading="register")
+    try:
+        terms = read_terms(draft.terms, draft.fill)
+    except TermsError as error:
+        return terms_finding(error)
+    begins = max(draft.holds_from, today(tx.now(), terms))
+    new = NewVersion(
+        terms=draft.terms,
+        fill=draft.fill,
+        holds_from=date.fromisoformat(begins).isoformat(),
+        agreed=draft.agreed,
+        entered_by=draft.submitted_by or draft.started_by,
+    )
+    add_version(tx, body, new)
+    return body.id

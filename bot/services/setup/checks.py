@@ -1,0 +1,80 @@
+"""What a draft still lacks before it can go live, and who may activate it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from bot.rules.facts.findings import Finding
+from bot.rules.terms.reading import TermsError, read_terms
+from bot.services.bodies.adoption import blank_errors, identity_errors
+from bot.services.bodies.holders import today
+from bot.services.common.fields import check_words
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.places import in_charge
+from bot.services.record.signatories import bar_in_draft
+
+if TYPE_CHECKING:
+    from bot.rules.terms.parts import Terms
+    from storage.facts import Draft
+    from storage.transaction import Transaction
+
+AGREED_LIMIT = 300
+
+
+def wanting(tx: Transaction, draft: Draft, terms: Terms | None) -> dict[str, Finding]:
+    """All that still keeps a draft from going live, by field."""
+    if terms is None:
+        return {"source": Finding(code="terms-missing", met=False, reading="entry")}
+    errors = blank_errors(terms)
+    if draft.body is not None:
+        return errors | _day_errors(tx, draft, terms)
+    errors |= identity_errors(tx, key=draft.key, name=draft.name, channel=draft.channel)
+    chairs, secretariat = parties(tx, draft, terms)
+    if not chairs:
+        errors["seats"] = Finding(code="chair-missing", met=False, facts={"seats": terms.may_preside}, reading="entry")
+    if not secretariat:
+        errors["officers"] = Finding(code="secretariat-missing", met=False, reading="entry")
+    elif chairs and len(chairs | secretariat) == 1:
+        errors["officers"] = Finding(code="second-person-missing", met=False, reading="entry")
+    elif (bar := bar_in_draft(tx, draft, terms)) is not None:
+        errors["officers"] = bar
+    return errors
+
+
+def _day_errors(tx: Transaction, draft: Draft, terms: Terms) -> dict[str, Finding]:
+    errors: dict[str, Finding] = {}
+    if not draft.holds_from:
+        errors["holds_from"] = Finding(code="day-missing", met=False, reading="entry")
+    elif draft.holds_from < today(tx.now(), terms):
+        errors["holds_from"] = Finding(code="day-past", met=False, facts={"day": draft.holds_from}, reading="entry")
+    if (wrong := check_words(draft.agreed, name="agreed", limit=AGREED_LIMIT)) is not None:
+        errors["agreed"] = wrong
+    return errors
+
+
+def parties(tx: Transaction, draft: Draft, terms: Terms) -> tuple[frozenset[str], frozenset[str]]:
+    """Who may take the chair, and the secretariat: of a body as it is, or of one to come as it is drafted."""
+    if draft.body is not None and (body := tx.body(draft.body)) is not None:
+        return in_charge(tx, body.id, tx.terms(body.terms))
+    held = (draft.seats.get(seat) for seat in terms.may_preside)
+    secretariat: Any = draft.officers.get(SECRETARIAT) or ()
+    return frozenset(str(one) for one in held if one), frozenset(map(str, secretariat))
+
+
+def others(tx: Transaction, draft: Draft, terms: Terms, person: str) -> tuple[str, ...]:
+    """Who may activate what this person submits: the other of the two, chair or secretariat; nobody for a stranger."""
+    chairs, secretariat = parties(tx, draft, terms)
+    asked: frozenset[str] = frozenset()
+    if person in secretariat:
+        asked |= chairs
+    if person in chairs:
+        asked |= secretariat
+    return tuple(sorted(asked - {person}))
+
+
+def terms_of(draft: Draft) -> Terms | None:
+    """The draft's terms with the blanks that are filled; None while none are chosen, or where they cannot be read."""
+    try:
+        return read_terms(draft.terms, draft.fill) if draft.terms else None
+    except TermsError:
+        return None

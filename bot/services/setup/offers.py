@@ -1,0 +1,77 @@
+"""Bodies that already run are offered the shipped terms as they are now, with what would change for them."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import TYPE_CHECKING, Any
+
+from bot.rules.terms.differences import changes
+from bot.rules.terms.following import fitting, following, proposed
+from bot.rules.terms.reading import read_terms
+from bot.services.common.messages import about_body, tell_in
+from bot.services.people.places import as_written, in_charge
+from bot.terms.reading import SHIPPED, read_terms_data
+from storage.facts import Act
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.rules.terms.parts import Terms
+    from storage.facts import Draft
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfferTerms:
+    act: Act
+    body: str
+
+
+def offer_terms(tx: Transaction, command: OfferTerms) -> bool:
+    """Tell chair and secretariat, once, that the terms which they adopted ship in another form now. False: they do not.
+
+    Nothing changes by it: two people activate new terms as they do any change of terms.
+    """
+    body = tx.body(command.body)
+    terms = tx.terms(body.terms) if body is not None else None
+    if body is None or terms is None or terms.id not in SHIPPED:
+        return False
+    newer, digest = _shipped(terms.id)
+    coming = {tx.terms(one.terms).id: as_written(tx.terms(one.terms))[0] for one in tx.versions(body.id)}
+    if newer in (as_written(terms)[0], coming.get(terms.id)):
+        return False
+    told = told_changes(terms, renewed(terms, newer))
+    if not told:
+        return False
+    data = {**about_body(body, terms), "body_id": body.id, "terms": terms.title, "source": terms.id, "changes": told}
+    for person in sorted(frozenset().union(*in_charge(tx, body.id, terms))):
+        tell_in(tx, "terms-offer", body, person, f"{body.id}:{digest}", data=data)
+    return True
+
+
+def renewed(terms: Terms, newer: Mapping[str, Any]) -> Terms:
+    """The newer terms, filled in as the body has filled in those that it has."""
+    data, fill = as_written(terms)
+    kept = fitting(newer, fill)
+    return read_terms(newer, following(proposed(data, fill), proposed(newer, kept), kept))
+
+
+def told_changes(before: Terms, after: Terms) -> list[list[str]]:
+    """[kind, clause, what] of all that is otherwise, as a message carries it."""
+    return [list(map(str, one)) for one in changes(before, after)]
+
+
+def changes_of(tx: Transaction, draft: Draft, terms: Terms | None) -> list[list[str]]:
+    """What a draft would change for the body that it is of; nothing for a new one."""
+    body = tx.body(draft.body) if draft.body is not None else None
+    return [] if body is None or terms is None else told_changes(tx.terms(body.terms), terms)
+
+
+@lru_cache(maxsize=len(SHIPPED))
+def _shipped(name: str) -> tuple[Mapping[str, Any], str]:
+    """The shipped terms as they are written now, and a short name for just these."""
+    data = json.loads(json.dumps(read_terms_data(name)))
+    return data, hashlib.sha256(json.dumps(data, sort_keys=True).encode()).hexdigest()[:12]

@@ -1,0 +1,5 @@
+"""A workspace that stands for Slack, in which a body practises before it goes live."""
+
+from bot.slack_simulator.server import Rehearsal
+
+__all__ = ["Rehearsal"]

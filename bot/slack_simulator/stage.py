@@ -1,0 +1,34 @@
+"""Everything that one rehearsal consists of, in one place, handed to whoever works with it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from bot.slack_simulator.fault_injection import Weather
+from bot.slack_simulator.sockets import Sockets
+from bot.slack_simulator.workspace.files import SharedFile
+from bot.slack_simulator.workspace.ledger import Ledger
+from bot.slack_simulator.workspace.manifest import Manifest
+from bot.slack_simulator.workspace.modals import Modals
+from bot.slack_simulator.workspace.passes import Passes
+from bot.slack_simulator.workspace.world import World
+
+
+@dataclass(slots=True)
+class Stage:
+    """`url` is where this workspace answers; `strict` refuses arguments that a method does not know."""
+
+    world: World
+    manifest: Manifest
+    modals: Modals
+    passes: Passes
+    sockets: Sockets
+    ledger: Ledger
+    weather: Weather
+    strict: bool = True
+    url: str = ""
+    files: dict[str, SharedFile] = field(default_factory=dict)
+    posted_at: dict[str, float] = field(default_factory=dict)
+
+    def response_url(self, name: str) -> str:
+        return f"{self.url}/respond/{name}"
