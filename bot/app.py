@@ -25,17 +25,17 @@ from bot.delivery.mail_server import MailServer
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient, bolt_app
 from bot.handlers import bind, reception, tapped
-from bot.handlers.core.context import Desk
+from bot.handlers.core.context import HandlerContext
 from bot.jobs import Alarm, offer_new_terms, sweep
 from bot.settings import Settings
 from bot.slack_connection import Connection, connect
 from bot.text import words
-from bot.web.calendar_feeds import FeedDoor
-from bot.web.file_downloads import FileDoor
+from bot.web.calendar_feeds import FeedRoutes
+from bot.web.file_downloads import FileRoutes
 from bot.web.metrics import Metrics, metrics_site
 from bot.web.server import Health, listen, numbered
-from bot.web.slack_http import MOST_BYTES, FrontDoor
-from bot.web.slack_socket import Line
+from bot.web.slack_http import MOST_BYTES, SlackRoutes
+from bot.web.slack_socket import SocketConnection
 from storage.database.failures import SchemaError
 from storage.database.sqlite_file import may_lose_pages
 from storage.store import Store, open_store
@@ -76,7 +76,7 @@ class Quorate:
     delivery: Delivery = field(init=False)
     _session: aiohttp.ClientSession = field(init=False)
     _slack: Connection = field(init=False)
-    _line: Line | None = None
+    _line: SocketConnection | None = None
     _alarm: Alarm | None = None
     _busy: set[asyncio.Task[object]] = field(default_factory=set)
     _ending: AsyncExitStack = field(default_factory=AsyncExitStack)
@@ -108,7 +108,7 @@ class Quorate:
         self._connect()
         self._at_the_end(CLOSE_SECONDS, self._session.close)
         words().say("help")  # the catalogue is opened before somebody waits for a word of it
-        desk = Desk(self.store, self.client, self.metrics.answered)
+        desk = HandlerContext(self.store, self.client, self.metrics.answered)
         await self._slack.introduce(desk)
         door = self._slack.door
         self.bolt = bolt_app(self.client, reception(desk), None if door is None else door.flow)
@@ -158,7 +158,7 @@ class Quorate:
         if self.settings.slack_app_token is None:
             return
         token = self.settings.slack_app_token.get_secret_value()
-        self._line = Line(self.bolt, token, answered=self.metrics.acknowledged)
+        self._line = SocketConnection(self.bolt, token, answered=self.metrics.acknowledged)
         self._at_the_end(FINISH_SECONDS, self._line.close)
         await self._line.open()
 
@@ -181,24 +181,24 @@ class Quorate:
             self.store, self.client, self.clock, history=self.settings.slack_history, reasons=self.rehearsal, gate=gate
         )
 
-    async def _listen(self, desk: Desk) -> None:
+    async def _listen(self, desk: HandlerContext) -> None:
         site = web.Application(client_max_size=MOST_BYTES * 2, middlewares=[numbered])
         if self.settings.slack_signing_secret is not None:
             secret = self.settings.slack_signing_secret.get_secret_value()
             by_bolt, past_it = partial(self._in_sight, self.bolt.async_dispatch), partial(self._in_sight, tapped, desk)
-            door = FrontDoor(secret, by_bolt, self.metrics.acknowledged, past_it)
+            door = SlackRoutes(secret, by_bolt, self.metrics.acknowledged, past_it)
             site.router.add_post("/slack/events", door.enter)
         if self._slack.door is not None:
             site.add_routes(self._slack.door.routes())
-        site.add_routes(FeedDoor(self.store).routes())
-        site.add_routes(FileDoor(self.store).routes())
+        site.add_routes(FeedRoutes(self.store).routes())
+        site.add_routes(FileRoutes(self.store).routes())
         site.add_routes(Health(self.store, lambda: self._ready, self._rounds).routes())
         if self.rehearsal:
-            from bot.web.demo_clock import ClockDoor  # noqa: PLC0415  `serve` never so much as loads it
-            from bot.web.demo_faults import fault_door  # noqa: PLC0415
+            from bot.web.demo_clock import ClockRoutes  # noqa: PLC0415  `serve` never so much as loads it
+            from bot.web.demo_faults import create_fault_routes  # noqa: PLC0415
 
-            site.add_routes(ClockDoor(self.clock, self.store, self.sweep, self.delivery).routes())
-            site.add_routes(fault_door(self.store).routes())
+            site.add_routes(ClockRoutes(self.clock, self.store, self.sweep, self.delivery).routes())
+            site.add_routes(create_fault_routes(self.store).routes())
         self.url = await self._serve(site, self.settings.quorate_host, self.settings.quorate_port)
         if self.settings.quorate_metrics_port is not None:
             figures = metrics_site(lambda: self.metrics.page(self.store, self.clock))

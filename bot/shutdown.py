@@ -17,7 +17,7 @@ GAVE_UP = 1
 _ESCAPED = "quorate.escaped"
 
 
-class Told:
+class ShutdownSignal:
     """Whether SIGINT or SIGTERM came. Made before anything starts: told in the middle of it, it starts and ends.
 
     From then on the process has `seconds` left. Whatever waits longer for a disk, a database or Slack is given up with

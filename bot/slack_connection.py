@@ -11,10 +11,10 @@ import aiohttp
 from bot.clock import Clock
 from bot.delivery.gate import Gate
 from bot.delivery.slack_client import CountingClient, ManyWorkspaces, reads_files
-from bot.handlers.core.context import Desk
+from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.slack_people import get_to_know_everybody
 from bot.oauth.accounts import Accounts
-from bot.oauth.routes import InstallDoor, renewing
+from bot.oauth.routes import InstallRoutes, renewing
 from bot.oauth.vault import Vault
 from bot.settings import Settings
 from bot.tenant import TEAM
@@ -31,10 +31,10 @@ class Connection:
 
     client: CountingClient
     gate: Gate = field(default_factory=Gate)
-    door: InstallDoor | None = None
+    door: InstallRoutes | None = None
     _new: asyncio.Queue[str] = field(default_factory=asyncio.Queue)
 
-    async def introduce(self, desk: Desk) -> None:
+    async def introduce(self, desk: HandlerContext) -> None:
         """Learn who we are. What Slack or the way to it raises: the one token that there is opens nothing."""
         accounts = desk.accounts = self.gate.accounts
         if accounts is None:
@@ -47,11 +47,11 @@ class Connection:
             if one.team.startswith("T"):
                 self._new.put_nowait(one.team)
 
-    async def get_to_know_everybody(self, desk: Desk) -> None:
+    async def get_to_know_everybody(self, desk: HandlerContext) -> None:
         """Page through the people of each workspace, now and whenever one is added."""
         await asyncio.gather(*(self._list_people(desk) for _ in range(AT_ONCE)))
 
-    async def _list_people(self, desk: Desk) -> None:
+    async def _list_people(self, desk: HandlerContext) -> None:
         while True:
             team = await self._new.get()
             TEAM.set(team)
@@ -71,4 +71,4 @@ def connect(
     client = ManyWorkspaces(accounts, **given)
     app = {"ident": ident, "secret": secret.get_secret_value()}
     accounts.renew = renewing(client, **app)
-    return Connection(client, Gate(accounts), InstallDoor(accounts, client, site=settings.quorate_url, **app))
+    return Connection(client, Gate(accounts), InstallRoutes(accounts, client, site=settings.quorate_url, **app))

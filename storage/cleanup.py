@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import bindparam, delete, func, select, text, tuple_, update
 
 from storage import tables as t
-from storage.database.connection import Link, Prepared
+from storage.database.connection import DbConnection, Prepared
 from storage.queries.inbox import today
 from storage.queries.outbox import TABLE as OUTBOX
 
@@ -35,7 +35,7 @@ _MESSAGES = Prepared(
 """Its key stays, so that nobody is told the same again."""
 
 
-class Clearing:
+class Cleanup:
     """One pass a day, a little at a time."""
 
     def __init__(self, write: Callable[..., Awaitable[Any]]) -> None:
@@ -51,7 +51,7 @@ class Clearing:
             self._after = 0
             self._rest_until = time.monotonic() + timedelta(days=1).total_seconds()
 
-    def _some(self, link: Link, now: datetime) -> bool:
+    def _some(self, link: DbConnection, now: datetime) -> bool:
         """True: nothing is left."""
         answers = link.change(_ANSWERS, before=today() - ANSWERS_KEPT)
         until = self._after + AT_ONCE

@@ -9,15 +9,15 @@ from typing import Any, Protocol
 from sqlalchemy import and_, bindparam, delete, insert, or_, select, update
 
 from storage import tables as t
-from storage.database.connection import Link, Prepared
+from storage.database.connection import DbConnection, Prepared
 from storage.facts.installed import Installed
 from storage.queries.outbox import PENDING
 from storage.queries.outbox import TABLE as OUTBOX
-from storage.queries.row_mapper import Shelf
+from storage.queries.row_mapper import RowMapper
 
 ABSENT = "not installed"
 """Why a message waits whose workspace has taken the app out."""
-INSTALLED = Shelf(Installed, t.Installations, by="team")
+INSTALLED = RowMapper(Installed, t.Installations, by="team")
 _i = INSTALLED.table.c
 _s = t.table_of(t.InstallStates)
 _ONE = Prepared(select(*INSTALLED.columns).where(_i.team == bindparam("team")))
@@ -50,13 +50,13 @@ _FORGET = Prepared(delete(_s).where(_s.c.until < bindparam("now")))
 
 
 class _Write(Protocol):
-    def __call__(self, work: Callable[[Link], Any], *, repeatable: bool) -> Awaitable[Any]: ...
+    def __call__(self, work: Callable[[DbConnection], Any], *, repeatable: bool) -> Awaitable[Any]: ...
 
 
 class Installations:
     """Where the app is installed, and the installations that have begun in somebody's browser."""
 
-    def __init__(self, read: Callable[[Callable[[Link], Any]], Awaitable[Any]], write: _Write) -> None:
+    def __init__(self, read: Callable[[Callable[[DbConnection], Any]], Awaitable[Any]], write: _Write) -> None:
         self._read, self._write = read, write
 
     async def find(self, team: str) -> Installed | None:
@@ -72,7 +72,7 @@ class Installations:
     async def keep(self, installed: Installed) -> None:
         """In the place of what was there; messages that waited for it go out."""
 
-        def work(link: Link) -> None:
+        def work(link: DbConnection) -> None:
             link.change(_DELETE, by_team=installed.team)
             INSTALLED.add(link, installed)
             link.change(_WAKE, by_team=installed.team, now=installed.installed_at)
@@ -100,7 +100,7 @@ class Installations:
     async def issue(self, state: str, now: datetime, until: datetime) -> None:
         """An installation begins; those that were never ended are forgotten."""
 
-        def work(link: Link) -> None:
+        def work(link: DbConnection) -> None:
             link.change(_FORGET, now=now)
             link.change(_ISSUE, state=state, until=until)
 

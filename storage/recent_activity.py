@@ -7,7 +7,7 @@ import time
 MANY = 1000
 
 
-class Lately:
+class RecentActivity:
     """People, and when each of them last acted in this process."""
 
     def __init__(self) -> None:

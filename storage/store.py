@@ -9,13 +9,13 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Protocol, TypeVar
 
-from storage.cleanup import Clearing
-from storage.database.connection import Link, Prepared
+from storage.cleanup import Cleanup
+from storage.database.connection import DbConnection, Prepared
 from storage.database.engine import Engine, Work
 from storage.database.failures import NotStoredError, SchemaError
 from storage.database.grants import grant
 from storage.database.sqlite import SqliteEngine
-from storage.facts import Act, Body, Decision, Parcel
+from storage.facts import Act, Body, Decision, OutboxMessage
 from storage.facts.feeds import Feed
 from storage.installed import Installations
 from storage.migrations import migrate, schema_is_current
@@ -26,7 +26,7 @@ from storage.queries.claiming import backlog, claim, coming
 from storage.queries.decisions import DECISIONS
 from storage.queries.feeds import feed_of
 from storage.queries.people import BODIES
-from storage.recent_activity import Lately
+from storage.recent_activity import RecentActivity
 from storage.transaction import Transaction
 
 
@@ -64,8 +64,8 @@ class Store:
         self._heard = datetime.now(UTC), time.monotonic()
         self.acts = self.under_way = 0
         """How many acts were begun here since the start, and how many of them are not answered yet."""
-        self.lately = Lately()
-        self.installations, self.clearing = Installations(self._read, self._write), Clearing(self._write)
+        self.lately = RecentActivity()
+        self.installations, self.clearing = Installations(self._read, self._write), Cleanup(self._write)
 
     async def start(self) -> None:
         """Begin to take acts. SchemaError: the tables are not this program's."""
@@ -159,25 +159,33 @@ class Store:
         asked, at = self._heard
         return asked + timedelta(seconds=time.monotonic() - at)
 
-    async def claim(self, limit: int, now: datetime | None, lease_seconds: int) -> list[Parcel]:
+    async def claim(self, limit: int, now: datetime | None, lease_seconds: int) -> list[OutboxMessage]:
         """Take parcels to send: one a recipient, the oldest first; others get them after the lease. None: it is now."""
         lease = timedelta(seconds=lease_seconds)
         return await self._write(
             lambda link: claim(link, limit=limit, now=now or self._pace(link), lease=lease), repeatable=False
         )
 
-    async def renew(self, parcel: Parcel, now: datetime, lease_seconds: int) -> bool:
+    async def renew(self, parcel: OutboxMessage, now: datetime, lease_seconds: int) -> bool:
         """Have it for as long again from now on. False: the lease was lost to somebody else."""
         work = partial(outbox.renew, parcel=parcel, until=now + timedelta(seconds=lease_seconds))
         return await self._write(work, repeatable=True)
 
-    async def settle(self, parcel: Parcel, sent_channel: str, sent_ts: str, rest_until: datetime | None = None) -> bool:
+    async def settle(
+        self, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
+    ) -> bool:
         """It was sent; nothing more to the same recipient until it has rested. False: the lease was lost."""
         work = partial(outbox.settle, parcel=parcel, sent_channel=sent_channel, sent_ts=sent_ts, rest_until=rest_until)
         return await self._write(work, repeatable=True)
 
     async def postpone(
-        self, parcel: Parcel, until: datetime, why: str, rest_until: datetime | None = None, *, unsent: bool = False
+        self,
+        parcel: OutboxMessage,
+        until: datetime,
+        why: str,
+        rest_until: datetime | None = None,
+        *,
+        unsent: bool = False,
     ) -> bool:
         """Try it later, and nothing to the same recipient until it has rested. False: the lease was lost.
 
@@ -186,7 +194,7 @@ class Store:
         work = partial(outbox.postpone, parcel=parcel, until=until, why=why, rest_until=rest_until, unsent=unsent)
         return await self._write(work, repeatable=True)
 
-    async def bury(self, parcel: Parcel, why: str) -> bool:
+    async def bury(self, parcel: OutboxMessage, why: str) -> bool:
         """It can never be sent. False: the lease was lost."""
         return await self._write(lambda link: outbox.bury(link, parcel, why), repeatable=True)
 
@@ -210,7 +218,7 @@ class Store:
         """Let whoever waits for a message look again now."""
         self._posted.set()
 
-    def _perform(self, service: Callable[[Transaction, C], R], command: C, link: Link) -> R:
+    def _perform(self, service: Callable[[Transaction, C], R], command: C, link: DbConnection) -> R:
         answered = None if link.hopeful else inbox.recall(link, command.act)
         if answered is not None:
             first: R = answered.value
@@ -222,13 +230,13 @@ class Store:
         tx.finish(answer)
         return answer
 
-    def _transaction(self, link: Link, act: Act, *, writing: bool) -> Transaction:
+    def _transaction(self, link: DbConnection, act: Act, *, writing: bool) -> Transaction:
         return Transaction(link, act, self._clock, writing=writing)
 
-    def _clock(self, link: Link) -> datetime:
+    def _clock(self, link: DbConnection) -> datetime:
         return self._engine.clock(link) + self._offset()
 
-    def _pace(self, link: Link) -> datetime:
+    def _pace(self, link: DbConnection) -> datetime:
         """The clock by which messages wait, and are somebody's to send."""
         asked = self._engine.pace(link)
         self._heard = asked, time.monotonic()

@@ -6,23 +6,31 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from storage.proof.erasing import Erasing
+from storage.proof.erasing import ErasureQueries
 from storage.queries import inbox, outbox
-from storage.queries.bodies import Founding
-from storage.queries.channels import Placing
-from storage.queries.digests import Digesting
-from storage.queries.duties import Dutiful, Petitioning
-from storage.queries.feeds import Publishing
-from storage.queries.interests import Declaring
-from storage.queries.stating import Stating
+from storage.queries.bodies import BodyQueries
+from storage.queries.channels import ChannelQueries
+from storage.queries.digests import DigestQueries
+from storage.queries.duties import DutyQueries, PetitionQueries
+from storage.queries.feeds import FeedQueries
+from storage.queries.interests import InterestQueries
+from storage.queries.stating import StatementQueries
 
 
-class Transaction(Publishing, Stating, Petitioning, Founding, Declaring, Digesting, Dutiful, Placing, Erasing):
+class Transaction(
+    FeedQueries,
+    StatementQueries,
+    PetitionQueries,
+    BodyQueries,
+    InterestQueries,
+    DigestQueries,
+    DutyQueries,
+    ChannelQueries,
+    ErasureQueries,
+):
     """What a service gets.
 
-    Its parts, from the ground up: `Scope` (team, clock, ids), `Peopled`, `Deciding`, `Voting`, `Offering`,
-    `Following`, `Logging`, `Checking`, `Showing`, `Erasing`, `Placing`, `Gathering`, `AroundMeetings`, `Looking`,
-    `Digesting` and `Dutiful`; each stands in the file of its aggregate.
+    Its queries come from mixins, one for each aggregate, in `storage/queries/` and `storage/proof/`.
 
     Rows are locked in one order: decision, seat and ballot as the service asks; then, when the act ends, the answer to
     its request and its messages by key; and last, just before the commit, what many acts write alike: shared messages

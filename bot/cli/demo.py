@@ -24,7 +24,7 @@ from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.settings import Settings, settings_with
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.frontend.guide import read_steps
 from bot.terms.bank_holidays import bank_holidays
 from bot.terms.strict_yaml import read_yaml
@@ -54,7 +54,7 @@ class Demo:
     database: str = ""
     story: bool = True
     clock: Clock = field(default_factory=Clock)
-    rehearsal: Rehearsal = field(init=False)
+    rehearsal: SlackSimulator = field(init=False)
     bot: Quorate = field(init=False)
     opened: str = ""
     """The reference of the decision that the story opened."""
@@ -67,7 +67,7 @@ class Demo:
     async def start(self, stack: AsyncExitStack) -> None:
         """Start the workspace, then the bot, then tell the story so far; `stack` ends them in reverse."""
         ahead = self.clock.offset.total_seconds()
-        self.rehearsal = Rehearsal(manifest=MANIFEST, port=self.port, signing_secret=SIGNING_SECRET, offset=ahead)
+        self.rehearsal = SlackSimulator(manifest=MANIFEST, port=self.port, signing_secret=SIGNING_SECRET, offset=ahead)
         stack.push_async_callback(self.rehearsal.stop)  # also of one that finds its port taken
         await self.rehearsal.start()
         self.bot = Quorate(self._settings(stack), clock=self.clock, rehearsal=True)

@@ -10,7 +10,7 @@ import shutil
 import sys
 
 from bot.settings import read_settings
-from bot.shutdown import Told
+from bot.shutdown import ShutdownSignal
 
 
 def run_bot(_given: argparse.Namespace) -> int:
@@ -23,7 +23,7 @@ def run_bot(_given: argparse.Namespace) -> int:
     set_up_logs(settings.quorate_log)
 
     async def run() -> None:
-        told = Told()
+        told = ShutdownSignal()
         quorate = Quorate(settings)
         await quorate.start()
         try:
@@ -43,7 +43,7 @@ def run_rehearsal(given: argparse.Namespace, *, database: str) -> int:
     set_up_logs()
 
     async def run() -> None:
-        told = Told()
+        told = ShutdownSignal()
         while not told.to_end:
             await _rehearse(given, database, told)
         print("The rehearsal is over.", flush=True)
@@ -52,7 +52,7 @@ def run_rehearsal(given: argparse.Namespace, *, database: str) -> int:
     return 0
 
 
-async def _rehearse(given: argparse.Namespace, database: str, told: Told) -> None:
+async def _rehearse(given: argparse.Namespace, database: str, told: ShutdownSignal) -> None:
     """One rehearsal, until it is to end or to begin anew; where a database was named, its record would not."""
     from bot.cli.demo import Demo  # noqa: PLC0415
 

@@ -17,14 +17,14 @@ from bot.views.messages import BY_NAME, OF_DAYS, WITHOUT_OUTLOOK
 from storage.facts import Act
 
 if TYPE_CHECKING:
-    from storage.facts import Parcel
+    from storage.facts import OutboxMessage
     from storage.store import Store
 
 About = DecisionBrief | MeetingBrief | Seated
 """What a message can be about, besides the duties of a day."""
 
 
-async def facts_of(store: Store, parcel: Parcel) -> tuple[About | DigestBrief | None, str]:
+async def facts_of(store: Store, parcel: OutboxMessage) -> tuple[About | DigestBrief | None, str]:
     """What the message is about as it stands now, and the language of whoever reads it."""
     person = parcel.to if parcel.to[0] not in "CG" else ""
     act = Act(team=parcel.team, person=person, request="", via="delivery")

@@ -15,7 +15,7 @@ from storage.facts.around_meetings import PassState
 if TYPE_CHECKING:
     from slack_sdk.web.async_client import AsyncWebClient
 
-    from storage.facts import Parcel
+    from storage.facts import OutboxMessage
     from storage.facts.around_meetings import Pass
     from storage.store import Store
 
@@ -24,7 +24,7 @@ PAGE = 1000
 Note = Callable[[PassState], Awaitable[None]]
 
 
-async def carry_guest(store: Store, client: AsyncWebClient, parcel: Parcel) -> None:
+async def carry_guest(store: Store, client: AsyncWebClient, parcel: OutboxMessage) -> None:
     """Do once what the parcel asks. SlackApiError: Slack's answer leaves open what it did, or asks for patience."""
     act = Act(team=parcel.team, person="", request="", via="delivery")
     one = await store.read(pass_now, PassQuery(act=act, ident=str(parcel.data["pass"])))

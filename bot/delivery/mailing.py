@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from bot.delivery.mail_server import MailServer
     from bot.delivery.sending import Lease
     from bot.services.read_models.letters import LetterBrief
-    from storage.facts import Parcel
+    from storage.facts import OutboxMessage
     from storage.store import Store
 
 log = structlog.get_logger(__name__)
@@ -49,7 +49,7 @@ class Mail:
     clock: Clock
     server: MailServer | None = None
 
-    async def carry(self, parcel: Parcel, lease: Lease) -> None:
+    async def carry(self, parcel: OutboxMessage, lease: Lease) -> None:
         """Send one letter and settle it, try it later, or give it up and say so."""
         act = Act(team=parcel.team, person="", request="", via="mail")
         about = {"meeting": str(parcel.data["meeting"]), "contact": str(parcel.data["contact"])}
@@ -73,7 +73,7 @@ class Mail:
             await self.store.run(letter_taken, LetterTaken(act=act, by=by, **about))
             await self.store.settle(parcel, "", "")
 
-    async def _sent(self, parcel: Parcel, brief: LetterBrief, act: Act, lease: Lease) -> tuple[MadeFile, ...]:
+    async def _sent(self, parcel: OutboxMessage, brief: LetterBrief, act: Act, lease: Lease) -> tuple[MadeFile, ...]:
         """What went with the letter, once the server has taken it."""
         if self.server is None:
             raise ConnectionError("no mail server is set")
@@ -92,7 +92,7 @@ class Mail:
         await sending
         return files
 
-    async def _later(self, parcel: Parcel, error: Exception) -> None:
+    async def _later(self, parcel: OutboxMessage, error: Exception) -> None:
         """It may have been taken all the same: the next try has the same id, by which two are known for one."""
         now = self.clock.now()
         log.warning("letter not taken", parcel=parcel.id, trouble=type(error).__name__)
@@ -102,7 +102,7 @@ class Mail:
         pause = min(FIRST_PAUSE_SECONDS * 2.0 ** min(parcel.attempts - 1, 10), MOST_PAUSE_SECONDS)
         await self.store.postpone(parcel, now + timedelta(seconds=pause), type(error).__name__)
 
-    async def _give_up(self, parcel: Parcel, why: str, said: str = "") -> None:
+    async def _give_up(self, parcel: OutboxMessage, why: str, said: str = "") -> None:
         """Told first and then set aside: ended in between, it is told again, which adds nothing."""
         data = {name: str(parcel.data[name]) for name in ("meeting", "contact", "by", "together")}
         act = Act(team=parcel.team, person="", request="", via="mail")
@@ -110,7 +110,9 @@ class Mail:
         await self.store.bury(parcel, why)
 
 
-def _letter(parcel: Parcel, brief: LetterBrief, files: tuple[MadeFile, ...], sender: str, at: datetime) -> EmailMessage:
+def _letter(
+    parcel: OutboxMessage, brief: LetterBrief, files: tuple[MadeFile, ...], sender: str, at: datetime
+) -> EmailMessage:
     """One letter to one person; nobody else is named in it."""
     return write(
         sender=sender,

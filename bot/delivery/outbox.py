@@ -16,8 +16,8 @@ from bot.delivery.facts import facts_of
 from bot.delivery.gate import Gate
 from bot.delivery.guests import DOORS, carry_guest
 from bot.delivery.mailing import Mail
-from bot.delivery.rate_limit import CARD_SECONDS, JUST_NOW_SECONDS, Pace
-from bot.delivery.retries import Unsent
+from bot.delivery.rate_limit import CARD_SECONDS, JUST_NOW_SECONDS, RateLimiter
+from bot.delivery.retries import RetryPolicy
 from bot.delivery.sending import Lease, Sender, TooLateError
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
 from bot.services.common.files import FILE
@@ -28,8 +28,8 @@ from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.reasons import occasion
 from bot.tenant import TEAM
 from bot.text import tongues
-from bot.views.messages import drawn
-from storage.facts import Act, Parcel
+from bot.views.messages import render
+from storage.facts import Act, OutboxMessage
 from storage.store import Store
 
 log = structlog.get_logger(__name__)
@@ -56,8 +56,8 @@ class Delivery:
     uploads: Uploads = field(init=False)
     mail: Mail = field(init=False)
     _sender: Sender = field(init=False)
-    _unsent: Unsent = field(init=False)
-    _pace: Pace = field(init=False)
+    _unsent: RetryPolicy = field(init=False)
+    _pace: RateLimiter = field(init=False)
     _tasks: set[asyncio.Task[None]] = field(default_factory=set)
     _last: WeakValueDictionary[str, asyncio.Task[None]] = field(default_factory=WeakValueDictionary)
     _claiming: bool = False
@@ -70,8 +70,8 @@ class Delivery:
         self._sender = Sender(self.client, self.history)
         self.uploads = Uploads(self.store, self._sender)
         self.mail = Mail(self.store, self.clock)
-        self._unsent = Unsent(self.store, self.clock, self.gate)
-        self._pace = Pace(self.store, lambda: self._ending, many=self.gate.accounts is not None)
+        self._unsent = RetryPolicy(self.store, self.clock, self.gate)
+        self._pace = RateLimiter(self.store, lambda: self._ending, many=self.gate.accounts is not None)
 
     @property
     def under_way(self) -> bool:
@@ -108,7 +108,7 @@ class Delivery:
         elif not parcels:
             await self.store.wait_for_post(self._pace.idle_seconds())
 
-    async def _claim(self, room: int) -> list[Parcel]:
+    async def _claim(self, room: int) -> list[OutboxMessage]:
         self._claiming = True
         try:
             return await self.store.claim(room, None, LEASE_SECONDS)
@@ -131,7 +131,7 @@ class Delivery:
             task.cancel()
         await asyncio.gather(*left, return_exceptions=True)
 
-    async def _deliver(self, parcel: Parcel, until: float, earlier: asyncio.Task[None] | None = None) -> None:
+    async def _deliver(self, parcel: OutboxMessage, until: float, earlier: asyncio.Task[None] | None = None) -> None:
         """Nothing here ends a parcel but Slack's own word, or a fault of ours in drawing it."""
         TEAM.set(parcel.team)
         if earlier is not None:  # a clock that leaps ends the lease of a try that is still on its way
@@ -147,7 +147,7 @@ class Delivery:
         except Exception as error:  # noqa: BLE001  the database is away: the lease ends, and the parcel comes up again
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
 
-    async def _makes_way(self, parcel: Parcel) -> bool:
+    async def _makes_way(self, parcel: OutboxMessage) -> bool:
         """Whether it is to be drawn anew only later: Slack allows that less often than new messages."""
         if not parcel.sent_ts or not CHANNEL_PACE_SECONDS:
             return False
@@ -157,7 +157,7 @@ class Delivery:
             await self.store.postpone(parcel, self.clock.now() + timedelta(seconds=wait), "makes way", unsent=True)
         return wait > 0
 
-    async def _carry(self, parcel: Parcel, until: float) -> None:
+    async def _carry(self, parcel: OutboxMessage, until: float) -> None:
         pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and parcel.sent_ts else CHANNEL_PACE_SECONDS
         if parcel.kind in DOORS or parcel.kind == FILE:
             await self._through(parcel, pace, self._lease(parcel, until))
@@ -166,7 +166,7 @@ class Delivery:
             about, language = await facts_of(self.store, parcel)
             if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
                 about = await self._carried_over(parcel, about)
-            message = drawn(parcel.kind, about, parcel.data, tongues(language), again=bool(parcel.sent_ts))
+            message = render(parcel.kind, about, parcel.data, tongues(language), again=bool(parcel.sent_ts))
         except Exception as error:
             from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  what goes well never loads it
 
@@ -190,20 +190,20 @@ class Delivery:
             self._unsent.taken()
             await self.store.settle(parcel, channel, ts, self._rest(pace))
 
-    def _lease(self, parcel: Parcel, until: float) -> Lease:
+    def _lease(self, parcel: OutboxMessage, until: float) -> Lease:
         async def renew() -> bool:
             return await self.store.renew(parcel, self.clock.now(), LEASE_SECONDS)
 
         return Lease(until, LEASE_SECONDS / 2, renew)
 
-    async def _carried_over(self, parcel: Parcel, about: DigestBrief) -> DigestBrief:
+    async def _carried_over(self, parcel: OutboxMessage, about: DigestBrief) -> DigestBrief:
         """Too late for the day, or people sleep: what it would have told stands in the next digest, and not here."""
         if about.lines:
             query = digest_query(Act(team=parcel.team, person=parcel.to, request="", via="delivery"), parcel.data)
             await self.store.run(carry_over, CarryOver(act=query.act, day=query.day, first=query.first))
         return replace(about, lines=())
 
-    async def _through(self, parcel: Parcel, pace: float, lease: Lease) -> None:
+    async def _through(self, parcel: OutboxMessage, pace: float, lease: Lease) -> None:
         """No message that is drawn: somebody's way into a channel, or out of it; or a file."""
         where = ("", "")
         try:
@@ -232,7 +232,7 @@ class Delivery:
         self._pace.rest(pace)
         return self.clock.now() + timedelta(seconds=pace)
 
-    async def _kept_back(self, parcel: Parcel) -> bool:
+    async def _kept_back(self, parcel: OutboxMessage) -> bool:
         """Whether its reader wants to be sent less; it is settled then, and may stand in the next morning's message."""
         if parcel.sent_ts or parcel.to[0] in "CG" or WEIGHT.get(parcel.kind, Weight.ALWAYS) is Weight.ALWAYS:
             return False

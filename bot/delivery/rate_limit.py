@@ -27,7 +27,7 @@ LEAST_IDLE_SECONDS = 0.01
 
 
 @dataclass(slots=True)
-class Pace:
+class RateLimiter:
     """How fast one process sends. `ending`: whether it is to end, and waits for nothing more."""
 
     store: Store

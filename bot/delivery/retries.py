@@ -15,7 +15,7 @@ from bot.clock import Clock
 from bot.delivery.gate import Gate
 from bot.delivery.slack_answers import Meaning, code_of, meaning_of, never_left, seconds_to_wait, status_of
 from bot.services.bodies.channels import LATE, NOT_DRAWN, Undelivered, undelivered
-from storage.facts import Act, Parcel
+from storage.facts import Act, OutboxMessage
 from storage.store import Store
 
 log = structlog.get_logger(__name__)
@@ -32,7 +32,7 @@ LINGER_SECONDS = 30.0
 
 
 @dataclass(slots=True)
-class Unsent:
+class RetryPolicy:
     """Nothing here is lost but by Slack's own word, and then somebody is told."""
 
     store: Store
@@ -44,7 +44,7 @@ class Unsent:
         """Slack has taken a message: it is there, and takes ours."""
         self._taken_at = _now()
 
-    async def refused(self, parcel: Parcel, error: SlackApiError, pace: float) -> None:
+    async def refused(self, parcel: OutboxMessage, error: SlackApiError, pace: float) -> None:
         """Slack answered, and it was no. `pace`: seconds until the next message to the same recipient."""
         code = code_of(error)
         match meaning_of(error):
@@ -66,14 +66,14 @@ class Unsent:
             case _:
                 await self._give_up(parcel, code, secrets.token_hex(4))
 
-    async def no_answer(self, parcel: Parcel, error: Exception, pace: float) -> None:
+    async def no_answer(self, parcel: OutboxMessage, error: Exception, pace: float) -> None:
         """Slack was not reached, or nobody could make sense of what came back."""
         if never_left(error):
             await self._later(parcel, type(error).__name__, pace, unsent=True)
         else:
             await self._uncertain(parcel, type(error).__name__, pace)
 
-    async def _uncertain(self, parcel: Parcel, why: str, pace: float) -> None:
+    async def _uncertain(self, parcel: OutboxMessage, why: str, pace: float) -> None:
         """It may have been sent, or may be yet (`TimeoutError`). A reminder is not repeated; others are looked for.
 
         A reminder that stands before its reader is only drawn anew, as often as it takes.
@@ -84,7 +84,9 @@ class Unsent:
         else:
             await self._later(parcel, f"uncertain: {why}", pace, least=LINGER_SECONDS if why == "TimeoutError" else 0.0)
 
-    async def _later(self, parcel: Parcel, why: str, pace: float, *, least: float = 0.0, unsent: bool = False) -> None:
+    async def _later(
+        self, parcel: OutboxMessage, why: str, pace: float, *, least: float = 0.0, unsent: bool = False
+    ) -> None:
         """After a while that grows with each try; officers learn of what waits for long while others are taken."""
         late = parcel.attempts >= LATE_AFTER
         if late and self._taken_at is not None and _now() - self._taken_at < TAKES_OTHERS_SECONDS:
@@ -92,7 +94,7 @@ class Unsent:
         pause = min(2.0 ** min(parcel.attempts, 10), MOST_LATE_PAUSE_SECONDS if late else MOST_PAUSE_SECONDS)
         await self._postpone(parcel, max(pause, least), why, rest=pace, unsent=unsent)
 
-    async def faulty(self, parcel: Parcel, error: Exception) -> None:
+    async def faulty(self, parcel: OutboxMessage, error: Exception) -> None:
         """We cannot draw it, and the fault is ours: tried again a few times, then set aside under a number."""
         if parcel.attempts < FAULTY_TRIES:
             log.warning("parcel not drawn", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
@@ -100,13 +102,13 @@ class Unsent:
         else:
             await self._give_up(parcel, NOT_DRAWN, secrets.token_hex(4), error)
 
-    async def _give_up(self, parcel: Parcel, code: str, number: str, error: Exception | None = None) -> None:
+    async def _give_up(self, parcel: OutboxMessage, code: str, number: str, error: Exception | None = None) -> None:
         """Told first and then set aside: ended in between, it is told again, which adds nothing."""
         log.error("undeliverable", incident=number, kind=parcel.kind, parcel=parcel.id, error=code, exc_info=error)
         await self._tell(parcel, code, number)
         await self.store.bury(parcel, f"{code}: incident {number}")
 
-    async def _tell(self, parcel: Parcel, code: str, number: str) -> None:
+    async def _tell(self, parcel: OutboxMessage, code: str, number: str) -> None:
         """Officers learn of it, and members directly. A fault of ours in that must not keep the parcel going round."""
         about = {"kind": parcel.kind, "to": parcel.to, "body": parcel.body, "decision": parcel.decision}
         act = Act(team=parcel.team, person="", request="", via="delivery")
@@ -117,7 +119,7 @@ class Unsent:
             log.exception("nobody could be told", incident=number, kind=parcel.kind, parcel=parcel.id)
 
     async def _postpone(
-        self, parcel: Parcel, seconds: float, why: str, rest: float = 0.0, *, unsent: bool = False
+        self, parcel: OutboxMessage, seconds: float, why: str, rest: float = 0.0, *, unsent: bool = False
     ) -> None:
         """Try it later, and nothing to the same recipient for `rest` seconds. `unsent`: as for the store."""
         now = self.clock.now()

@@ -17,7 +17,7 @@ from bot.delivery.slack_answers import Meaning, code_of, may_pass, meaning_of
 from bot.tenant import TEAM
 from bot.views.components.blocks import Message
 from bot.views.components.shortened import shorter
-from storage.facts import Parcel
+from storage.facts import OutboxMessage
 
 log = structlog.get_logger(__name__)
 
@@ -66,7 +66,9 @@ class Sender:
     history: bool = True
     _direct: dict[str, str] = field(default_factory=dict)
 
-    async def send(self, parcel: Parcel, message: Message, why: Mapping[str, object], lease: Lease) -> tuple[str, str]:
+    async def send(
+        self, parcel: OutboxMessage, message: Message, why: Mapping[str, object], lease: Lease
+    ) -> tuple[str, str]:
         """Where the message now stands: its conversation and time stamp. `why` goes into its metadata.
 
         Raises TooLateError, and what Slack or the way to it raised: SlackApiError, or whatever the SDK makes of half an
@@ -100,7 +102,7 @@ class Sender:
             return False
         return True
 
-    async def _look(self, parcel: Parcel, lease: Lease) -> tuple[str, str] | None:
+    async def _look(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str] | None:
         """Our own message, if an earlier try went through after all; not the one that could not be redrawn."""
         if not self.history:
             return None
@@ -115,7 +117,9 @@ class Sender:
             return None
         return (channel, found) if found else None
 
-    async def among(self, parcel: Parcel, channel: str, lease: Lease, ours: Callable[[Mapping[str, Any]], bool]) -> str:
+    async def among(
+        self, parcel: OutboxMessage, channel: str, lease: Lease, ours: Callable[[Mapping[str, Any]], bool]
+    ) -> str:
         """The time stamp of our message; "" where it is not among those that came since it was first tried."""
         cursor = ""
         for number in range(1, MOST_PAGES + 1):
@@ -144,7 +148,7 @@ class Sender:
         return self._direct[whose]
 
 
-def _is_of(parcel: Parcel, message: Mapping[str, Any]) -> bool:
+def _is_of(parcel: OutboxMessage, message: Mapping[str, Any]) -> bool:
     """Whether a message is this parcel's, by its metadata; not the one that could not be redrawn."""
     payload: Mapping[str, Any] = (message.get("metadata") or {}).get("event_payload") or {}
     return payload.get("parcel") == parcel.id and message["ts"] != parcel.sent_ts

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from bot.delivery.files import MadeFile
     from bot.delivery.sending import Lease, Sender
     from bot.services.read_models.documents import DocumentBrief
-    from storage.facts import Parcel
+    from storage.facts import OutboxMessage
     from storage.store import Store
 
 log = structlog.get_logger(__name__)
@@ -64,7 +64,7 @@ class NotDrawnError(Exception):
 class Errand:
     """One message that is to bring files. `before`: what an earlier try has kept of it; `language`: its reader's."""
 
-    parcel: Parcel
+    parcel: OutboxMessage
     lease: Lease
     act: Act
     channel: str
@@ -82,7 +82,7 @@ class Uploads:
     _pen: asyncio.Lock = field(default_factory=asyncio.Lock)
     _barred_until: float = 0.0
 
-    async def carry(self, parcel: Parcel, lease: Lease) -> tuple[str, str]:
+    async def carry(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str]:
         """Where the message with the files stands; "" for its time stamp where nobody may look.
 
         Raises SeenLaterError, NotDrawnError, TooLateError, and what Slack or the way to it raised.
@@ -207,7 +207,7 @@ class Uploads:
         return await self.sender.send(errand.parcel, said, {}, errand.lease)
 
 
-def address(parcel: Parcel, secret: str, file: MadeFile) -> str:
+def address(parcel: OutboxMessage, secret: str, file: MadeFile) -> str:
     """Where a file is fetched from the program's own site."""
     about = parcel.key.split(":")[1]
     return PATH.format(

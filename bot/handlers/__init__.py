@@ -29,9 +29,9 @@ from bot.handlers.bodies import (
     written_terms,
 )
 from bot.handlers.core import interactions, slack_people
-from bot.handlers.core.context import Answer, Desk, Handler, as_slack_knows_it
+from bot.handlers.core.context import Answer, Handler, HandlerContext, as_slack_knows_it
 from bot.handlers.core.incidents import NotRecordedError, incident
-from bot.handlers.core.interactions import Payload, Tap
+from bot.handlers.core.interactions import Interaction, Payload
 from bot.handlers.core.naming import chosen, in_own_words
 from bot.handlers.core.reception import EVENT, Receive, Reception, unreadable
 from bot.handlers.decisions import casting, looking_up, opening, practising, proposing, ratifying, signing
@@ -134,11 +134,13 @@ ACTIONS, VIEWS, VERBS, EVENTS = (table(name) for name in ("ACTIONS", "VIEWS", "V
 ACTIONS["decision.chosen"] = chosen(VERBS)
 
 
-def reception(desk: Desk) -> Reception:
+def reception(desk: HandlerContext) -> Reception:
     """Whoever taps, sends a form or types a command is received here, and so is whatever happens."""
 
     def by(
-        read: Callable[[Payload, Payload], Tap], handlers: Mapping[str, Handler], otherwise: Handler | None = None
+        read: Callable[[Payload, Payload], Interaction],
+        handlers: Mapping[str, Handler],
+        otherwise: Handler | None = None,
     ) -> Receive:
         async def receive(request: AsyncBoltRequest) -> BoltResponse:
             try:
@@ -160,7 +162,7 @@ def reception(desk: Desk) -> Reception:
     )
 
 
-async def tapped(desk: Desk, body: Payload, received: Payload) -> BoltResponse:
+async def tapped(desk: HandlerContext, body: Payload, received: Payload) -> BoltResponse:
     """A button over HTTP, without Bolt's request and context: hundreds come at once when a vote opens."""
     try:
         tap = interactions.from_action(body, {**received, "team_id": extract_team_id(dict(body))})
@@ -175,7 +177,7 @@ async def tapped(desk: Desk, body: Payload, received: Payload) -> BoltResponse:
         return BoltResponse(status=500)
 
 
-async def _arrive(desk: Desk, tap: Tap, enterprise: str | None) -> None:
+async def _arrive(desk: HandlerContext, tap: Interaction, enterprise: str | None) -> None:
     TEAM.set(tap.act.team)
     if desk.accounts is not None:
         await desk.accounts.belongs(tap.act.team, enterprise or "")
@@ -192,7 +194,10 @@ async def _fault(error: Exception) -> None:
 
 
 async def _answer(
-    ack: AsyncAck, desk: Desk, tap: Tap, handler: Callable[[Desk, Tap], Awaitable[Answer]] | None
+    ack: AsyncAck,
+    desk: HandlerContext,
+    tap: Interaction,
+    handler: Callable[[HandlerContext, Interaction], Awaitable[Answer]] | None,
 ) -> BoltResponse:
     desk.begin()
     try:
@@ -210,7 +215,7 @@ async def _answer(
             return await ack(**as_slack_knows_it(tap, answer))
 
 
-async def _redraw_home(desk: Desk, tap: Tap) -> None:
+async def _redraw_home(desk: HandlerContext, tap: Interaction) -> None:
     """The act is answered already: what goes wrong now gets its number all the same."""
     try:
         await looking_up.redraw_home(desk, tap)

@@ -28,7 +28,7 @@ _WHY = {
 }
 
 
-class InstallDoor:
+class InstallRoutes:
     """The two pages, by Bolt's own flow."""
 
     def __init__(self, accounts: Accounts, client: AsyncWebClient, *, site: str, ident: str, secret: str) -> None:

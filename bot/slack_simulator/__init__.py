@@ -1,5 +1,5 @@
 """A workspace that stands for Slack, in which a body practises before it goes live."""
 
-from bot.slack_simulator.server import Rehearsal
+from bot.slack_simulator.server import SlackSimulator
 
-__all__ = ["Rehearsal"]
+__all__ = ["SlackSimulator"]

@@ -1,6 +1,6 @@
 """Bad days on purpose: what can go wrong between Slack and the bot, switched on call by call.
 
-Fair by default. A rule is a mapping, given to `Weather.add`, to `Rehearsal.weather.add`, or to `POST /desk/weather`:
+No fault is on by default. A rule is a mapping, given to `FaultInjector.add` or to `POST /desk/weather`:
 
     on        "call" (the bot calls Slack; the default), "delivery" (Slack delivers to the bot) or "form" (somebody
               sends off a form of the bot's)
@@ -156,7 +156,7 @@ def read_rule(number: int, raw: Any) -> Rule:
 
 
 @dataclass(slots=True)
-class Weather:
+class FaultInjector:
     """The rules in force. `strike` asks what happens to one call or delivery, and counts it as happened."""
 
     seed: int = 1

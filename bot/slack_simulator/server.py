@@ -15,7 +15,7 @@ from bot.slack_simulator.api import front_desk as api
 from bot.slack_simulator.api import respond, uploads
 from bot.slack_simulator.deliveries import Answer, Deliveries
 from bot.slack_simulator.errors import Json
-from bot.slack_simulator.fault_injection import Weather
+from bot.slack_simulator.fault_injection import FaultInjector
 from bot.slack_simulator.frontend.acts import Acts
 from bot.slack_simulator.frontend.clock import Clock
 from bot.slack_simulator.frontend.forms import Forms
@@ -23,8 +23,8 @@ from bot.slack_simulator.frontend.guide import Guide
 from bot.slack_simulator.frontend.hands import Hands
 from bot.slack_simulator.frontend.hub import Hub
 from bot.slack_simulator.frontend.player import Player
-from bot.slack_simulator.frontend.routes import Desk
-from bot.slack_simulator.frontend.timeline_routes import TimelineDesk
+from bot.slack_simulator.frontend.routes import FrontendRoutes
+from bot.slack_simulator.frontend.timeline_routes import TimelineRoutes
 from bot.slack_simulator.payloads import Payloads
 from bot.slack_simulator.signed import encode, sign
 from bot.slack_simulator.sockets import Sockets
@@ -40,7 +40,7 @@ MOST_BYTES = 1_048_576
 SIGNING_SECRET = "rehearsal-signing-secret"  # noqa: S105  # guards nothing but this rehearsal
 
 
-class Rehearsal(Hands):
+class SlackSimulator(Hands):
     """A workspace that stands for Slack. `await start()`, then `url`, `api_url`; `await stop()` at the end.
 
     `events_url` and `clock_url` can be set at any time, `signing_secret` before the start. With `events_url` None
@@ -76,7 +76,7 @@ class Rehearsal(Hands):
             passes=Passes(clock=clock, team=world.team_id),
             sockets=Sockets(clock=clock, app_id=world.app.id, life_seconds=socket_seconds),
             ledger=Ledger(clock=clock, shift=lambda: world.offset),
-            weather=Weather(),
+            weather=FaultInjector(),
             strict=strict,
         )
         self.hub = Hub(world)
@@ -110,7 +110,7 @@ class Rehearsal(Hands):
         return self.stage.ledger
 
     @property
-    def weather(self) -> Weather:
+    def weather(self) -> FaultInjector:
         return self.stage.weather
 
     @property
@@ -159,8 +159,8 @@ class Rehearsal(Hands):
                 web.post("/upload/{file}", partial(uploads.take, self.stage)),
                 web.get("/files/{file}/{name}", partial(uploads.give, self.stage)),
                 web.get("/link/", self.sockets.serve),
-                *Desk(self.stage, self.acts, self.forms, self.hub, self.clock).routes(),
-                *TimelineDesk(self.stage, self.player).routes(),
+                *FrontendRoutes(self.stage, self.acts, self.forms, self.hub, self.clock).routes(),
+                *TimelineRoutes(self.stage, self.player).routes(),
                 *self.guide.routes(),
             ]
         )

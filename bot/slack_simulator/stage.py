@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from bot.slack_simulator.fault_injection import Weather
+from bot.slack_simulator.fault_injection import FaultInjector
 from bot.slack_simulator.sockets import Sockets
 from bot.slack_simulator.workspace.files import SharedFile
 from bot.slack_simulator.workspace.ledger import Ledger
@@ -24,7 +24,7 @@ class Stage:
     passes: Passes
     sockets: Sockets
     ledger: Ledger
-    weather: Weather
+    weather: FaultInjector
     strict: bool = True
     url: str = ""
     files: dict[str, SharedFile] = field(default_factory=dict)

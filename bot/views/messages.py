@@ -53,10 +53,10 @@ def _about(draw: Callable[[DecisionBrief, Mapping[str, object], Words], Message 
 def _naming(draw: Render) -> Render:
     """A message that calls those who sit in the seats of its decision by their names."""
 
-    def render(brief: DecisionBrief | None, data: Mapping[str, object], words: Words) -> Message | None:
+    def render_about(brief: DecisionBrief | None, data: Mapping[str, object], words: Words) -> Message | None:
         return draw(brief, data, words if brief is None else words.naming(brief.held))
 
-    return render
+    return render_about
 
 
 WITHOUT_OUTLOOK = frozenset(
@@ -171,7 +171,7 @@ SPENT = dict.fromkeys(("reminder", "nudge", "card-direct", "proxy-reminder"), _a
 """What stands in the place of a message that was sent, once nothing more is asked of its reader."""
 
 
-def drawn(
+def render(
     kind: str,
     brief: DecisionBrief | MeetingBrief | Seated | DigestBrief | None,
     data: Mapping[str, object],

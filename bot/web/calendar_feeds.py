@@ -27,7 +27,7 @@ HEADERS = {
 }
 
 
-class FeedDoor:
+class FeedRoutes:
     """Answers GET and HEAD: 200 with the calendar, 304 where the caller has it already, and 404 for all else."""
 
     def __init__(self, store: Store) -> None:

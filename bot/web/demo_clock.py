@@ -33,7 +33,7 @@ class Carrier(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class ClockDoor:
+class ClockRoutes:
     """`GET`: now, and moments worth going to. `POST` {seconds} | {to} | {moment}: go there; time does its work.
 
     With {settle: true} the answer waits until everything that came due is done and sent; `settled` says whether it is.

@@ -24,7 +24,7 @@ WORDS = {
 
 
 @dataclass(frozen=True, slots=True)
-class FaultDoor:
+class FaultRoutes:
     """`GET`: what can be broken, and what is. `POST` {fault}: break this, and nothing else; "": nothing."""
 
     breaking: Breaking
@@ -46,6 +46,6 @@ class FaultDoor:
         return await self.look(request)
 
 
-def fault_door(store: Store) -> FaultDoor:
+def create_fault_routes(store: Store) -> FaultRoutes:
     """The door to the store's own database."""
-    return FaultDoor(Breaking(store._engine))  # noqa: SLF001 - a rehearsal breaks what nobody else may touch
+    return FaultRoutes(Breaking(store._engine))  # noqa: SLF001 - a rehearsal breaks what nobody else may touch

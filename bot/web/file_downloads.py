@@ -22,7 +22,7 @@ from storage.facts import Act
 
 if TYPE_CHECKING:
     from bot.delivery.files import MadeFile
-    from storage.facts import Parcel
+    from storage.facts import OutboxMessage
     from storage.store import Store
 
 OPEN = timedelta(hours=24)
@@ -31,7 +31,7 @@ _SECRET = re.compile(r"[A-Za-z0-9_-]{20,100}")
 _WHICH = re.compile(r"(en|cy)-([a-z]{3,8})")
 
 
-class FileDoor:
+class FileRoutes:
     """Answers GET and HEAD: 200 with the file as it now is, and 404 for all else, whatever the reason."""
 
     def __init__(self, store: Store) -> None:
@@ -67,7 +67,7 @@ class FileDoor:
         await issue(self._store, once, brief, file, act.person)
         return file
 
-    async def _opens(self, parcel: Parcel, secret: str) -> bool:
+    async def _opens(self, parcel: OutboxMessage, secret: str) -> bool:
         """Whether the secret is the one that was sent last, and its day is not over."""
         kept = parcel.data.get("opens")
         if not isinstance(kept, dict) or not compare_digest(str(kept["digest"]), digest_of(secret)):

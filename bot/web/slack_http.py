@@ -43,7 +43,7 @@ def unheard(transport: str, seconds: float, *, taken: bool) -> None:
     """Nobody counts."""
 
 
-class FrontDoor:
+class SlackRoutes:
     """Lets in what Slack signed and hands it, parsed, to Bolt, whose own check parses before it verifies."""
 
     def __init__(

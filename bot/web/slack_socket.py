@@ -111,7 +111,7 @@ class _Handler(AsyncSocketModeHandler):
 
 
 @dataclass(slots=True)
-class Line:
+class SocketConnection:
     """The app's line to Slack. `open`, then `close`."""
 
     app: AsyncApp

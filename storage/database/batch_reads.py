@@ -28,7 +28,7 @@ from sqlalchemy.sql.functions import FunctionElement
 from sqlalchemy.sql.operators import eq
 from sqlalchemy.sql.visitors import replacement_traverse
 
-from storage.database.connection import Driver, Link, Prepared
+from storage.database.connection import DbConnection, Driver, Prepared
 
 F = TypeVar("F")
 _Asked = tuple[object, ...]
@@ -84,7 +84,7 @@ class _OfMany:
     """The table of such things."""
 
 
-class ReadingLink(Link):
+class BatchReadConnection(DbConnection):
     """One transaction that writes nothing."""
 
     __slots__ = ("_alike", "_facts", "_found")

@@ -125,7 +125,7 @@ def _converters(of_each: Iterable[Converter | None]) -> tuple[tuple[int, Convert
     return tuple((place, convert) for place, convert in enumerate(of_each) if convert is not None)
 
 
-class Link:
+class DbConnection:
     """One connection inside one transaction. `posted` tells the store that somebody owes a message now."""
 
     __slots__ = ("dialect", "driver", "found", "hopeful", "known", "noted", "posted")

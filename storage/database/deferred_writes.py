@@ -12,7 +12,7 @@ from typing import Any
 import psycopg
 from sqlalchemy import Dialect
 
-from storage.database.connection import Cursor, Link, Place, Prepared
+from storage.database.connection import Cursor, DbConnection, Place, Prepared
 
 
 class _OneRow:
@@ -62,7 +62,7 @@ class Wire:
             return self._connection.execute(sql, values)
 
 
-class LateLink(Link):
+class DeferredWriteConnection(DbConnection):
     """One act's transaction, on a `Wire`. What `at_the_end` takes waits for the end."""
 
     __slots__ = ("_later", "_wire")

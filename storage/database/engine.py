@@ -9,10 +9,10 @@ from typing import Any, Protocol, TypeVar
 
 from sqlalchemy import Engine as Database
 
-from storage.database.connection import Link
+from storage.database.connection import DbConnection
 
 R = TypeVar("R")
-Work = Callable[[Link], R]
+Work = Callable[[DbConnection], R]
 STOP_WITHIN = 10
 """Seconds in which acts in flight are finished, or given up."""
 
@@ -34,10 +34,10 @@ class Engine(Protocol):
     async def read(self, work: Work[R]) -> R:
         """Run the work on what is committed, without keeping anybody waiting."""
 
-    def clock(self, link: Link) -> datetime:
+    def clock(self, link: DbConnection) -> datetime:
         """The time by the database's clock (UTC), asked now."""
 
-    def pace(self, link: Link) -> datetime:
+    def pace(self, link: DbConnection) -> datetime:
         """The same, but it never stands: messages wait by it, and nobody's rights hang on it."""
 
 

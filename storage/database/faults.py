@@ -12,7 +12,7 @@ from typing import Any
 import psycopg
 from sqlalchemy import event
 
-from storage.database.connection import Link
+from storage.database.connection import DbConnection
 from storage.database.engine import Engine
 from storage.database.sqlite import SqliteEngine
 
@@ -35,7 +35,7 @@ async def _struck(engine: Engine, strike: Callable[[Any, Any, Any], None]) -> As
 async def _connect_anew(engine: Engine) -> None:
     """SQLite's writer keeps its connection until that breaks."""
 
-    def close(link: Link) -> None:
+    def close(link: DbConnection) -> None:
         link.driver.close()  # type: ignore[attr-defined]  # sqlite3's own
 
     if isinstance(engine, SqliteEngine):

@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 
 from sqlalchemy import Dialect
 
-from storage.database.connection import Driver, Link, Place, Prepared
+from storage.database.connection import DbConnection, Driver, Place, Prepared
 
 F = TypeVar("F")
 _Later = tuple[Prepared, dict[str, Any]]
@@ -41,7 +41,7 @@ class Seen:
         return known
 
 
-class TogetherLink(Link):
+class GroupCommitConnection(DbConnection):
     """One transaction of several acts on a database where nobody else writes meanwhile.
 
     A query's rows are kept until a table that it reads is written; an act that is undone takes its traces with it.

@@ -8,21 +8,21 @@ from typing import Any
 
 from sqlalchemy import Dialect
 
-from storage.database.batch_reads import ReadingLink
+from storage.database.batch_reads import BatchReadConnection
 from storage.database.connection import Cursor, Prepared
-from storage.database.server_connection import ServerLine
+from storage.database.server_connection import ServerConnection
 
 
 class _NotedError(Exception):
     """The question will go with the others, and whoever asked it is not to wait."""
 
 
-class FarLink(ReadingLink):
+class PipelinedConnection(BatchReadConnection):
     """One transaction on PostgreSQL that writes nothing."""
 
     __slots__ = ("_line", "_sent", "_wanted")
 
-    def __init__(self, line: ServerLine, dialect: Dialect, known: dict[str, Any]) -> None:
+    def __init__(self, line: ServerConnection, dialect: Dialect, known: dict[str, Any]) -> None:
         super().__init__(line, dialect, known)
         self._line = line
         self._wanted: dict[tuple[object, ...], tuple[Prepared, dict[str, Any]]] | None = None

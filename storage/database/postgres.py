@@ -16,11 +16,11 @@ from psycopg import errors
 from sqlalchemy import PoolProxiedConnection, String, func, select
 
 from storage.columns import Instant
-from storage.database.connection import Link, Prepared
-from storage.database.deferred_writes import LateLink
+from storage.database.connection import DbConnection, Prepared
+from storage.database.deferred_writes import DeferredWriteConnection
 from storage.database.engine import STOP_WITHIN, R, Work
 from storage.database.failures import ForgetfulError, NotStoredError
-from storage.database.pipelined_reads import FarLink
+from storage.database.pipelined_reads import PipelinedConnection
 from storage.database.server_connection import READERS, THREADS, open_database
 
 ATTEMPTS, TRY_SECONDS = 8, 10.0
@@ -77,14 +77,14 @@ class PostgresEngine:
     async def read(self, work: Work[R]) -> R:
         return await _in_thread(self._readers, lambda: self._read(work))
 
-    def clock(self, link: Link) -> datetime:
+    def clock(self, link: DbConnection) -> datetime:
         """The server's clock at this very moment, not at the transaction's start."""
         row = link.row(_NOW)
         assert row is not None  # noqa: S101 - the server answers or fails
         moment: datetime = row[0]
         return moment.astimezone(UTC)
 
-    def pace(self, link: Link) -> datetime:
+    def pace(self, link: DbConnection) -> datetime:
         return self.clock(link)
 
     def _persist(self, work: Work[R], *, repeatable: bool) -> tuple[R, bool]:
@@ -108,7 +108,7 @@ class PostgresEngine:
     def _write(self, work: Work[R]) -> tuple[R, bool]:
         pooled = self.database.raw_connection()
         connection: Any = pooled.driver_connection
-        link = LateLink(connection, self.database.dialect, self._known)
+        link = DeferredWriteConnection(connection, self.database.dialect, self._known)
         try:
             value = work(link)
             link.finish()
@@ -126,7 +126,7 @@ class PostgresEngine:
             connection: Any = pooled.driver_connection
             try:
                 connection.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
-                found = work(FarLink(connection, self.database.dialect, self._known))
+                found = work(PipelinedConnection(connection, self.database.dialect, self._known))
                 connection.commit()  # after a rollback psycopg prepares every statement again
             except (psycopg.OperationalError, psycopg.InterfaceError) as error:
                 lost = self._drop_if_lost(pooled, error)

@@ -34,7 +34,7 @@ _CONNECT = {
 }
 
 
-class ServerLine(psycopg.Connection[Any]):
+class ServerConnection(psycopg.Connection[Any]):
     """Waits for the server, but not for ever; only a `patient` one does."""
 
     patient = False
@@ -85,8 +85,8 @@ def open_database(url: str) -> Database:
     )
 
     @event.listens_for(database, "do_connect")
-    def _connect(_dialect: Any, _record: Any, given: Any, named: Any) -> ServerLine:
-        line = ServerLine.connect(*given, **named)
+    def _connect(_dialect: Any, _record: Any, given: Any, named: Any) -> ServerConnection:
+        line = ServerConnection.connect(*given, **named)
         line.autocommit = True
         line.execute(
             sql.SQL("; ").join(sql.SQL("SET {} = {}").format(sql.Identifier(n), v) for n, v in SETTINGS.items())

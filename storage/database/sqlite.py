@@ -19,11 +19,11 @@ from typing import Any, NamedTuple
 from sqlalchemy import PoolProxiedConnection, bindparam, select, update
 
 from storage import tables as t
-from storage.database.batch_reads import ReadingLink
-from storage.database.connection import Link, Prepared
+from storage.database.batch_reads import BatchReadConnection
+from storage.database.connection import DbConnection, Prepared
 from storage.database.engine import STOP_WITHIN, R, Work, resolve
 from storage.database.failures import NotStoredError
-from storage.database.group_commit import Seen, TogetherLink
+from storage.database.group_commit import GroupCommitConnection, Seen
 from storage.database.journal import Journal
 from storage.database.sqlite_file import PATIENCE_MS, open_database
 
@@ -96,11 +96,11 @@ class SqliteEngine:
         assert self._readers is not None  # noqa: S101 - the store starts before it reads
         return await asyncio.get_running_loop().run_in_executor(self._readers, self._read, work)
 
-    def clock(self, link: Link) -> datetime:  # noqa: ARG002 - the other database asks its server
+    def clock(self, link: DbConnection) -> datetime:  # noqa: ARG002 - the other database asks its server
         """The host's clock, but never earlier than it was before, here or in the file."""
         return self._not_before(self.host())
 
-    def pace(self, link: Link) -> datetime:
+    def pace(self, link: DbConnection) -> datetime:
         """The host's clock; where that was set back it goes on at half its pace, until the host has caught up."""
         now, at = self.clock(link), time.monotonic()
         with self._clock_lock:
@@ -120,7 +120,7 @@ class SqliteEngine:
         try:
             connection.execute("PRAGMA query_only = ON")
             connection.execute("BEGIN")
-            return work(ReadingLink(connection, self.database.dialect, self._known))
+            return work(BatchReadConnection(connection, self.database.dialect, self._known))
         finally:
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
@@ -190,9 +190,9 @@ class SqliteEngine:
             finally:
                 connection.execute("PRAGMA busy_timeout = 0")
 
-    def _link(self, connection: Any) -> TogetherLink:
+    def _link(self, connection: Any) -> GroupCommitConnection:
         self._seen.hold(connection.execute("PRAGMA data_version").fetchone()[0])
-        link = TogetherLink(connection, self.database.dialect, self._known, self._seen)
+        link = GroupCommitConnection(connection, self.database.dialect, self._known, self._seen)
         stored = link.row(_STORED_CLOCK)
         if stored is not None and stored[0] is not None:
             self._not_before(stored[0])
@@ -202,7 +202,7 @@ class SqliteEngine:
     async def _on_disk(self, run: Callable[..., Any], *given: Any) -> None:
         await asyncio.get_running_loop().run_in_executor(self._disk, run, *given)
 
-    def _run_one(self, link: TogetherLink, connection: Any, job: _Job) -> _Ending:
+    def _run_one(self, link: GroupCommitConnection, connection: Any, job: _Job) -> _Ending:
         link.hopeful = False
         for attempt in range(_AGAIN):
             connection.execute("SAVEPOINT act")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from storage.facts.acting import LodgedProxy, Mandate, MandateKind, OfferState, ProxyVote
-from storage.facts.acts import Act, AuditEvent, Checkpoint, Parcel
+from storage.facts.acts import Act, AuditEvent, Checkpoint, OutboxMessage
 from storage.facts.bodies import Appointment, AppointmentState, Contact, Draft, DraftState, PlaceKind, Version
 from storage.facts.decisions import (
     Body,
@@ -75,7 +75,7 @@ __all__ = [
     "Nomination",
     "Notices",
     "OfferState",
-    "Parcel",
+    "OutboxMessage",
     "Person",
     "PersonKind",
     "PlaceKind",

@@ -26,7 +26,7 @@ class Act:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Parcel:
+class OutboxMessage:
     """One message that the outbox owes. `kind` names its view; what it says is rendered when it is sent."""
 
     team: str

@@ -13,10 +13,10 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Checkpoint
 from storage.proof.phrases import phrase
-from storage.queries.log import EVENTS, Logging
-from storage.queries.row_mapper import Shelf
+from storage.queries.log import EVENTS, AuditLogQueries
+from storage.queries.row_mapper import RowMapper
 
-CHECKPOINTS = Shelf(Checkpoint, t.Checkpoints, by="size")
+CHECKPOINTS = RowMapper(Checkpoint, t.Checkpoints, by="size")
 _c, _e = CHECKPOINTS.table.c, EVENTS.table.c
 _of_body = CHECKPOINTS.select().where(_c.body == bindparam("body"))
 _ALL = Prepared(_of_body.order_by(_c.size))
@@ -68,7 +68,7 @@ def root_of(peaks: Sequence[bytes]) -> bytes:
     return found
 
 
-class Checking(Logging):
+class CheckpointQueries(AuditLogQueries):
     """The part of a transaction that takes checkpoints of the logs."""
 
     def __init__(self, *given: Any, **named: Any) -> None:

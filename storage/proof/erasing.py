@@ -12,7 +12,7 @@ from sqlalchemy import Table, Text, and_, bindparam, delete, func, insert, selec
 
 from storage import tables as t
 from storage.database.connection import Prepared
-from storage.proof.showing import Showing
+from storage.proof.showing import LogExportQueries
 from storage.queries.outbox import AGAIN
 from storage.tables.base import METADATA
 
@@ -96,7 +96,7 @@ class Erased:
     places: int
 
 
-class Erasing(Showing):
+class ErasureQueries(LogExportQueries):
     """The part of a transaction that erases free text."""
 
     def erase(self, body: str, words: str, instead: str) -> Erased:

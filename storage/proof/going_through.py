@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from storage.facts import AuditEvent
-from storage.proof.checkpoints import Checking
+from storage.proof.checkpoints import CheckpointQueries
 
 NEAR = 50
 """Events of one decision with so few of others between them are read at once."""
@@ -17,7 +17,7 @@ NEAR = 50
 class GoingThrough:
     """`events`: how many went by."""
 
-    def __init__(self, tx: Checking, body: str) -> None:
+    def __init__(self, tx: CheckpointQueries, body: str) -> None:
         self._tx, self._body = tx, body
         self._places: dict[str, array[int]] = {}
         self.events = 0

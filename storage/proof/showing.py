@@ -9,7 +9,7 @@ from sqlalchemy import bindparam, literal_column, select
 from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import Prepared
-from storage.proof.checkpoints import Checking
+from storage.proof.checkpoints import CheckpointQueries
 from storage.queries.log import EVENTS
 
 AT_A_TIME = 2000
@@ -28,7 +28,7 @@ _KEPT = Prepared(
 _TERMS = Prepared(select(_terms.c.words).where(_terms.c.team == bindparam("team"), _terms.c.sha == bindparam("sha")))
 
 
-class Showing(Checking):
+class LogExportQueries(CheckpointQueries):
     """The part of a transaction that gives out a log as it was written, a piece at a time."""
 
     def written(self, body: str) -> Iterator[tuple[str, str | None, bytes]]:

@@ -22,16 +22,16 @@ from storage.facts.around_meetings import (
     ViewShared,
 )
 from storage.facts.meetings import Invitation
-from storage.queries.meetings import INVITATIONS, Gathering, of_meeting
+from storage.queries.meetings import INVITATIONS, MeetingQueries, of_meeting
 from storage.queries.outcomes import MEETINGS
-from storage.queries.row_mapper import Shelf
+from storage.queries.row_mapper import RowMapper
 
-MOVINGS, CHANGES = Shelf(Moving, t.Movings), Shelf(InvitationChange, t.InvitationChanges)
-PASSES, NIL_RETURNS = Shelf(Pass, t.Passes), Shelf(NothingDeclared, t.NilReturns)
-VIEWS, COPIES = Shelf(ViewShared, t.ViewsShared), Shelf(MinutesCopy, t.MinutesCopies)
-SENDINGS, CHAIRINGS = Shelf(Sending, t.Sendings), Shelf(Chairing, t.Chairings)
+MOVINGS, CHANGES = RowMapper(Moving, t.Movings), RowMapper(InvitationChange, t.InvitationChanges)
+PASSES, NIL_RETURNS = RowMapper(Pass, t.Passes), RowMapper(NothingDeclared, t.NilReturns)
+VIEWS, COPIES = RowMapper(ViewShared, t.ViewsShared), RowMapper(MinutesCopy, t.MinutesCopies)
+SENDINGS, CHAIRINGS = RowMapper(Sending, t.Sendings), RowMapper(Chairing, t.Chairings)
 _SENDINGS, _CHAIRINGS = of_meeting(SENDINGS, "number"), of_meeting(CHAIRINGS, "number")
-DENIALS = Shelf(Denial, t.Denials)
+DENIALS = RowMapper(Denial, t.Denials)
 _d = DENIALS.table.c
 _DENIALS = Prepared(DENIALS.select().where(_d.decision == bindparam("decision")).order_by(_d.number))
 _MOVINGS, _CHANGES = of_meeting(MOVINGS, "number"), of_meeting(CHANGES, "number")
@@ -44,7 +44,7 @@ _OF_GUEST = Prepared(
 )
 
 
-class AroundMeetings(Gathering):
+class MeetingDetailQueries(MeetingQueries):
     """The part of a transaction that knows what goes on around a meeting besides its agenda."""
 
     def move_meeting(self, meeting: str, held: datetime) -> None:

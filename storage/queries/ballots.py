@@ -10,10 +10,10 @@ from sqlalchemy import bindparam, text, union_all, update
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import CastBallotFact
-from storage.queries.decisions import Deciding
-from storage.queries.row_mapper import Shelf
+from storage.queries.decisions import DecisionQueries
+from storage.queries.row_mapper import RowMapper
 
-BALLOTS = Shelf(CastBallotFact, t.Ballots)
+BALLOTS = RowMapper(CastBallotFact, t.Ballots)
 _table = t.table_of(t.Ballots)
 
 _live = text("live")
@@ -44,7 +44,7 @@ def tapped(action_ts: str) -> tuple[int, int]:
     return int(seconds), int(fraction[:6].ljust(6, "0"))
 
 
-class Voting(Deciding):
+class BallotQueries(DecisionQueries):
     """The part of a transaction that knows ballots."""
 
     def __init__(self, *given: Any, **named: Any) -> None:

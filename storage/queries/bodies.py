@@ -21,14 +21,14 @@ from storage.facts.bodies import (
     HandoverState,
     Version,
 )
-from storage.queries.people import BODIES, PEOPLE, Peopled
-from storage.queries.row_mapper import Shelf
+from storage.queries.people import BODIES, PEOPLE, PeopleQueries
+from storage.queries.row_mapper import RowMapper
 
 DRAFTS, VERSIONS, APPOINTMENTS, CONTACTS = (
-    Shelf(Draft, t.Drafts),
-    Shelf(Version, t.Versions, by="body"),
-    Shelf(Appointment, t.Appointments),
-    Shelf(Contact, t.Contacts),
+    RowMapper(Draft, t.Drafts),
+    RowMapper(Version, t.Versions, by="body"),
+    RowMapper(Appointment, t.Appointments),
+    RowMapper(Contact, t.Contacts),
 )
 _d, _v, _a, _c = DRAFTS.table.c, VERSIONS.table.c, APPOINTMENTS.table.c, CONTACTS.table.c
 _seats, _attendances = t.table_of(t.Seats), t.table_of(t.Attendances)
@@ -43,13 +43,13 @@ _CONTACTS = Prepared(
     CONTACTS.select().where(_c.body == bindparam("body"), _c.ended_at.is_(None)).order_by(_c.entered_at, _c.id)
 )
 
-PARENTS, SENT = Shelf(ParentNamed, t.Parents), Shelf(SentUp, t.SentUps)
+PARENTS, SENT = RowMapper(ParentNamed, t.Parents), RowMapper(SentUp, t.SentUps)
 _p, _s = PARENTS.table.c, SENT.table.c
 _NAMED = Prepared(PARENTS.select().where(_p.body == bindparam("body")).order_by(_p.number))
 _SENT = Prepared(SENT.select().where(_s.body == bindparam("body")).order_by(_s.at, _s.id))
 _CAME = Prepared(SENT.select().where(_s.parent == bindparam("body")).order_by(_s.at, _s.id))
 
-HANDOVERS = Shelf(Handover, t.Handovers)
+HANDOVERS = RowMapper(Handover, t.Handovers)
 _h = HANDOVERS.table.c
 _WAITING = Prepared(
     HANDOVERS.select().where(_h.body == bindparam("body"), _h.state == HandoverState.ASKED).order_by(_h.asked_at, _h.id)
@@ -67,7 +67,7 @@ def _removal(table: Any, place: str) -> Prepared:
 _REMOVE_SEAT, _REMOVE_ATTENDEE = _removal(_seats, "seat"), _removal(_attendances, "attendee")
 
 
-class Founding(Peopled):
+class BodyQueries(PeopleQueries):
     """The part of a transaction that knows how bodies come to be and change."""
 
     def add_draft(self, draft: Draft) -> None:

@@ -12,8 +12,8 @@ from sqlalchemy import and_, bindparam, case, delete, func, literal_column, or_,
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.practices import Practice
-from storage.queries.log import EVENTS, Logging
-from storage.queries.row_mapper import Shelf
+from storage.queries.log import EVENTS, AuditLogQueries
+from storage.queries.row_mapper import RowMapper
 
 _events, _outbox = EVENTS.table.c, t.table_of(t.Outbox)
 _LAST = Prepared(
@@ -62,7 +62,7 @@ _STALE = Prepared(
 )
 
 
-PRACTICES = Shelf(Practice, t.Practices)
+PRACTICES = RowMapper(Practice, t.Practices)
 _p = PRACTICES.table.c
 _HELD_IN = Prepared(PRACTICES.select().where(_p.body == bindparam("body")))
 _HOLD = Prepared(PRACTICES.select().where(_p.id == bindparam("by")).with_for_update())
@@ -82,7 +82,7 @@ class ChannelNews:
     """What has been the matter with it since; "": nothing."""
 
 
-class Placing(Logging):
+class ChannelQueries(AuditLogQueries):
     """The part of a transaction that knows channels by their ids."""
 
     def channel_news(self, body: str) -> ChannelNews:

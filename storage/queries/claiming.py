@@ -7,8 +7,8 @@ from typing import Any
 
 from sqlalchemy import Select, and_, bindparam, case, exists, func, literal_column, or_, select, tuple_, update
 
-from storage.database.connection import Link, Prepared
-from storage.facts import Parcel
+from storage.database.connection import DbConnection, Prepared
+from storage.facts import OutboxMessage
 from storage.queries.outbox import PENDING, TABLE
 
 _NAMES = (
@@ -95,13 +95,13 @@ _OF_KEY = Prepared(
 )
 
 
-def parcel_of(link: Link, team: str, key: str) -> Parcel | None:
+def parcel_of(link: DbConnection, team: str, key: str) -> OutboxMessage | None:
     """The message that was owed under this key, whatever became of it."""
     row = link.row(_OF_KEY, team=team, key=key)
-    return None if row is None else Parcel(**{**dict(zip(_NAMES, row, strict=True)), "body": row[4] or ""})
+    return None if row is None else OutboxMessage(**{**dict(zip(_NAMES, row, strict=True)), "body": row[4] or ""})
 
 
-def claim(link: Link, *, limit: int, now: datetime, lease: timedelta) -> list[Parcel]:
+def claim(link: DbConnection, *, limit: int, now: datetime, lease: timedelta) -> list[OutboxMessage]:
     """Take the parcels that are ready, for as long as the lease: one a recipient, the oldest first.
 
     A reminder is marked as taken for good: it is sent at most once. One that stands is drawn anew as often as need be.
@@ -114,17 +114,17 @@ def claim(link: Link, *, limit: int, now: datetime, lease: timedelta) -> list[Pa
         row = dict(zip(_NAMES, said, strict=True))
         link.change(_TAKE, by_number=number, leased_until=now + lease, now=now)
         row |= {"body": row["body"] or "", "attempts": row["attempts"] + 1, "taken": row["taken"] + 1}
-        parcels.append(Parcel(**row))
+        parcels.append(OutboxMessage(**row))
     return parcels
 
 
-def backlog(link: Link, now: datetime) -> tuple[int, datetime | None]:
+def backlog(link: DbConnection, now: datetime) -> tuple[int, datetime | None]:
     """How many parcels are overdue, and since when the oldest is."""
     row = link.row(_BACKLOG, now=now)
     return (0, None) if row is None else (row[0], row[1])
 
 
-def coming(link: Link, now: datetime) -> datetime | None:
+def coming(link: DbConnection, now: datetime) -> datetime | None:
     """When the next parcel that waits for its time is ready; None where none waits."""
     row = link.row(_NEXT, now=now)
     return None if row is None else row[0]

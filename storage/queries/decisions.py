@@ -16,10 +16,10 @@ from storage.database.batch_reads import among, listed
 from storage.database.connection import Prepared
 from storage.database.newest import newest
 from storage.facts import Decision, DecisionState, Elector
-from storage.queries.people import Peopled
-from storage.queries.row_mapper import Shelf
+from storage.queries.people import PeopleQueries
+from storage.queries.row_mapper import RowMapper
 
-DECISIONS = Shelf(Decision, t.Decisions)
+DECISIONS = RowMapper(Decision, t.Decisions)
 _table, _electors, _counters = map(t.table_of, (t.Decisions, t.Electors, t.Counters))
 
 _BY_REF = Prepared(DECISIONS.select().where(_table.c.ref == bindparam("ref")))
@@ -91,7 +91,7 @@ def _ids(translated: Mapping[str, Mapping[str, str]] | None) -> list[str]:
     return [one for by in (translated or {}).values() for one in by.values()]
 
 
-class Deciding(Peopled):
+class DecisionQueries(PeopleQueries):
     """The part of a transaction that knows decisions."""
 
     def __init__(self, *given: Any, **named: Any) -> None:

@@ -10,11 +10,11 @@ from sqlalchemy import bindparam, or_, select
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.digests import Reminder, Shown, Standing, ToldLine
-from storage.queries.next_check import Looking
-from storage.queries.row_mapper import Shelf
+from storage.queries.next_check import NextCheckQueries
+from storage.queries.row_mapper import RowMapper
 from storage.tables.digests import Reminders, ToldLines
 
-REMINDERS, LINES = Shelf(Reminder, Reminders, by="number"), Shelf(ToldLine, ToldLines, by="number")
+REMINDERS, LINES = RowMapper(Reminder, Reminders, by="number"), RowMapper(ToldLine, ToldLines, by="number")
 _given = tuple(name for name in LINES.names if name != "number")
 _r, _l, _outbox = REMINDERS.table.c, LINES.table.c, t.table_of(t.Outbox).c
 
@@ -67,7 +67,7 @@ _STANDING = Prepared(
 _POSTED = Prepared(select(_outbox.ready_at).where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key")))
 
 
-class Digesting(Looking):
+class DigestQueries(NextCheckQueries):
     """The part of a transaction that knows reminders, and what digests said."""
 
     def enter_reminder(self, reminder: Reminder) -> bool:

@@ -14,13 +14,13 @@ from storage.facts.meetings import ActionPoint, Sitting
 from storage.facts.petitions import Backing, Petition
 from storage.queries.meetings import ACTIONS, SITTINGS
 from storage.queries.outcomes import MEETINGS
-from storage.queries.row_mapper import Shelf
-from storage.queries.scope import Scope
+from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import TransactionScope
 from storage.tables.duties import DutiesDone
 from storage.tables.matters import Marks, SubGroups
 from storage.tables.petitions import Backings, Petitions
 
-DONE = Shelf(DutyDone, DutiesDone)
+DONE = RowMapper(DutyDone, DutiesDone)
 _d, _s = DONE.table.c, SITTINGS.table.c
 _STANDING = Prepared(
     DONE.select()
@@ -34,7 +34,7 @@ _a = ACTIONS.table.c
 _OPEN_ACTIONS = Prepared(
     ACTIONS.select().where(_a.body == bindparam("body"), _a.done_at.is_(None)).order_by(_a.due, _a.id)
 )
-MARKS, GROUPS = Shelf(Marked, Marks), Shelf(SubGroup, SubGroups)
+MARKS, GROUPS = RowMapper(Marked, Marks), RowMapper(SubGroup, SubGroups)
 _m, _g = MARKS.table.c, GROUPS.table.c
 _OPEN_MARKS = Prepared(
     MARKS.select().where(_m.body == bindparam("body"), _m.closed_at.is_(None)).order_by(_m.at, _m.id)
@@ -47,7 +47,7 @@ _earlier = select(MEETINGS.table.c.id).where(
 )
 _SITTINGS = Prepared(SITTINGS.select().where(_s.body == bindparam("body"), ~_earlier.exists()))
 
-PETITIONS, BACKINGS = Shelf(Petition, Petitions), Shelf(Backing, Backings)
+PETITIONS, BACKINGS = RowMapper(Petition, Petitions), RowMapper(Backing, Backings)
 _pt, _bk = PETITIONS.table.c, BACKINGS.table.c
 _ASKED = Prepared(
     PETITIONS.select()
@@ -57,7 +57,7 @@ _ASKED = Prepared(
 _BACKINGS = Prepared(BACKINGS.select().where(_bk.petition == bindparam("petition")).order_by(_bk.at, _bk.id))
 
 
-class Dutiful(Scope):
+class DutyQueries(TransactionScope):
     """The part of a transaction that knows what was said of duties."""
 
     def add_duty_done(self, done: DutyDone) -> None:
@@ -113,7 +113,7 @@ class Dutiful(Scope):
         GROUPS.update(self._link, self.team, group, changes)
 
 
-class Petitioning(Scope):
+class PetitionQueries(TransactionScope):
     """The part of a transaction that knows what members ask for together."""
 
     def add_petition(self, petition: Petition) -> None:

@@ -9,24 +9,24 @@ from typing import Any
 from sqlalchemy import bindparam, select
 
 from storage import tables as t
-from storage.database.connection import Link, Prepared
-from storage.facts import Consent, Parcel
+from storage.database.connection import DbConnection, Prepared
+from storage.facts import Consent, OutboxMessage
 from storage.facts.feeds import Feed
 from storage.facts.issued import Issued, Letterhead
 from storage.facts.outcomes import Meeting
 from storage.queries import outbox
-from storage.queries.around_meetings import MOVINGS, AroundMeetings
+from storage.queries.around_meetings import MOVINGS, MeetingDetailQueries
 from storage.queries.claiming import parcel_of
 from storage.queries.meetings import AGREEMENTS
-from storage.queries.outcomes import MEETINGS, Following
-from storage.queries.row_mapper import Shelf
+from storage.queries.outcomes import MEETINGS, OutcomeQueries
+from storage.queries.row_mapper import RowMapper
 
-FEEDS = Shelf(Feed, t.Feeds)
+FEEDS = RowMapper(Feed, t.Feeds)
 _f = FEEDS.table.c
 _ALIVE = Prepared(
     FEEDS.select().where(_f.person == bindparam("person"), _f.ended_at.is_(None)).order_by(_f.made_at, _f.id)
 )
-ISSUED = Shelf(Issued, t.IssuedFiles)
+ISSUED = RowMapper(Issued, t.IssuedFiles)
 _i = ISSUED.table.c
 _ISSUED = Prepared(
     ISSUED.select()
@@ -36,13 +36,13 @@ _ISSUED = Prepared(
 _TREES = Prepared(
     select(_i.tree).distinct().where(_i.team == bindparam("team"), _i.body == bindparam("body")).order_by(_i.tree)
 )
-LETTERHEADS = Shelf(Letterhead, t.Letterheads)
+LETTERHEADS = RowMapper(Letterhead, t.Letterheads)
 _l = LETTERHEADS.table.c
 _LETTERHEAD = Prepared(LETTERHEADS.select().where(_l.body == bindparam("body"), _l.ended_at.is_(None)))
 _m = MEETINGS.table.c
 
 
-def _of_body(shelf: Shelf[Any]) -> Prepared:
+def _of_body(shelf: RowMapper[Any]) -> Prepared:
     """A query for what belongs to any meeting of a body."""
     c = shelf.table.c
     return Prepared(
@@ -58,12 +58,12 @@ _OWED = Prepared(
 _ANY = Prepared(select(*FEEDS.columns).where(_f.id == bindparam("feed")))
 
 
-def feed_of(link: Link, feed: str) -> Feed | None:
+def feed_of(link: DbConnection, feed: str) -> Feed | None:
     """The address of this id in whichever workspace, whether or not it still leads somewhere."""
     return FEEDS.one(link, _ANY, feed=feed)
 
 
-class Publishing(AroundMeetings):
+class FeedQueries(MeetingDetailQueries):
     """The part of a transaction that knows the private addresses of calendars, and the files that went out."""
 
     def add_feed(self, feed: Feed) -> None:
@@ -99,7 +99,7 @@ class Publishing(AroundMeetings):
         """From now on it is used no more; its file is not kept either."""
         LETTERHEADS.update(self._link, self.team, ident, {"ended_at": at, "data": b""})
 
-    def keep_with(self, parcel: Parcel, data: Mapping[str, object]) -> bool:
+    def keep_with(self, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
         """Keep with a message what its next try has to know. False: it is no longer ours to send."""
         return outbox.keep(self._link, parcel, data)
 
@@ -107,13 +107,13 @@ class Publishing(AroundMeetings):
         """Whether the message under this key is still to be sent."""
         return self._link.row(_OWED, team=self.team, key=key) is not None
 
-    def parcel(self, key: str) -> Parcel | None:
+    def parcel(self, key: str) -> OutboxMessage | None:
         """The message that was owed under this key, sent or not."""
         return parcel_of(self._link, self.team, key)
 
     def meetings_ever(self, body: str, after: datetime | None = None) -> tuple[Meeting, ...]:
         """The body's meetings, those stood down too; or those held after a moment. The earliest first."""
-        return Following.meetings(self, body, after)
+        return OutcomeQueries.meetings(self, body, after)
 
     def rescheduled(self, body: str) -> tuple[datetime, ...]:
         """When meetings of the body were moved or stood down: what is due around others may move with them."""

@@ -11,7 +11,7 @@ from sqlalchemy import bindparam, delete, insert, select
 
 from bot.rules.facts.findings import Refusal
 from storage import tables as t
-from storage.database.connection import Link, Prepared
+from storage.database.connection import DbConnection, Prepared
 from storage.facts import Act
 
 C = TypeVar("C")
@@ -54,7 +54,7 @@ def answerable(cls: type[C]) -> type[C]:
 answerable(Refusal)
 
 
-def recall(link: Link, act: Act) -> Answered | None:
+def recall(link: DbConnection, act: Act) -> Answered | None:
     """The answer that this request got in this workspace, if it came before."""
     if not act.request:
         return None
@@ -66,12 +66,12 @@ def recall(link: Link, act: Act) -> Answered | None:
     return Answered(value, recorded=name not in IN_THE_WAY)
 
 
-def forget(link: Link, act: Act) -> None:
+def forget(link: DbConnection, act: Act) -> None:
     """Take this request for a new one."""
     link.change(_FORGET, by_team=act.team, by_request=act.request)
 
 
-def keep(link: Link, act: Act, answer: Any) -> None:
+def keep(link: DbConnection, act: Act, answer: Any) -> None:
     """Keep the answer to this request. TypeError: its class is not `answerable`."""
     if not act.request:
         return

@@ -12,14 +12,14 @@ from bot.rules.terms.interests import Confirms
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.interests import Confirmation, Interest, InterestEnd, ItemConflict, Round
-from storage.queries.log import Logging
-from storage.queries.row_mapper import Shelf
+from storage.queries.log import AuditLogQueries
+from storage.queries.row_mapper import RowMapper
 
 INTERESTS, ROUNDS, CONFIRMATIONS, ITEM_CONFLICTS = (
-    Shelf(Interest, t.Interests),
-    Shelf(Round, t.Rounds),
-    Shelf(Confirmation, t.Confirmations),
-    Shelf(ItemConflict, t.ItemConflicts),
+    RowMapper(Interest, t.Interests),
+    RowMapper(Round, t.Rounds),
+    RowMapper(Confirmation, t.Confirmations),
+    RowMapper(ItemConflict, t.ItemConflicts),
 )
 ADOPTED = "setup:body:adopted"
 _i, _r, _c = INTERESTS.table.c, ROUNDS.table.c, CONFIRMATIONS.table.c
@@ -93,7 +93,7 @@ _FIRST = Prepared(
 )
 
 
-class Declaring(Logging):
+class InterestQueries(AuditLogQueries):
     """The part of a transaction that knows standing interests and yearly confirmations."""
 
     def add_interest(self, interest: Interest) -> None:

@@ -15,16 +15,16 @@ from sqlalchemy import bindparam, insert, select, update
 
 from storage import tables as t
 from storage.canonical import encode, moment, plain
-from storage.database.connection import Link, Prepared
+from storage.database.connection import DbConnection, Prepared
 from storage.database.failures import FrozenError
 from storage.facts import AuditEvent
 from storage.queries.audit import VERSION, genesis, leaf_hash
-from storage.queries.outcomes import Following
-from storage.queries.row_mapper import Shelf
+from storage.queries.outcomes import OutcomeQueries
+from storage.queries.row_mapper import RowMapper
 
 REFUSED = ":refused"
 """How the type of an event ends that tells of a refusal."""
-EVENTS = Shelf(AuditEvent, t.Events, by="seq")
+EVENTS = RowMapper(AuditEvent, t.Events, by="seq")
 _events, _heads, _texts, _instance = map(t.table_of, (t.Events, t.Heads, t.Texts, t.Instance))
 
 _of_log = (_heads.c.team == bindparam("team"), _heads.c.origin == bindparam("origin"))
@@ -95,7 +95,7 @@ def _app_version() -> str:
     return version("quorate")
 
 
-def installation(link: Link) -> str:
+def installation(link: DbConnection) -> str:
     """The name under which this database's logs are known (a UUID)."""
     if "installation" not in link.known:
         row = link.row(_INSTALLATION)
@@ -105,7 +105,7 @@ def installation(link: Link) -> str:
     return str(link.known["installation"])
 
 
-class Logging(Following):
+class AuditLogQueries(OutcomeQueries):
     """The part of a transaction that writes and reads the audit log."""
 
     def __init__(self, *given: Any, **named: Any) -> None:

@@ -11,10 +11,10 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.acting import Mandate, MandateKind, ProxyVote
 from storage.queries.ballots import tapped
-from storage.queries.offers import Offering
-from storage.queries.row_mapper import Shelf
+from storage.queries.offers import OfferQueries
+from storage.queries.row_mapper import RowMapper
 
-MANDATES, PROXY_VOTES = Shelf(Mandate, t.Mandates), Shelf(ProxyVote, t.ProxyVotes)
+MANDATES, PROXY_VOTES = RowMapper(Mandate, t.Mandates), RowMapper(ProxyVote, t.ProxyVotes)
 _m, _v, _bodies = MANDATES.table.c, PROXY_VOTES.table.c, t.table_of(t.Bodies)
 
 _alive = text("state IN ('offered', 'accepted')")
@@ -38,7 +38,7 @@ _END = Prepared(
 )
 
 
-class Mandating(Offering):
+class MandateQueries(OfferQueries):
     """The part of a transaction that knows mandates and the votes of free proxies."""
 
     def lock_mandates(self, body: str) -> None:

@@ -13,18 +13,18 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import ActionPoint, AgendaItem, Agreement, Correction, Invitation, Meeting, Presence, Sitting, Tabled
 from storage.facts.meetings import PresenceState
-from storage.queries.outcomes import MEETINGS, Following
-from storage.queries.row_mapper import Shelf
+from storage.queries.outcomes import MEETINGS, OutcomeQueries
+from storage.queries.row_mapper import RowMapper
 
-SITTINGS = Shelf(Sitting, t.Sittings, by="meeting")
-ITEMS = Shelf(AgendaItem, t.AgendaItems)
-AGREEMENTS, PRESENCES = Shelf(Agreement, t.Agreements), Shelf(Presence, t.Presences)
-INVITATIONS = Shelf(Invitation, t.Invitations)
-TABLED = Shelf(Tabled, t.TabledDecisions, by="decision")
-ACTIONS, CORRECTIONS = Shelf(ActionPoint, t.ActionPoints), Shelf(Correction, t.Corrections)
+SITTINGS = RowMapper(Sitting, t.Sittings, by="meeting")
+ITEMS = RowMapper(AgendaItem, t.AgendaItems)
+AGREEMENTS, PRESENCES = RowMapper(Agreement, t.Agreements), RowMapper(Presence, t.Presences)
+INVITATIONS = RowMapper(Invitation, t.Invitations)
+TABLED = RowMapper(Tabled, t.TabledDecisions, by="decision")
+ACTIONS, CORRECTIONS = RowMapper(ActionPoint, t.ActionPoints), RowMapper(Correction, t.Corrections)
 
 
-def of_meeting(shelf: Shelf[Any], *order: str) -> Prepared:
+def of_meeting(shelf: RowMapper[Any], *order: str) -> Prepared:
     """A query for what belongs to one meeting (bind `meeting`), in an order."""
     columns = shelf.table.c
     chosen = shelf.select().where(columns.meeting == bindparam("meeting"))
@@ -55,7 +55,7 @@ _SITTINGS_AT_HAND = Prepared(SITTINGS.select().join(MEETINGS.table, _its).where(
 _LOCK = Prepared(MEETINGS.select().where(MEETINGS.table.c.id == bindparam("by")).with_for_update())
 
 
-class Gathering(Following):
+class MeetingQueries(OutcomeQueries):
     """The part of a transaction that knows what happens before, at and after a meeting."""
 
     def meetings(self, body: str, after: datetime | None = None) -> tuple[Meeting, ...]:

@@ -8,8 +8,8 @@ from typing import Any
 from sqlalchemy import bindparam, func, or_, select, text, update
 
 from storage import tables as t
-from storage.database.connection import Link, Prepared
-from storage.queries.log import Logging
+from storage.database.connection import DbConnection, Prepared
+from storage.queries.log import AuditLogQueries
 
 _heads = t.table_of(t.Heads)
 _WHICH = (_heads.c.team, _heads.c.body)
@@ -48,7 +48,7 @@ FARTHEST = timedelta(hours=25)
 """No body is left alone for longer. What was planned for later was planned by a clock that has been set back since."""
 
 
-def to_look_at(link: Link, now: datetime, *, rest: timedelta, most: int) -> list[tuple[str, str]]:
+def to_look_at(link: DbConnection, now: datetime, *, rest: timedelta, most: int) -> list[tuple[str, str]]:
     """`(team, body)` of the bodies that want a look now, each once, what is planned first; three indexes answer it.
 
     A body whose log has gone on is looked at again only after `rest`.
@@ -61,13 +61,13 @@ def to_look_at(link: Link, now: datetime, *, rest: timedelta, most: int) -> list
     return list(dict.fromkeys((team, body) for team, body in found))
 
 
-def next_look(link: Link, now: datetime) -> datetime | None:
+def next_look(link: DbConnection, now: datetime) -> datetime | None:
     """When the next look at a body is planned; None: none is."""
     row = link.row(_NEXT, now=now)
     return None if row is None else row[0]
 
 
-class Looking(Logging):
+class NextCheckQueries(AuditLogQueries):
     """The part of a transaction that knows when a body was looked at."""
 
     def last_look(self, body: str) -> tuple[int, datetime | None] | None:

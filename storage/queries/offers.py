@@ -10,14 +10,14 @@ from bot.rules.facts.record import Ruling
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Conflict, Decision, LodgedProxy, Nomination, OfferState
-from storage.queries.ballots import BALLOTS, Voting
+from storage.queries.ballots import BALLOTS, BallotQueries
 from storage.queries.decisions import DECISIONS
-from storage.queries.row_mapper import Shelf
+from storage.queries.row_mapper import RowMapper
 
 CONFLICTS, NOMINATIONS, PROXIES = (
-    Shelf(Conflict, t.Conflicts),
-    Shelf(Nomination, t.Nominations),
-    Shelf(LodgedProxy, t.Proxies),
+    RowMapper(Conflict, t.Conflicts),
+    RowMapper(Nomination, t.Nominations),
+    RowMapper(LodgedProxy, t.Proxies),
 )
 _mandates, _actions = t.table_of(t.Mandates), t.table_of(t.ActionPoints)
 _c, _n, _p = CONFLICTS.table.c, NOMINATIONS.table.c, PROXIES.table.c
@@ -76,7 +76,7 @@ _BODIES_ASKING = Prepared(
 )
 
 
-class Offering(Voting):
+class OfferQueries(BallotQueries):
     """The part of a transaction that knows conflicts, nominations and proxies; all in the order in which they came."""
 
     def add_conflict(self, conflict: Conflict) -> None:

@@ -9,8 +9,8 @@ from typing import Any
 from sqlalchemy import Table, and_, bindparam, case, literal_column, or_, select, text, update
 
 from storage import tables as t
-from storage.database.connection import Link, Prepared
-from storage.facts import Parcel
+from storage.database.connection import DbConnection, Prepared
+from storage.facts import OutboxMessage
 from storage.tables.ledger import ASKING
 
 TABLE: Table = t.table_of(t.Outbox)
@@ -144,7 +144,7 @@ _PLACE = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, 
 _LEAVE = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
 
 
-def redraw(link: Link, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:
+def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:
     """Owe anew what was sent, or is on its way: under this key, or what asks for something about this decision.
 
     `to`: of one person. What was not taken up yet is drawn when its turn comes, as things then stand.
@@ -158,12 +158,12 @@ def redraw(link: Link, team: str, now: datetime, *, decision: str = "", to: str 
     link.posted = True
 
 
-def give_up_place(link: Link, team: str, decision: str, to: str, ts: str) -> bool:
+def give_up_place(link: DbConnection, team: str, decision: str, to: str, ts: str) -> bool:
     """Whether a message that asked somebody for something about a decision stood there; another now takes its place."""
     return link.change(_GIVE_UP, by_team=team, by_decision=decision, by_to=to, by_ts=ts) == 1
 
 
-def leave_place(link: Link, team: str, key: str) -> tuple[str, str] | None:
+def leave_place(link: DbConnection, team: str, key: str) -> tuple[str, str] | None:
     """Where the message under this key stands, which leaves its place to another; None: it stands nowhere."""
     place = link.row(_PLACE, by_team=team, by_key=key)
     if place is not None:
@@ -171,7 +171,7 @@ def leave_place(link: Link, team: str, key: str) -> tuple[str, str] | None:
     return None if place is None else (place[0], place[1])
 
 
-def put(link: Link, posted: Mapping[str, Any], *, share: bool, place: tuple[str, str] | None = None) -> None:
+def put(link: DbConnection, posted: Mapping[str, Any], *, share: bool, place: tuple[str, str] | None = None) -> None:
     """Owe one message. The same key again: nothing, or with `share` the message is owed anew.
 
     `place`: the conversation and time stamp of the message in whose place it is to stand.
@@ -185,7 +185,9 @@ def put(link: Link, posted: Mapping[str, Any], *, share: bool, place: tuple[str,
     link.posted = True
 
 
-def settle(link: Link, parcel: Parcel, sent_channel: str, sent_ts: str, rest_until: datetime | None = None) -> bool:
+def settle(
+    link: DbConnection, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
+) -> bool:
     """It was sent. If it was asked for again meanwhile it stays owed. False: the lease was lost to somebody else.
 
     Until `rest_until` no program is handed anything more for the same recipient.
@@ -195,8 +197,8 @@ def settle(link: Link, parcel: Parcel, sent_channel: str, sent_ts: str, rest_unt
 
 
 def postpone(
-    link: Link,
-    parcel: Parcel,
+    link: DbConnection,
+    parcel: OutboxMessage,
     until: datetime,
     why: str,
     rest_until: datetime | None = None,
@@ -210,20 +212,20 @@ def postpone(
     return link.change(_POSTPONE, **given) == 1
 
 
-def bury(link: Link, parcel: Parcel, why: str) -> bool:
+def bury(link: DbConnection, parcel: OutboxMessage, why: str) -> bool:
     """It can never be sent. Asked for again meanwhile it stays owed, but for a reminder. False: as for `settle`."""
     return link.change(_BURY, **_claimed(parcel), why=why, by_version=parcel.version) == 1
 
 
-def renew(link: Link, parcel: Parcel, until: datetime) -> bool:
+def renew(link: DbConnection, parcel: OutboxMessage, until: datetime) -> bool:
     """It is still being sent. False: as for `settle`."""
     return link.change(_RENEW, **_claimed(parcel), until=until) == 1
 
 
-def keep(link: Link, parcel: Parcel, data: Mapping[str, object]) -> bool:
+def keep(link: DbConnection, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
     """What the next try has to know of this one. False: as for `settle`."""
     return link.change(_KEEP, **_claimed(parcel), data=data) == 1
 
 
-def _claimed(parcel: Parcel) -> dict[str, Any]:
+def _claimed(parcel: OutboxMessage) -> dict[str, Any]:
     return {"by_team": parcel.team, "by_key": parcel.key, "by_taken": parcel.taken}

@@ -10,12 +10,12 @@ from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Meeting, Ratification, Signature
 from storage.facts.earlier import EarlierDecision
-from storage.queries.mandates import Mandating
-from storage.queries.row_mapper import Shelf
+from storage.queries.mandates import MandateQueries
+from storage.queries.row_mapper import RowMapper
 
-SIGNATURES = Shelf(Signature, t.Signatures, by="decision")
-MEETINGS = Shelf(Meeting, t.Meetings)
-RATIFICATIONS = Shelf(Ratification, t.Ratifications, by="decision")
+SIGNATURES = RowMapper(Signature, t.Signatures, by="decision")
+MEETINGS = RowMapper(Meeting, t.Meetings)
+RATIFICATIONS = RowMapper(Ratification, t.Ratifications, by="decision")
 _s, _m, _r = SIGNATURES.table.c, MEETINGS.table.c, RATIFICATIONS.table.c
 
 _SIGNATURE = Prepared(SIGNATURES.select().where(_s.decision == bindparam("decision")).order_by(_s.number.desc()))
@@ -28,7 +28,7 @@ _of_body = MEETINGS.select().where(*_since_adopted).order_by(_m.held_at, _m.id)
 _MEETINGS = Prepared(_of_body)
 _MEETINGS_AFTER = Prepared(_of_body.where(_m.held_at > bindparam("after")))
 
-DECIDED = Shelf(EarlierDecision, t.EarlierDecisions)
+DECIDED = RowMapper(EarlierDecision, t.EarlierDecisions)
 _d = DECIDED.table.c
 _DECIDED = Prepared(DECIDED.select().where(_d.body == bindparam("body")).order_by(_d.decided_on.desc(), _d.id))
 _EARLIER = Prepared(
@@ -47,7 +47,7 @@ _MARKS = Prepared(
 )
 
 
-class Following(Mandating):
+class OutcomeQueries(MandateQueries):
     """The part of a transaction that knows signatures, meetings and ratifications."""
 
     def add_signature(self, signature: Signature) -> None:

@@ -14,16 +14,16 @@ from storage import tables as t
 from storage.canonical import canonical
 from storage.database.connection import Prepared
 from storage.facts import Body, Person
-from storage.queries.row_mapper import Shelf
-from storage.queries.scope import Scope
+from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import TransactionScope
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
 
-PEOPLE = Shelf(Person, t.People)
-BODIES = Shelf(Body, t.Bodies)
+PEOPLE = RowMapper(Person, t.People)
+BODIES = RowMapper(Body, t.Bodies)
 _seats, _attend, _offices, _terms, _names = map(t.table_of, (t.Seats, t.Attendances, t.Offices, t.Terms, t.FormerNames))
 
 _PUT_PERSON = Prepared(
@@ -101,7 +101,7 @@ def _parsed(words: str) -> Terms:
     return read_terms(read["terms"], read["fill"])
 
 
-class Peopled(Scope):
+class PeopleQueries(TransactionScope):
     """The part of a transaction that knows bodies and people."""
 
     def put_person(self, person: Person) -> None:

@@ -10,13 +10,13 @@ from typing import Any, Generic, TypeVar
 from sqlalchemy import Select, Table, bindparam, insert, select, update
 from sqlmodel import SQLModel
 
-from storage.database.connection import Link, Prepared
+from storage.database.connection import DbConnection, Prepared
 from storage.tables import table_of
 
 F = TypeVar("F")
 
 
-class Shelf(Generic[F]):
+class RowMapper(Generic[F]):
     """Turns facts into rows and back. The fact's fields and the table's columns bear the same names."""
 
     def __init__(self, fact: type[F], row: type[SQLModel], by: str = "id") -> None:
@@ -45,20 +45,20 @@ class Shelf(Generic[F]):
             put(fact, value)
         return fact
 
-    def one(self, link: Link, statement: Prepared, **values: Any) -> F | None:
+    def one(self, link: DbConnection, statement: Prepared, **values: Any) -> F | None:
         """The first fact that the statement finds."""
         found = link.facts(statement, self.read, **values)
         return found[0] if found else None
 
-    def all(self, link: Link, statement: Prepared, **values: Any) -> tuple[F, ...]:
+    def all(self, link: DbConnection, statement: Prepared, **values: Any) -> tuple[F, ...]:
         """Every fact that the statement finds."""
         return link.facts(statement, self.read, **values)
 
-    def add(self, link: Link, fact: F) -> None:
+    def add(self, link: DbConnection, fact: F) -> None:
         """Store a new fact."""
         link.run(self.insert, {name: getattr(fact, name) for name in self.names})
 
-    def update(self, link: Link, team: str, by: str, changes: dict[str, Any]) -> None:
+    def update(self, link: DbConnection, team: str, by: str, changes: dict[str, Any]) -> None:
         """Change named fields of one row. LookupError: there is none. AttributeError: the fact has no such field."""
         if unknown := set(changes) - set(self.names):
             raise AttributeError(f"{self.fact.__name__} has no {', '.join(sorted(unknown))}")

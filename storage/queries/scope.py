@@ -14,9 +14,9 @@ from sqlalchemy import bindparam, select
 from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.batch_reads import among, listed
-from storage.database.connection import Link, Prepared
+from storage.database.connection import DbConnection, Prepared
 from storage.facts import Act
-from storage.queries.row_mapper import Shelf
+from storage.queries.row_mapper import RowMapper
 
 F = TypeVar("F")
 _CROCKFORD = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ" * 8
@@ -41,10 +41,12 @@ def _letters(count: int) -> str:
     return secrets.token_bytes(count).translate(_CROCKFORD).decode()
 
 
-class Scope:
+class TransactionScope:
     """What every part of a transaction stands on: the team, the act, the wire and the clock."""
 
-    def __init__(self, link: Link, act: Act, clock: Callable[[Link], datetime], *, writing: bool = True) -> None:
+    def __init__(
+        self, link: DbConnection, act: Act, clock: Callable[[DbConnection], datetime], *, writing: bool = True
+    ) -> None:
         self.act = act
         self.team = act.team
         self._link = link
@@ -82,16 +84,16 @@ class Scope:
         drawn = _letters(6)
         return f"{drawn[:4]}-{drawn[4:]}"
 
-    def _one(self, shelf: Shelf[F], statement: Prepared, **values: Any) -> F | None:
+    def _one(self, shelf: RowMapper[F], statement: Prepared, **values: Any) -> F | None:
         return shelf.one(self._link, statement, team=self.team, **values)
 
-    def _all(self, shelf: Shelf[F], statement: Prepared, **values: Any) -> tuple[F, ...]:
+    def _all(self, shelf: RowMapper[F], statement: Prepared, **values: Any) -> tuple[F, ...]:
         return shelf.all(self._link, statement, team=self.team, **values)
 
-    def _find(self, shelf: Shelf[F], by: str) -> F | None:
+    def _find(self, shelf: RowMapper[F], by: str) -> F | None:
         return shelf.one(self._link, shelf.find, team=self.team, by=by)
 
-    def _add(self, shelf: Shelf[F], fact: Any) -> None:
+    def _add(self, shelf: RowMapper[F], fact: Any) -> None:
         self._own(fact.team)
         shelf.add(self._link, fact)
 

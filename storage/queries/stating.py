@@ -13,18 +13,18 @@ from storage.facts.guidance import Guidance
 from storage.facts.money import Budget, Funding
 from storage.facts.proposals import Proposal
 from storage.facts.stating import MoneyWord, RecordedVote, Statement, Step
-from storage.queries.row_mapper import Shelf
-from storage.queries.scope import Scope
+from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import TransactionScope
 
 if TYPE_CHECKING:
     from storage.facts.decisions import Decision
 
-STATEMENTS = Shelf(Statement, t.Statements)
-STEPS = Shelf(Step, t.Steps, by="decision")
-RECORDED = Shelf(RecordedVote, t.RecordedVotes, by="ballot")
-MONEY = Shelf(MoneyWord, t.MoneyWords)
-BUDGETS, FUNDINGS = Shelf(Budget, t.Budgets), Shelf(Funding, t.Fundings, by="decision")
-PROPOSALS, GUIDANCE = Shelf(Proposal, t.Proposals), Shelf(Guidance, t.Guidances)
+STATEMENTS = RowMapper(Statement, t.Statements)
+STEPS = RowMapper(Step, t.Steps, by="decision")
+RECORDED = RowMapper(RecordedVote, t.RecordedVotes, by="ballot")
+MONEY = RowMapper(MoneyWord, t.MoneyWords)
+BUDGETS, FUNDINGS = RowMapper(Budget, t.Budgets), RowMapper(Funding, t.Fundings, by="decision")
+PROPOSALS, GUIDANCE = RowMapper(Proposal, t.Proposals), RowMapper(Guidance, t.Guidances)
 _m = MONEY.table.c
 _s, _p, _r = STATEMENTS.table.c, STEPS.table.c, RECORDED.table.c
 _outbox = t.table_of(t.Outbox)
@@ -89,7 +89,7 @@ _PROPOSED = Prepared(
 )
 
 
-class Stating(Scope):
+class StatementQueries(TransactionScope):
     """The part of a transaction that knows statements, steps, recorded votes and budgets."""
 
     def add_statement(self, statement: Statement) -> None:

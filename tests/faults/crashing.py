@@ -11,7 +11,7 @@ from aiohttp import web
 
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.facts import Act
 from storage.store import open_store
@@ -37,7 +37,7 @@ class Crashing:
         self.held, self.unasked = "chat.postMessage", ""
         """The method whose answers are held up, and the one that is held up before Slack hears of it."""
         self.url = sqlite_url(tmp_path)
-        self.slack = Rehearsal(signing_secret=SECRET)
+        self.slack = SlackSimulator(signing_secret=SECRET)
         self.store = open_store(self.url)
 
     async def __aenter__(self):

@@ -20,7 +20,7 @@ from bot.clock import Clock
 from bot.delivery import outbox as delivery
 from bot.logs import set_up_logs
 from bot.settings import Settings
-from bot.shutdown import LAST_SECONDS, Told
+from bot.shutdown import LAST_SECONDS, ShutdownSignal
 from storage import store
 from storage.database import sqlite
 from tests.bench import SECRET
@@ -72,7 +72,7 @@ def _live(
             slack_bot_token=token, slack_signing_secret=SECRET, slack_api_url=slack, quorate_port=port,
             database_url=database, quorate_sweep_seconds=1, slack_history=history,
         )  # fmt: skip
-        told = Told()
+        told = ShutdownSignal()
         bot = Quorate(settings, clock=Clock(offset=offset))
         await bot.start()
         await told.wait()

@@ -16,7 +16,7 @@ from bot.app import CALL_SECONDS
 from bot.clock import Clock
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Act
@@ -37,7 +37,7 @@ PATIENCE = 60.0
 class PostOffice:
     """`carriers` are programs of their own, each with a store of its own on the one database."""
 
-    slack: Rehearsal
+    slack: SlackSimulator
     stores: list[Store]
     decision: str = ""
     body: str = ""
@@ -114,7 +114,7 @@ _ASKED = Prepared(delete(t.table_of(t.Outbox)).where(t.table_of(t.Outbox).c.key.
 async def post_office(database: str, programs: int = 1, *, history: bool = True) -> AsyncIterator[PostOffice]:
     """A cluster with a decision open, its first messages delivered, and so many programs at work."""
     async with AsyncExitStack() as stack:
-        slack = Rehearsal(signing_secret=SECRET)
+        slack = SlackSimulator(signing_secret=SECRET)
         await slack.start()
         stack.push_async_callback(slack.stop)
         session = await stack.enter_async_context(

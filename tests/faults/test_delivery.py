@@ -211,7 +211,7 @@ def _vote(office, who):
 
 def test_a_quiet_moment_between_many_acts_is_no_pause():
     store = SimpleNamespace(acts=0, under_way=0)
-    carrier = rate_limit.Pace(store, lambda: False)
+    carrier = rate_limit.RateLimiter(store, lambda: False)
     at = 100.0
     assert not carrier._busy(at)
     for _ in range(4):

@@ -11,7 +11,7 @@ import pytest
 
 from bot.jobs import sweep
 from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.facts import Act, DecisionState
 from storage.store import open_store
@@ -80,7 +80,7 @@ class Street:
 
     def __init__(self) -> None:
         self.url = postgres_url()
-        self.slack = Rehearsal(signing_secret=SECRET)
+        self.slack = SlackSimulator(signing_secret=SECRET)
         self.store = open_store(self.url)
         self.bots: list[Living] = []
         self.decisions: list[str] = []

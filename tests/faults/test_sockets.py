@@ -11,9 +11,9 @@ from slack_bolt.async_app import AsyncAck, AsyncApp
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.logs import _grave_or_ours
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.sockets import Sockets
-from bot.web.slack_socket import Line
+from bot.web.slack_socket import SocketConnection
 from tests.patience import until
 
 EVENT = {"type": "event_callback", "team_id": "T1", "event_id": "Ev1", "event": {"type": "user_change", "user": {}}}
@@ -23,7 +23,7 @@ class Switchboard:
     """A workspace, an app that counts what it hears, and its line."""
 
     def __init__(self):
-        self.slack = Rehearsal(deadline_seconds=5.0)
+        self.slack = SlackSimulator(deadline_seconds=5.0)
         self.heard = 0
 
     async def start(self, **line):
@@ -37,7 +37,7 @@ class Switchboard:
             self.heard += 1
             await ack()
 
-        self.line = Line(app, world.app.app_token, check_seconds=0.05, **line)
+        self.line = SocketConnection(app, world.app.app_token, check_seconds=0.05, **line)
         await self.line.open()
 
     async def ring(self):

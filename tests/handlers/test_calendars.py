@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from bot.handlers.core.context import Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.meetings import dates
 from bot.handlers.personal import calendars
 from bot.handlers.personal.feed_addresses import digest_of
@@ -42,12 +42,14 @@ async def world(tmp_path):
 
 
 def tap(world, person=GP, *, value="all", request=None, view=None, name="feed.make"):
-    return Tap(act=world.act(person, request), name=name, value=value, trigger="t", channel=CHANNEL, view=view or {})
+    return Interaction(
+        act=world.act(person, request), name=name, value=value, trigger="t", channel=CHANNEL, view=view or {}
+    )
 
 
 async def pressed(world, button=calendars.make, *, site=SITE, **facts):
     slack = Slack()
-    await button(Desk(world.store, slack, site=site), tap(world, **facts))
+    await button(HandlerContext(world.store, slack, site=site), tap(world, **facts))
     return slack
 
 

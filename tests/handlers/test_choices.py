@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.handlers.core.choices import apart, plainly
 from bot.handlers.core.context import as_slack_knows_it
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.interactions import Interaction
 from storage.facts import Act
 
 
@@ -47,7 +47,7 @@ def test_what_was_entered_and_what_is_wrong_with_it_go_by_the_plain_name():
     (known,) = ids(shown)
     state = {"values": {known: {"entry": {"selected_option": {"value": "b"}}}}}
     view, marks = plainly({**shown, "state": state})
-    tap = Tap(act=Act(team="T", person="U"), name="x", view=view, marks=marks)
+    tap = Interaction(act=Act(team="T", person="U"), name="x", view=view, marks=marks)
     assert tap.entered("kind") == "b"
     answer = as_slack_knows_it(tap, {"response_action": "errors", "errors": {"kind": "No.", "other": "No."}})
     assert answer["errors"] == {known: "No.", "other": "No."}

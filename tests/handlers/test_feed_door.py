@@ -14,7 +14,7 @@ from bot.handlers.personal.feed_addresses import PATH, address, digest_of, new_s
 from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, stop_feed
-from bot.web.calendar_feeds import FeedDoor
+from bot.web.calendar_feeds import FeedRoutes
 from tests.services.meeting_world import HELD, LEAD, called
 from tests.services.meetings.test_meetings import group
 from tests.services.settled import settled
@@ -27,7 +27,7 @@ GP = PEOPLE["gp"]
 async def world(tmp_path):
     async with settled("sqlite", tmp_path) as made:
         site = web.Application()
-        site.add_routes(FeedDoor(made.store).routes())
+        site.add_routes(FeedRoutes(made.store).routes())
         server = TestServer(site)
         await server.start_server(access_log=None)
         async with TestClient(server) as client:

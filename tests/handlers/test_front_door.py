@@ -20,7 +20,7 @@ from slack_bolt.response import BoltResponse
 
 from bot.web import slack_http as front_door
 from bot.web.server import listen, numbered
-from bot.web.slack_http import MOST_BYTES, FrontDoor
+from bot.web.slack_http import MOST_BYTES, SlackRoutes
 from tests.patience import PATIENCE
 
 SECRET = "a-signing-secret-for-tests"
@@ -79,7 +79,7 @@ class Door:
 async def door():
     inside = Inside()
     site = web.Application(client_max_size=MOST_BYTES * 2, middlewares=[numbered])
-    site.router.add_post("/slack/events", FrontDoor(SECRET, inside).enter)
+    site.router.add_post("/slack/events", SlackRoutes(SECRET, inside).enter)
     runner, url = await listen(site, "127.0.0.1", 0, 1.0)
     async with aiohttp.ClientSession() as session:
         yield Door(url, inside, session)

@@ -12,7 +12,7 @@ from aiohttp import web
 
 from bot import handlers
 from bot.handlers.core.incidents import logged
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.interactions import Interaction
 from bot.logs import set_up_logs
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
@@ -81,7 +81,7 @@ def test_the_log_never_says_which_of_several_buttons_it_was(via, name):
     """Whoever looks up the number that a voter was told reads no choice there."""
     act = Act(team="T", person="U", request="r", via=via)
     alike = {one.partition(".")[2] for one in handlers.ACTIONS if one.partition(".")[0] == name.partition(".")[0]}
-    assert logged(Tap(act=act, name=name)) not in {name, *alike} - {name.partition(".")[0]}
+    assert logged(Interaction(act=act, name=name)) not in {name, *alike} - {name.partition(".")[0]}
 
 
 def test_a_row_that_the_database_did_not_take_is_left_out_of_the_log(capfd):

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from bot.handlers.core.context import Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import HandlerContext
+from bot.handlers.core.interactions import Interaction
 from storage.facts import Act
 
 
@@ -27,13 +27,13 @@ class Form:
 def choice(at):
     """A choice made in the form as it was when it was opened."""
     act = Act(team="T1", person="U1", request=at, via="button", action_ts=at)
-    return Tap(act=act, name="open.date", view={"id": "V1", "hash": "h0"})
+    return Interaction(act=act, name="open.date", view={"id": "V1", "hash": "h0"})
 
 
 @pytest.mark.parametrize(("order", "shown"), [(("1.1", "1.2"), "1.2"), (("1.2", "1.1"), "1.2")])
 async def test_of_two_quick_choices_the_later_is_answered(order, shown):
     form = Form()
-    desk = Desk(store=None, client=form)
+    desk = HandlerContext(store=None, client=form)
     for at in order:
         await desk.update_modal(choice(at), {"said": at})
     assert form.shown == shown
@@ -44,4 +44,4 @@ async def test_a_form_that_was_closed_meanwhile_is_left_alone():
         async def views_update(self, **_asked):
             raise SlackApiError("no", {"error": "not_found"})
 
-    await Desk(store=None, client=Closed()).update_modal(choice("1.1"), {"said": ""})
+    await HandlerContext(store=None, client=Closed()).update_modal(choice("1.1"), {"said": ""})

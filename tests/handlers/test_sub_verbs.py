@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.handlers import VERBS
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import in_own_words
 from bot.text import words
 from bot.views.components.help import IN_WELSH
@@ -36,7 +36,7 @@ async def taken(name, text="", language="en"):
         return handler
 
     act = Act(team="T1", person="U1", request="r", via="command")
-    await in_own_words({verb: by(verb) for verb in VERBS})(Reader(language), Tap(act=act, name=name, text=text))
+    await in_own_words({verb: by(verb) for verb in VERBS})(Reader(language), Interaction(act=act, name=name, text=text))
     (one,) = found
     return one
 

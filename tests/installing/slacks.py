@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 import aiohttp
 from aiohttp import web
 
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from tests.bench import SECRET
 
 
@@ -16,7 +16,7 @@ from tests.bench import SECRET
 class Slacks:
     """`codes`: what Slack's page would send back with, and for which workspace it stands."""
 
-    workspaces: dict[str, Rehearsal] = field(default_factory=dict)
+    workspaces: dict[str, SlackSimulator] = field(default_factory=dict)
     codes: dict[str, dict] = field(default_factory=dict)
     refreshes: list[str] = field(default_factory=list)
     url: str = ""
@@ -25,7 +25,7 @@ class Slacks:
 
     async def start(self, *teams: str) -> None:
         for team in teams:
-            one = Rehearsal(signing_secret=SECRET)
+            one = SlackSimulator(signing_secret=SECRET)
             one.world.team_id = team
             await one.start()
             self.workspaces[team] = one

@@ -16,7 +16,7 @@ from bot.app import Quorate
 from bot.doctor import database, workspace
 from bot.doctor.run import doctor
 from bot.settings import Settings
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from storage.database.care import network_drive
 from storage.store import open_store
 from tests.bench import SECRET
@@ -29,7 +29,7 @@ async def slack(monkeypatch):
     """A workspace whose tokens and address are the settings; other settings are as if unset."""
     for name in Settings.model_fields:
         monkeypatch.delenv(name.upper(), raising=False)
-    one = Rehearsal(signing_secret=SECRET, manifest=manifests.SOURCE)
+    one = SlackSimulator(signing_secret=SECRET, manifest=manifests.SOURCE)
     await one.start()
     monkeypatch.setenv("SLACK_API_URL", one.api_url)
     monkeypatch.setenv("SLACK_BOT_TOKEN", one.world.app.bot_token)

@@ -12,7 +12,7 @@ from slack_bolt.app.async_app import AsyncApp
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 
 PATIENCE = 60.0
 WORKSPACE = {
@@ -57,7 +57,9 @@ async def make():
     made = []
 
     async def start(**settings):
-        rehearsal = Rehearsal(**{"workspace": WORKSPACE, "retry_scale": 0.0, "deadline_seconds": PATIENCE, **settings})
+        rehearsal = SlackSimulator(
+            **{"workspace": WORKSPACE, "retry_scale": 0.0, "deadline_seconds": PATIENCE, **settings}
+        )
         await rehearsal.start()
         made.append(rehearsal)
         return rehearsal
@@ -156,7 +158,7 @@ class Listener:
     """A Bolt app behind a bare aiohttp route, with what it heard."""
 
     app: AsyncApp
-    rehearsal: Rehearsal
+    rehearsal: SlackSimulator
     requests: list = field(default_factory=list)
     statuses: "itertools.chain" = None
     delay: float = 0.0

@@ -8,7 +8,7 @@ from slack_sdk.errors import SlackApiError
 from slack_sdk.http_retry.builtin_async_handlers import AsyncConnectionErrorRetryHandler
 
 from bot.slack_simulator import fault_injection
-from bot.slack_simulator.fault_injection import PRESETS, Weather
+from bot.slack_simulator.fault_injection import PRESETS, FaultInjector
 from tests.rehearsal.conftest import client_of, refused, until
 
 
@@ -129,7 +129,7 @@ async def test_a_rule_matches_its_methods_skips_and_ends(r, slack):
 
 def test_the_same_seed_gives_the_same_weather():
     def draw(seed):
-        weather = Weather()
+        weather = FaultInjector()
         weather.change({"seed": seed, "add": [{"kind": "error", "probability": 0.5}]})
         return [bool(weather.strike("call", "x")) for _ in range(40)]
 
@@ -162,7 +162,7 @@ async def test_a_channel_takes_one_message_a_second_if_so_set(r, slack, slack_ti
     ],
 )
 def test_an_order_that_cannot_be_understood_changes_nothing(order):
-    weather = Weather()
+    weather = FaultInjector()
     weather.add(kind="latency")
     with pytest.raises((ValueError, TypeError)):
         weather.change(order)
@@ -171,7 +171,7 @@ def test_an_order_that_cannot_be_understood_changes_nothing(order):
 
 @pytest.mark.parametrize("preset", PRESETS)
 def test_every_preset_can_be_chosen_and_fair_clears_it(preset):
-    weather = Weather()
+    weather = FaultInjector()
     weather.change({"preset": preset})
     assert weather.as_json()["preset"] == preset
     assert weather.as_json()["fair"] is (preset == "fair")

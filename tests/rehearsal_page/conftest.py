@@ -8,7 +8,7 @@ from aiohttp import web
 from playwright.async_api import Page, expect
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from tests.browsers import NARROW, PATIENCE, WIDE, browser
 from tests.rehearsal_page.app import BEGINS, App
 
@@ -75,7 +75,7 @@ async def app():
 @pytest.fixture
 async def room(app):
     where = f"{app.url}/slack/events"
-    rehearsal = Rehearsal(workspace=WORKSPACE, retry_scale=0.0, events_url=where, deadline_seconds=PATIENCE)
+    rehearsal = SlackSimulator(workspace=WORKSPACE, retry_scale=0.0, events_url=where, deadline_seconds=PATIENCE)
     async with rehearsal:
         yield rehearsal
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from storage.database.connection import Link
+from storage.database.connection import DbConnection
 from storage.transaction import Transaction
 
 APART = frozenset(
@@ -23,7 +23,7 @@ def hold_to_the_log(monkeypatch: Any) -> list[str]:
     """Watch every act from now on; what changed facts of a body without a line in a body's log is listed."""
     changed: dict[int, set[str]] = {}
     found: list[str] = []
-    begin, run, finish = Transaction.__init__, Link.run, Transaction.finish
+    begin, run, finish = Transaction.__init__, DbConnection.run, Transaction.finish
 
     def beginning(tx: Any, link: Any, *given: Any, **named: Any) -> None:
         changed.pop(id(link), None)  # of an act that was undone
@@ -46,6 +46,6 @@ def hold_to_the_log(monkeypatch: Any) -> list[str]:
         finish(tx, answer)
 
     monkeypatch.setattr(Transaction, "__init__", beginning)
-    monkeypatch.setattr(Link, "run", running)
+    monkeypatch.setattr(DbConnection, "run", running)
     monkeypatch.setattr(Transaction, "finish", finishing)
     return found

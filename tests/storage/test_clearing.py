@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from storage.cleanup import ANSWERS_KEPT, AT_ONCE, MESSAGES_KEPT, Clearing
+from storage.cleanup import ANSWERS_KEPT, AT_ONCE, MESSAGES_KEPT, Cleanup
 from storage.queries.inbox import today
 from storage.store import open_store
 from tests.storage.acting import BallotIn, Do, act
@@ -73,4 +73,4 @@ async def test_a_pass_goes_through_all_a_little_at_a_time_and_then_rests(posting
     await other.clearing.clear(later)
     await other.stop()
     assert execute(url, "SELECT count(*) FROM outbox WHERE sent_ts = ''")[0][0] > 0
-    assert isinstance(other.clearing, Clearing)
+    assert isinstance(other.clearing, Cleanup)

@@ -14,11 +14,11 @@ from tests.patience import PATIENCE
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.slack_simulator import Rehearsal
+    from bot.slack_simulator import SlackSimulator
 
 
 @contextmanager
-def each_sent_twice(slack: Rehearsal) -> Iterator[dict[str, list[str]]]:
+def each_sent_twice(slack: SlackSimulator) -> Iterator[dict[str, list[str]]]:
     """While this lasts, Slack asks after each form to send it again; then fails where a second answer was another."""
     answers: dict[str, list[str]] = {}
     send = Deliveries.send

@@ -6,7 +6,7 @@ from datetime import datetime
 
 import pytest
 
-from bot.handlers.core.context import Desk
+from bot.handlers.core.context import HandlerContext
 from tests.databases import sqlite_url
 from tests.stories.meetings.running import LEAD, begun, fill_in, words
 from tests.stories.theatre import CHANNEL, open_theatre
@@ -45,6 +45,6 @@ async def test_a_message_says_why_where_the_page_was_closed_meanwhile(theatre, m
     async def closed(*_given):
         return False
 
-    monkeypatch.setattr(Desk, "update_modal", closed)
+    monkeypatch.setattr(HandlerContext, "update_modal", closed)
     await theatre.slack.press_view(LEAD, "meeting.close-vote")
     await theatre.told(LEAD, WHY)

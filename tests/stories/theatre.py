@@ -13,7 +13,7 @@ import aiohttp
 from bot.cli.demo import Demo
 from bot.clock import Clock
 from bot.delivery import outbox as delivery
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.workspace import passes
 from bot.web import demo_clock
 from bot.web.demo_clock import PATH
@@ -125,7 +125,7 @@ async def _raise_the_curtain(demo: Demo, stack: AsyncExitStack) -> Theatre:
     return theatre
 
 
-def _be_patient(slack: Rehearsal, stack: AsyncExitStack) -> None:
+def _be_patient(slack: SlackSimulator, stack: AsyncExitStack) -> None:
     """Slack's three seconds are not what a story is about, nor how soon the clock answers: a busy machine takes longer."""
     slack.deliveries.deadline_seconds = PATIENCE
     for module, name in ((passes, "TRIGGER_SECONDS"), (demo_clock, "SETTLE_SECONDS")):

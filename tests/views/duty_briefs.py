@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import UTC, date, datetime
 
 from bot.rules.days.ladder import Ladder
-from bot.services.duties.duty import Owed
+from bot.services.duties.duty import Duty
 from bot.services.duties.home import HomeBrief
 from bot.services.duties.lists import BodyDuties, DutiesBrief, DutyLine, SaidLine
 from bot.services.duties.names import SETTLED_BY
@@ -14,7 +14,7 @@ from storage.facts.duties import DutyDone
 from tests.views import briefs as b
 
 WORDS = {"chair": "Lead", "alternate": "deputy"}
-REVIEW = Owed(
+REVIEW = Duty(
     key="terms-review:2026-12-16", name="terms-review", body="B0", subject="", title="",
     due=datetime(2026, 12, 17, tzinfo=UTC), on=date(2026, 12, 16), clause="7.1", owners=("U0DEVELOPMENTMANAGER",),
     act="duty-done", ladder=Ladder(), zone="Europe/London", words=WORDS,
@@ -35,7 +35,7 @@ DONE = DutyDone(
 )  # fmt: skip
 
 
-def line(owed: Owed = REVIEW, own: str = "Rhydfelin Cluster", *, late: bool = False, mine: bool = True) -> DutyLine:
+def line(owed: Duty = REVIEW, own: str = "Rhydfelin Cluster", *, late: bool = False, mine: bool = True) -> DutyLine:
     return DutyLine(owed=owed, body=b.body(name=own), late=late, mine=mine)
 
 

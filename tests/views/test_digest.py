@@ -8,21 +8,21 @@ from datetime import UTC, date, datetime
 import pytest
 
 from bot.rules.days.ladder import Ladder, RungKind
-from bot.services.duties.duty import Owed
+from bot.services.duties.duty import Duty
 from bot.services.reminders.became import Became, Ended
 from bot.services.reminders.digests import DigestBrief, DigestLine, SettledLine
 from bot.services.reminders.reasons import occasion
 from bot.text import tongues, words
 from bot.views.components.blocks import BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, characters
 from bot.views.duties.digest import MOST, digest
-from bot.views.messages import drawn
-from storage.facts import Parcel
+from bot.views.messages import render
+from storage.facts import OutboxMessage
 from tests.views.briefs import body
 from tests.views.reading import buttons, read
 
 SAY, CYMRAEG = words("en"), words("cy")
 MIDNIGHT = datetime(2026, 12, 17, tzinfo=UTC)
-ACTION = Owed(
+ACTION = Duty(
     key="action:A1", name="action", body="B0", subject="A1", title="Write to the hub", due=MIDNIGHT,
     on=date(2026, 12, 16), clause="7.3", owners=("U0GP",), act="action", ladder=Ladder(), zone="Europe/London",
 )  # fmt: skip
@@ -85,7 +85,7 @@ def test_what_is_late_and_ones_own_stands_among_what_is_to_do():
 
 def test_nothing_is_said_once_nothing_is_owed_any_more():
     assert digest(brief(), SAY) is None
-    assert drawn("digest", brief(), {}, tongues("en")) is None
+    assert render("digest", brief(), {}, tongues("en")) is None
 
 
 def test_however_much_is_owed_the_message_is_one_that_slack_takes():
@@ -111,7 +111,7 @@ def test_it_reads_in_welsh():
 
 
 def test_its_metadata_names_duties_and_clauses_and_no_person_or_title():
-    parcel = Parcel(team="T0", id="P", key="digest:U0GP:2026-12-15", kind="digest", body="", to="U0GP")
+    parcel = OutboxMessage(team="T0", id="P", key="digest:U0GP:2026-12-15", kind="digest", body="", to="U0GP")
     why = occasion(parcel, brief(line(), line(REVIEW, RungKind.CHAIR, yours=False, late=True)))
     assert (why["kind"], why["because"]) == ("digest", "somebody-owes-it")
     told = str(why)

@@ -14,7 +14,7 @@ from bot.views.components.blocks import Message, actions, asking_first, button, 
 from bot.views.components.both import both
 from bot.views.components.form import modal
 from bot.views.meetings.meeting import notice
-from bot.views.messages import drawn
+from bot.views.messages import render
 from bot.views.votes import explanation as pages
 from tests.views import acting_briefs, every, interest_briefs, test_calendars
 from tests.views import briefs as b
@@ -95,8 +95,8 @@ def test_slack_takes_everything_in_both_languages_at_once(speak, own):
 
 def test_a_card_in_both_languages_says_all_of_it_in_each_and_has_its_buttons_once():
     brief = b.opened()
-    card = drawn("card", brief, {}, tongues("both"))
-    alone = [drawn("card", brief, {}, (one,)) for one in PAIR]
+    card = render("card", brief, {}, tongues("both"))
+    alone = [render("card", brief, {}, (one,)) for one in PAIR]
     shown = read(card.blocks)
     for one in alone:
         assert [line for line in read(one.blocks) if line not in shown] == []
@@ -115,7 +115,7 @@ def test_a_card_in_both_languages_says_all_of_it_in_each_and_has_its_buttons_onc
 
 
 def test_in_welsh_a_deadline_and_a_meeting_have_their_days_written_out_once():
-    shown = read(drawn("card", b.opened(), {}, (WELSH,)).blocks)
+    shown = read(render("card", b.opened(), {}, (WELSH,)).blocks)
     assert shown[1] == "Pleidleisiwch erbyn dydd Mawrth 1 Rhagfyr 2026 am 17:00 GMT."
     assert "dydd Mawrth" not in " ".join(shown[2:])
     meeting = test_meetings.brief()
@@ -140,12 +140,12 @@ def test_a_share_in_welsh_is_of_the_members_without_a_word_between():
 
 def test_in_one_language_a_message_is_what_it_was():
     brief = b.closed()
-    assert drawn("result", brief, {}, tongues("en")) == drawn("result", brief, {}, (ENGLISH,))
-    assert drawn("result", brief, {}, tongues("cy")) == drawn("result", brief, {}, (WELSH,))
+    assert render("result", brief, {}, tongues("en")) == render("result", brief, {}, (ENGLISH,))
+    assert render("result", brief, {}, tongues("cy")) == render("result", brief, {}, (WELSH,))
 
 
 def test_what_has_nothing_to_say_says_nothing_in_two_languages_either():
-    assert drawn("reminder", b.closed(), {}, tongues("both")) is None
+    assert render("reminder", b.closed(), {}, tongues("both")) is None
 
 
 def test_a_long_message_says_in_each_half_that_there_is_more():

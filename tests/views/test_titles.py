@@ -11,7 +11,7 @@ from bot.services.duties.home import HomePlace
 from bot.text import tongues, words
 from bot.views.components import pages as pages_views
 from bot.views.duties.home_places import places
-from bot.views.messages import drawn
+from bot.views.messages import render
 from bot.views.votes import decision_forms
 from bot.views.votes import explanation as pages
 from tests.views import acting_briefs, every, interest_briefs
@@ -26,7 +26,7 @@ DRAWING = (every, test_bodies, test_meetings)
 
 
 def shown(kind, brief, data=None, language="cy"):
-    return "\n".join(read(drawn(kind, brief, data or {}, tongues(language)).blocks))
+    return "\n".join(read(render(kind, brief, data or {}, tongues(language)).blocks))
 
 
 def test_a_card_names_the_class_and_the_seats():

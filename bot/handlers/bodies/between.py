@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import not_recorded
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.parent_naming import NameParent, ParentQuery, name_parent, parent_brief
 from bot.services.common.fields import FieldErrors
@@ -17,7 +17,7 @@ from bot.views.duties import sending as views
 from bot.views.people.members import nothing_to_appoint, which_body
 
 
-async def ask_report(desk: Desk, tap: Tap) -> Answer:
+async def ask_report(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate report`, or the button of a duty that is owed to the body above."""
     body, _, duty = tap.value.partition(":") if tap.name == "report.up" else ("", "", "")
     brief = await desk.read(sending, SendingQuery(act=tap.act, channel=tap.channel, body=body, duty=duty))
@@ -26,7 +26,7 @@ async def ask_report(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def report(desk: Desk, tap: Tap) -> Answer:
+async def report(desk: HandlerContext, tap: Interaction) -> Answer:
     body, _, duty = tap.value.partition(":")
     brief = await desk.read(sending, SendingQuery(act=tap.act, body=body, duty=duty or tap.entered("duty")))
     command = SendUp(
@@ -46,7 +46,7 @@ async def report(desk: Desk, tap: Tap) -> Answer:
     return {"response_action": "update", "view": views.went(result, await desk.words(tap))}
 
 
-async def ask_parent(desk: Desk, tap: Tap) -> Answer:
+async def ask_parent(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate parent`; of several bodies, ask which is meant."""
     said = await desk.words(tap)
     body = tap.value if tap.name == "parent.ask" else ""
@@ -60,7 +60,7 @@ async def ask_parent(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def name(desk: Desk, tap: Tap) -> Answer:
+async def name(desk: HandlerContext, tap: Interaction) -> Answer:
     """From now on reports go there."""
     given = {"parent": tap.entered("parent"), "name": tap.entered("above_name"), "email": tap.entered("above_email")}
     result = await desk.run(name_parent, NameParent(act=tap.act, body=tap.value, **given))

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import not_recorded
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import privately
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
@@ -13,7 +13,7 @@ from bot.views.bodies import budgets as views
 from bot.views.components import pages
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate budgets`, or the button below the register of decisions."""
     briefs = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, channel=tap.channel))
     message = views.budgets(briefs, await desk.words(tap))
@@ -23,7 +23,7 @@ async def show(desk: Desk, tap: Tap) -> Answer:
     return privately(message.text, message.blocks)
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form for a new budget, or for more or less of one."""
     (brief,) = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, body=tap.value)) or (None,)
     said = await desk.words(tap)
@@ -32,7 +32,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def enter(desk: Desk, tap: Tap) -> Answer:
+async def enter(desk: HandlerContext, tap: Interaction) -> Answer:
     command = EnterBudget(
         act=tap.act,
         body=tap.value,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.handlers.bodies.founding_steps import look_at
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import body_typed
 from bot.services.bodies.channels import ChannelBack, ChannelTrouble, MoveBody, channel_back, channel_trouble, move_body
@@ -25,17 +25,17 @@ _TROUBLE = {
 }
 
 
-async def trouble(desk: Desk, tap: Tap) -> Answer:
+async def trouble(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(channel_trouble, ChannelTrouble(act=tap.act, channel=tap.channel, why=_TROUBLE[tap.name]))
     return None
 
 
-async def back(desk: Desk, tap: Tap) -> Answer:
+async def back(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(channel_back, ChannelBack(act=tap.act, channel=tap.channel))
     return None
 
 
-async def restored(desk: Desk, tap: Tap) -> Answer:
+async def restored(desk: HandlerContext, tap: Interaction) -> Answer:
     """A channel is no more archived. It can be written to only once Quorate is in it again."""
     if (await look_at(desk, tap.channel)).trouble is None:
         return await back(desk, tap)
@@ -43,7 +43,7 @@ async def restored(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def renamed(desk: Desk, tap: Tap) -> Answer:
+async def renamed(desk: HandlerContext, tap: Interaction) -> Answer:
     """A private channel is being shared: Slack gives it another id. That it is shared may have been said before."""
     before, after = (str(tap.event[f"{which}_channel_id"]) for which in ("old", "new"))
     heard = await desk.run(channel_renamed, ChannelRenamed(act=tap.act, before=before, channel=after))
@@ -53,19 +53,19 @@ async def renamed(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def joined(desk: Desk, tap: Tap) -> Answer:
+async def joined(desk: HandlerContext, tap: Interaction) -> Answer:
     """Somebody joined a channel; it matters when it is Quorate itself."""
     return await back(desk, tap) if tap.bot and tap.act.person == tap.bot else None
 
 
-async def message_deleted(desk: Desk, tap: Tap) -> None:
+async def message_deleted(desk: HandlerContext, tap: Interaction) -> None:
     """Somebody removed a message: where it was a card of ours, it is posted again."""
     before = tap.event.get("previous_message") or {}
     if not before or before.get("user", tap.bot) == tap.bot:
         await desk.run(channel_back, ChannelBack(act=tap.act, channel=tap.channel, quietly=True))
 
 
-async def move(desk: Desk, tap: Tap) -> Answer:
+async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate move KEY`, typed in the channel in which the body is to meet from now on."""
     said = await desk.words(tap)
     key = body_typed(tap.text)

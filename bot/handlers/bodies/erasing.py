@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from bot.handlers.bodies.members import ask_in_a_body
 from bot.handlers.core.answers import after
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.services.bodies.erasure import Erase, erase
 from bot.views.bodies import erasing
 
 ERASE = "record.erase"
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate erase`: in the body whose channel this is, or in one that somebody is in charge of."""
     await ask_in_a_body(desk, tap, ERASE, erasing.erasing)
     return None
 
 
-async def record(desk: Desk, tap: Tap) -> Answer:
+async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     reason = tap.entered("reason")
     shown = erasing.instead(await desk.store.now(), reason, await desk.words(tap))
     about = {"body": tap.value, "words": tap.entered("words"), "person": tap.entered("person")}

@@ -17,8 +17,8 @@ from bot.handlers.bodies.founding_steps import (
 )
 from bot.handlers.bodies.questions import VIEWS as QUESTIONS
 from bot.handlers.bodies.written_terms import read
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.rules.lint.remarks import Grade
 from bot.services.common.fields import FieldErrors
@@ -50,7 +50,7 @@ SECOND = {OWN: "own", ASKED: "questions"}
 """The step that comes after the first, for a body whose terms do not come with Quorate."""
 
 
-async def start(desk: Desk, tap: Tap) -> Answer:
+async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate setup`: go on with a draft of one's own, or begin."""
     drafts = await desk.read(my_drafts, DraftsQuery(act=tap.act))
     if drafts:
@@ -59,17 +59,17 @@ async def start(desk: Desk, tap: Tap) -> Answer:
     return await begin(desk, tap)
 
 
-async def begin(desk: Desk, tap: Tap) -> Answer:
+async def begin(desk: HandlerContext, tap: Interaction) -> Answer:
     await _show_first(desk, tap, await desk.run(start_draft, StartDraft(act=tap.act)))
     return None
 
 
-async def resume(desk: Desk, tap: Tap) -> Answer:
+async def resume(desk: HandlerContext, tap: Interaction) -> Answer:
     await show(desk, tap, tap.value, "terms")
     return None
 
 
-async def change(desk: Desk, tap: Tap) -> Answer:
+async def change(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate terms`, or the button below the members: a new version of a body's terms.
 
     The button of an offer names the shipped terms besides, after a colon.
@@ -89,14 +89,14 @@ async def change(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def _show_first(desk: Desk, tap: Tap, answer: DraftSaved | Refusal) -> None:
+async def _show_first(desk: HandlerContext, tap: Interaction, answer: DraftSaved | Refusal) -> None:
     if isinstance(answer, Refusal):
         await put(desk, tap, pages.refusal(answer.finding, None, await desk.words(tap)))
         return
     await show(desk, tap, answer.draft, "terms")
 
 
-async def choose(desk: Desk, tap: Tap) -> Answer:
+async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     """The first step: which terms, name, key and channel; or from which day a change holds."""
     source = tap.entered("source")
     seen = await look_at(desk, tap.entered("channel"))
@@ -120,7 +120,7 @@ async def choose(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, await desk.run(choose_terms, command), SECOND.get(source, "blanks"))
 
 
-async def paste(desk: Desk, tap: Tap) -> Answer:
+async def paste(desk: HandlerContext, tap: Interaction) -> Answer:
     """Terms of one's own, in the parts in which they were pasted."""
     text = "\n".join(tap.entered(f"own.{n}").rstrip("\n") for n in range(1, setup.OWN_PARTS + 1)).rstrip()
     try:
@@ -133,7 +133,7 @@ async def paste(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, await desk.run(choose_terms, command), "blanks")
 
 
-async def fill(desk: Desk, tap: Tap) -> Answer:
+async def fill(desk: HandlerContext, tap: Interaction) -> Answer:
     command = FillBlanks(act=tap.act, draft=tap.value, values=under(tap, "fill"))
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
     step = "review" if brief is not None and brief.draft.body is not None else "people"
@@ -142,7 +142,7 @@ async def fill(desk: Desk, tap: Tap) -> Answer:
     return answer
 
 
-async def later(desk: Desk, tap: Tap) -> Answer:
+async def later(desk: HandlerContext, tap: Interaction) -> Answer:
     """Not everything is known yet: the same questions, with what was entered, and each may be left out for now."""
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
     if brief is not None:
@@ -151,7 +151,7 @@ async def later(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def send(desk: Desk, tap: Tap) -> Answer:
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     """The last step: to the second person, once whoever sends it has read what a look through the terms found."""
     if is_looking(tap.view):
         return {"response_action": "update", "view": await view_of(desk, tap, tap.value, "review")}
@@ -168,12 +168,12 @@ async def send(desk: Desk, tap: Tap) -> Answer:
     return {"response_action": "update", "view": submitted(answer.asked, await desk.words(tap))}
 
 
-async def back(desk: Desk, tap: Tap) -> Answer:
+async def back(desk: HandlerContext, tap: Interaction) -> Answer:
     await show(desk, tap, tap.value, tap.name.removeprefix("setup.to."))
     return None
 
 
-async def drop(desk: Desk, tap: Tap) -> Answer:
+async def drop(desk: HandlerContext, tap: Interaction) -> Answer:
     answer = await desk.run(drop_draft, DropDraft(act=tap.act, draft=tap.value))
     said = await desk.words(tap)
     if isinstance(answer, Refusal):
@@ -183,7 +183,7 @@ async def drop(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def take_back(desk: Desk, tap: Tap) -> Answer:
+async def take_back(desk: HandlerContext, tap: Interaction) -> Answer:
     """Whoever submitted a draft goes on with it."""
     result = await desk.run(answer_draft, AnswerDraft(act=tap.act, draft=tap.value, activate=False))
     if isinstance(result, Refusal):
@@ -193,7 +193,7 @@ async def take_back(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def answer(desk: Desk, tap: Tap) -> Answer:
+async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AnswerDraft(act=tap.act, draft=tap.value, activate=tap.name == "setup.activate")
     await desk.run(answer_draft, command)
     return None

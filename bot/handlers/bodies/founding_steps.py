@@ -10,8 +10,8 @@ from typing import Any
 import aiohttp
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.core.context import Answer, Desk, word_of
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext, word_of
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.lint.remarks import Remark
 from bot.services.bodies.channels import reachable
@@ -32,12 +32,12 @@ from storage.facts import Draft
 View = Mapping[str, Any]
 
 
-async def show(desk: Desk, tap: Tap, draft: str, step: str) -> None:
+async def show(desk: HandlerContext, tap: Interaction, draft: str, step: str) -> None:
     """Show a step of a draft."""
     await put(desk, tap, await view_of(desk, tap, draft, step))
 
 
-async def put(desk: Desk, tap: Tap, view: View) -> None:
+async def put(desk: HandlerContext, tap: Interaction, view: View) -> None:
     """In the window that is open, or in one of its own."""
     if tap.view.get("type") == "modal":
         await desk.update_modal(tap, view)
@@ -45,7 +45,7 @@ async def put(desk: Desk, tap: Tap, view: View) -> None:
         await desk.open_modal(tap, view)
 
 
-async def view_of(desk: Desk, tap: Tap, draft: str, step: str) -> View:
+async def view_of(desk: HandlerContext, tap: Interaction, draft: str, step: str) -> View:
     """The form of a step as the draft stands now."""
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=draft))
     said = await desk.words(tap)
@@ -56,7 +56,9 @@ async def view_of(desk: Desk, tap: Tap, draft: str, step: str) -> View:
     return await _draw(desk, brief, step, said)
 
 
-async def list_view(desk: Desk, tap: Tap, draft: str, said: Mapping[str, str] | None = None) -> View | None:
+async def list_view(
+    desk: HandlerContext, tap: Interaction, draft: str, said: Mapping[str, str] | None = None
+) -> View | None:
     """What is understood of a pasted list, after what was `said` to its doubts; None where there is no list."""
     roster = await desk.read(listed, ListQuery(act=tap.act, draft=draft, said=said or {}))
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=draft))
@@ -65,7 +67,7 @@ async def list_view(desk: Desk, tap: Tap, draft: str, said: Mapping[str, str] | 
     return as_understood(draft, roster, brief.terms, await desk.words(tap))
 
 
-async def _draw(desk: Desk, brief: DraftBrief, step: str, said: Words) -> View:
+async def _draw(desk: HandlerContext, brief: DraftBrief, step: str, said: Words) -> View:
     match step:
         case "terms":
             return setup.terms(brief, _shipped(), said)
@@ -90,7 +92,7 @@ def _shipped() -> list[tuple[str, str]]:
     return [(name, load_terms(name).title) for name in SHIPPED]
 
 
-async def after(desk: Desk, tap: Tap, result: object, step: str) -> Answer:
+async def after(desk: HandlerContext, tap: Interaction, result: object, step: str) -> Answer:
     """Errors at their fields, a refusal with its clause, or the next step."""
     said = await desk.words(tap)
     if isinstance(result, FieldErrors):
@@ -102,7 +104,7 @@ async def after(desk: Desk, tap: Tap, result: object, step: str) -> Answer:
     return {"response_action": "update", "view": await view_of(desk, tap, tap.value, step)}
 
 
-def under(tap: Tap, prefix: str) -> dict[str, str]:
+def under(tap: Interaction, prefix: str) -> dict[str, str]:
     """The fields whose names begin with a word and a dot, by the rest of their names."""
     start = f"{prefix}."
     return {name.removeprefix(start): said for name, said in tap.all_entered.items() if name.startswith(start)}
@@ -118,7 +120,7 @@ class Seen:
     public: bool = False
 
 
-async def look_at(desk: Desk, channel: str) -> Seen:
+async def look_at(desk: HandlerContext, channel: str) -> Seen:
     """What Slack says of a channel; nothing where it does not say in time."""
     if not channel:
         return Seen()
@@ -135,7 +137,7 @@ async def look_at(desk: Desk, channel: str) -> Seen:
     return Seen(trouble, str(place.get("name") or ""), bool(place.get("is_ext_shared")), public)
 
 
-async def remarks_in_time(desk: Desk, draft: Draft) -> tuple[Remark, ...] | None:
+async def remarks_in_time(desk: HandlerContext, draft: Draft) -> tuple[Remark, ...] | None:
     """What a look through the draft's terms finds; None while it takes longer than Slack waits."""
     try:
         return await desk.in_time(asyncio.to_thread(remarks_on, draft))
@@ -143,7 +145,7 @@ async def remarks_in_time(desk: Desk, draft: Draft) -> tuple[Remark, ...] | None
         return None
 
 
-def look_ahead(desk: Desk, brief: DraftBrief | None) -> None:
+def look_ahead(desk: HandlerContext, brief: DraftBrief | None) -> None:
     """Look through the terms while the next steps are filled in, so that the last one need not wait for it."""
     if brief is not None:
         desk.afterwards(asyncio.to_thread(remarks_on, brief.draft))

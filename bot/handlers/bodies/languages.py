@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import refusal_page
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import telling
@@ -28,7 +28,7 @@ _TYPED = {
 }
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate language`, with the name of one or without."""
     typed = " ".join(telling(tap.text))
     if typed in _TYPED:
@@ -41,7 +41,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def choose(desk: Desk, tap: Tap) -> Answer:
+async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap; the page is drawn anew in that language."""
     await _choose(desk, tap, Language(tap.name.removeprefix("language.")))
     if tap.view.get("type") == "home":
@@ -52,7 +52,7 @@ async def choose(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def set_channel(desk: Desk, tap: Tap) -> Answer:
+async def set_channel(desk: HandlerContext, tap: Interaction) -> Answer:
     """The chair or the secretariat sets what the body's channel reads."""
     language = ChannelLanguage(tap.name.removeprefix("channel.language."))
     result = await desk.run(set_channel_language, SetChannelLanguage(act=tap.act, body=tap.value, language=language))
@@ -65,7 +65,7 @@ async def set_channel(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def _choose(desk: Desk, tap: Tap, language: Language) -> None:
+async def _choose(desk: HandlerContext, tap: Interaction, language: Language) -> None:
     await get_to_know(desk, tap, tap.act.person)
     await desk.run(choose_language, ChooseLanguage(act=tap.act, language=language))
     desk.forget_language(tap)

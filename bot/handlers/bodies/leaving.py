@@ -5,14 +5,14 @@ from __future__ import annotations
 import aiohttp
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.core.context import Answer, Desk, word_of
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext, word_of
+from bot.handlers.core.interactions import Interaction
 from bot.oauth.accounts import AbsentError
 
 GONE = frozenset({"account_inactive", "invalid_auth", "not_authed", "token_expired", "token_revoked"})
 
 
-async def left(desk: Desk, tap: Tap) -> Answer:
+async def left(desk: HandlerContext, tap: Interaction) -> Answer:
     """Slack may tell it late, when the app is there again: so it is asked whether the token still opens anything."""
     if desk.accounts is None:
         return None

@@ -6,8 +6,8 @@ import asyncio
 from functools import partial
 
 from bot.handlers.bodies.members import ask_in_a_body, not_recorded
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.uploaded_files import NotHandedOverError, file_in, read_file
 from bot.rules.facts.findings import Refusal
 from bot.services.read_models.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, letterhead_of
@@ -17,13 +17,13 @@ from bot.views.components import pages
 from bot.writers.letterhead import MOST, unfit
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate letterhead`."""
     await ask_in_a_body(desk, tap, "letterhead.ask", partial(views.asking, reads_files=desk.reads_files))
     return None
 
 
-async def give(desk: Desk, tap: Tap) -> Answer:
+async def give(desk: HandlerContext, tap: Interaction) -> Answer:
     said = await desk.words(tap)
     name, data = "", b""
     if tap.entered("what") != views.ENDED:

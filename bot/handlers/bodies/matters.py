@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import not_recorded
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.matters import CloseMatter, MarkMatter, MattersQuery, close_matter, mark_matter, matters
 from bot.services.bodies.sub_groups import (
@@ -21,7 +21,7 @@ from bot.views.bodies import matters as views
 from bot.views.components import pages
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate risks`, or the button below an agenda."""
     brief = await desk.read(matters, MattersQuery(act=tap.act, channel=tap.channel, body=_about(tap, "matters.show")))
     said = await desk.words(tap)
@@ -29,31 +29,31 @@ async def show(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def ask_mark(desk: Desk, tap: Tap) -> Answer:
+async def ask_mark(desk: HandlerContext, tap: Interaction) -> Answer:
     brief = await desk.read(matters, MattersQuery(act=tap.act, body=tap.value))
     said = await desk.words(tap)
     await desk.open_modal(tap, pages.not_found(said) if brief is None else views.marking(brief, said))
     return None
 
 
-async def mark(desk: Desk, tap: Tap) -> Answer:
+async def mark(desk: HandlerContext, tap: Interaction) -> Answer:
     given = {field: tap.entered(field) for field in ("calls", "item", "title", "person", "whom")}
     return await _kept(
         desk, tap, await desk.run(mark_matter, MarkMatter(act=tap.act, body=tap.value, **given)), "matter-kept"
     )
 
 
-async def ask_close(desk: Desk, tap: Tap) -> Answer:
+async def ask_close(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.open_modal(tap, views.closing(tap.value, await desk.words(tap)))
     return None
 
 
-async def close(desk: Desk, tap: Tap) -> Answer:
+async def close(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(close_matter, CloseMatter(act=tap.act, mark=tap.value, note=tap.entered("note")))
     return await _kept(desk, tap, result, "matter-over")
 
 
-async def _kept(desk: Desk, tap: Tap, result: object, key: str) -> Answer:
+async def _kept(desk: HandlerContext, tap: Interaction, result: object, key: str) -> Answer:
     """What is wrong at its field, the clause in the way, or that it is recorded."""
     if isinstance(result, FieldErrors | Refusal):
         return await not_recorded(desk, tap, result)
@@ -61,7 +61,7 @@ async def _kept(desk: Desk, tap: Tap, result: object, key: str) -> Answer:
     return {"response_action": "update", "view": pages.receipt(said.say(key), said)}
 
 
-async def show_groups(desk: Desk, tap: Tap) -> Answer:
+async def show_groups(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate groups`."""
     brief = await desk.read(sub_groups, SubGroupsQuery(act=tap.act, channel=tap.channel))
     said = await desk.words(tap)
@@ -69,7 +69,7 @@ async def show_groups(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def ask_group(desk: Desk, tap: Tap) -> Answer:
+async def ask_group(desk: HandlerContext, tap: Interaction) -> Answer:
     """A new one, or one that changes."""
     query = SubGroupsQuery(act=tap.act, body=_about(tap, "group.new"), group=_about(tap, "group.change"))
     brief = await desk.read(sub_groups, query)
@@ -78,7 +78,7 @@ async def ask_group(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def keep_group(desk: Desk, tap: Tap) -> Answer:
+async def keep_group(desk: HandlerContext, tap: Interaction) -> Answer:
     body, _, group = tap.value.partition(":")
     people = tuple(filter(None, tap.entered("people").split(",")))
     given = {field: tap.entered(field) for field in ("name", "purpose", "ends_on")}
@@ -86,7 +86,7 @@ async def keep_group(desk: Desk, tap: Tap) -> Answer:
     return await _kept(desk, tap, await desk.run(keep_sub_group, command), "group-kept")
 
 
-async def end_group(desk: Desk, tap: Tap) -> Answer:
+async def end_group(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(end_sub_group, EndSubGroup(act=tap.act, group=tap.value))
     said = await desk.words(tap)
     if isinstance(result, Refusal):
@@ -97,7 +97,7 @@ async def end_group(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-def _about(tap: Tap, action: str) -> str:
+def _about(tap: Interaction, action: str) -> str:
     """What the button is about; what was typed after a verb is something else."""
     return tap.value if tap.name == action else ""
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from bot.handlers.core.answers import refusal_page
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import privately
 from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.findings import Refusal
@@ -24,20 +24,22 @@ from bot.views.people import contacts
 from bot.views.people import members as views
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate members`: of the body whose channel this is, or of all one's bodies."""
     briefs = await desk.read(members, MembersQuery(act=tap.act, channel=tap.channel))
     message = views.members(briefs, await desk.words(tap))
     return privately(message.text, message.blocks)
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate appoint`, or the button below the members."""
     await ask_in_a_body(desk, tap, "members.appoint", views.appointing)
     return None
 
 
-async def ask_in_a_body(desk: Desk, tap: Tap, action: str, draw: Callable[[MembersBrief, Words], Block]) -> None:
+async def ask_in_a_body(
+    desk: HandlerContext, tap: Interaction, action: str, draw: Callable[[MembersBrief, Words], Block]
+) -> None:
     """Open a form on a body that somebody is in charge of: by its button `action`, or here; of several, ask which."""
     said = await desk.words(tap)
     body, appoints = tap.value if tap.name == action else "", action == "members.appoint"
@@ -51,7 +53,7 @@ async def ask_in_a_body(desk: Desk, tap: Tap, action: str, draw: Callable[[Membe
     await desk.open_modal(tap, pages.not_found(said) if brief is None else draw(brief, said))
 
 
-async def record(desk: Desk, tap: Tap) -> Answer:
+async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     """Somebody takes a place, or leaves it."""
     named = tap.entered("person")
     await get_to_know(desk, tap, named)
@@ -70,14 +72,14 @@ async def record(desk: Desk, tap: Tap) -> Answer:
     return {"response_action": "update", "view": pages.receipt(told, said)}
 
 
-async def second(desk: Desk, tap: Tap) -> Answer:
+async def second(desk: HandlerContext, tap: Interaction) -> Answer:
     """The second person agrees that a place changes hands, or does not; the message that asked is drawn anew."""
     command = AnswerHandover(act=tap.act, handover=tap.value, agree=tap.name == "handover.agree")
     await desk.run(answer_handover, command)
     return None
 
 
-async def not_recorded(desk: Desk, tap: Tap, result: FieldErrors | Refusal) -> Answer:
+async def not_recorded(desk: HandlerContext, tap: Interaction, result: FieldErrors | Refusal) -> Answer:
     """Why a form about a body's people changed nothing: what is wrong at its field, or the clause in the way."""
     said = await desk.words(tap)
     if isinstance(result, FieldErrors):
@@ -91,13 +93,13 @@ def _recorded(result: Appointed | AppointmentEnded, said: Words) -> str:
     return said.say(f"{key}-{'now' if result.now else 'later'}", who=person(result.person), day=day)
 
 
-async def ask_outside(desk: Desk, tap: Tap) -> Answer:
+async def ask_outside(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate outside`, or the button below the members."""
     await ask_in_a_body(desk, tap, "members.outside", contacts.keeping)
     return None
 
 
-async def keep_outside(desk: Desk, tap: Tap) -> Answer:
+async def keep_outside(desk: HandlerContext, tap: Interaction) -> Answer:
     """Somebody is entered, changed, or leaves."""
     who = tap.entered("contact")
     command = KeepContact(

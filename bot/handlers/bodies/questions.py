@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.founding_steps import after, under
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.services.common.fields import FieldErrors
 from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.services.setup.drafts import ASKED, as_kept, choose_terms
@@ -13,7 +13,7 @@ from bot.terms.asked.questions import Answers, understood
 from bot.terms.strict_yaml import read_yaml
 
 
-async def write(desk: Desk, tap: Tap) -> Answer:
+async def write(desk: HandlerContext, tap: Interaction) -> Answer:
     """The first terms, as `quorate new-terms` writes them; in the language in which the questions were read."""
     said = await desk.words(tap)
     usual = {name: said.say(f"asked-{name}.usual") for name in ("name", "members")}

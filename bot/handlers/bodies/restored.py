@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.services.record.restored import AcceptLoss, accept_loss
 
 
-async def accept(desk: Desk, tap: Tap) -> Answer:
+async def accept(desk: HandlerContext, tap: Interaction) -> Answer:
     """The message on which it was tapped says so, to everybody who had it."""
     await desk.run(accept_loss, AcceptLoss(act=tap.act, body=tap.value))
     return None

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.services.bodies.guidance import EnterGuidance, enter_guidance
 from bot.services.bodies.members import MembersQuery, members
 from bot.views.bodies import guidance
@@ -15,7 +15,7 @@ from bot.views.people.members import which_body
 READ = "terms.read"
 
 
-async def read(desk: Desk, tap: Tap) -> Answer:
+async def read(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate clauses`, or a button: of the body whose channel this is, or of one of one's bodies."""
     body = tap.value if tap.name == READ else ""
     found = await desk.read(members, MembersQuery(act=tap.act, channel=tap.channel, body=body))
@@ -28,7 +28,7 @@ async def read(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """Where guidance can be read, or its text."""
     found = await desk.read(members, MembersQuery(act=tap.act, body=tap.value))
     said = await desk.words(tap)
@@ -36,7 +36,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def enter(desk: Desk, tap: Tap) -> Answer:
+async def enter(desk: HandlerContext, tap: Interaction) -> Answer:
     title = tap.entered("title") or tap.entered("which")
     command = EnterGuidance(act=tap.act, body=tap.value, title=title, words=tap.entered("words"))
     result = await desk.run(enter_guidance, command)

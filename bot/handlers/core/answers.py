@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from bot.handlers.core.context import Answer, Desk, Handler
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.people.seated import Seated, SeatedQuery, seated
@@ -27,7 +27,7 @@ CHOSEN |= dict.fromkeys(("proxy-over-limit", "proxy-to-oneself", "holder-not-ent
 Draw = Callable[[DecisionBrief, Words], Mapping[str, Any]]
 
 
-async def modal_for(desk: Desk, tap: Tap, draw: Draw) -> None:
+async def modal_for(desk: HandlerContext, tap: Interaction, draw: Draw) -> None:
     """Open the modal that `draw` makes of the decision, for this reader."""
     query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, names=True)
     about = await desk.read(brief, query)
@@ -38,14 +38,14 @@ async def modal_for(desk: Desk, tap: Tap, draw: Draw) -> None:
 def opens(draw: Draw) -> Handler:
     """What a button does that opens the modal which `draw` makes of its decision."""
 
-    async def show(desk: Desk, tap: Tap) -> Answer:
+    async def show(desk: HandlerContext, tap: Interaction) -> Answer:
         await modal_for(desk, tap, draw)
         return None
 
     return show
 
 
-async def asking_money(desk: Desk, tap: Tap, result: object) -> Answer:
+async def asking_money(desk: HandlerContext, tap: Interaction, result: object) -> Answer:
     """The form with the question whether this commits money, where that is in doubt; what else is wrong comes first.
 
     None: nothing of the kind, or the form has asked.
@@ -60,7 +60,7 @@ async def asking_money(desk: Desk, tap: Tap, result: object) -> Answer:
     return {"response_action": "update", "view": asking(tap.view, asked, said)}
 
 
-async def place_of(desk: Desk, tap: Tap) -> DecisionBrief | Seated | None:
+async def place_of(desk: HandlerContext, tap: Interaction) -> DecisionBrief | Seated | None:
     """What an act was about that was refused: its terms, who sits where, and where the reader does."""
     about = BriefQuery(
         act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, outlook=False, names=True
@@ -69,12 +69,12 @@ async def place_of(desk: Desk, tap: Tap) -> DecisionBrief | Seated | None:
     return await desk.read(brief, about) or await desk.read(seated, in_body)
 
 
-async def refusal_page(desk: Desk, tap: Tap, finding: Finding) -> Mapping[str, Any]:
+async def refusal_page(desk: HandlerContext, tap: Interaction, finding: Finding) -> Mapping[str, Any]:
     """Why an act was refused, as a page; people by name, and with the vote where that can be given instead."""
     return refused.page(finding, await place_of(desk, tap), await desk.words(tap))
 
 
-async def after(desk: Desk, tap: Tap, result: object, done: str, **facts: str) -> Answer:
+async def after(desk: HandlerContext, tap: Interaction, result: object, done: str, **facts: str) -> Answer:
     """The form's last page: what was recorded, or why nothing was; a wrong entry is answered at its field."""
     said = await desk.words(tap)
     if not isinstance(result, FieldErrors | Refusal):

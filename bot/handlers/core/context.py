@@ -16,7 +16,7 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.handlers.core.choices import apart
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.interactions import Interaction
 from bot.oauth.accounts import Accounts
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.known_people import LanguageQuery, language_of
@@ -45,11 +45,11 @@ FROM_HOME = "home."
 class Handler(Protocol):
     """Reads a tap, calls a service, answers; no rule, no query, no waiting."""
 
-    async def __call__(self, desk: Desk, tap: Tap) -> Answer: ...
+    async def __call__(self, desk: HandlerContext, tap: Interaction) -> Answer: ...
 
 
 @dataclass(slots=True)
-class Desk:
+class HandlerContext:
     store: Store
     client: AsyncWebClient
     answered: Callable[[object], None] = lambda _answer: None
@@ -111,7 +111,7 @@ class Desk:
         """Whether the act of this tap is stored, whatever went wrong after it."""
         return _recorded.get()
 
-    def home_is_stale(self, tap: Tap) -> bool:
+    def home_is_stale(self, tap: Interaction) -> bool:
         """Whether the tap came from one's own page, was an act: the page shows how things stood before."""
         return _stale.get() and (tap.view.get("type") == "home" or bool(_mark(tap)))
 
@@ -128,18 +128,18 @@ class Desk:
         """Look something up; changes nothing."""
         return await self.store.read(query, command)
 
-    async def words(self, tap: Tap) -> Words:
+    async def words(self, tap: Interaction) -> Words:
         """The catalogue in the language of whoever acts."""
         key = (tap.act.team, tap.act.person)
         if key not in self._languages:
             self._languages[key] = await self.read(language_of, LanguageQuery(act=tap.act))
         return words(self._languages[key])
 
-    def forget_language(self, tap: Tap) -> None:
+    def forget_language(self, tap: Interaction) -> None:
         """A preference changed: ask again next time."""
         self._languages.pop((tap.act.team, tap.act.person), None)
 
-    async def open_modal(self, tap: Tap, view: Mapping[str, Any]) -> None:
+    async def open_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
         """Open a modal on the person's screen; the trigger lives three seconds, so it is done at once or not at all."""
         marked = tap.view.get("type") == "home" or bool(_mark(tap))
         shown = {**view, "external_id": f"{FROM_HOME}{secrets.token_hex(8)}"} if marked else dict(view)
@@ -149,14 +149,14 @@ class Desk:
             else self.client.views_open(trigger_id=tap.trigger, view=shown)
         )
 
-    async def whisper(self, tap: Tap, said: str, blocks: Sequence[dict[str, Any]] | None = None) -> None:
+    async def whisper(self, tap: Interaction, said: str, blocks: Sequence[dict[str, Any]] | None = None) -> None:
         """Say to one person alone, where they tapped, what was recorded: a courtesy, and no more."""
         if tap.channel:
             told = self.client.chat_postEphemeral(channel=tap.channel, user=tap.act.person, text=said, blocks=blocks)
             with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
                 await self.in_time(told)
 
-    async def update_modal(self, tap: Tap, view: Mapping[str, Any]) -> bool:
+    async def update_modal(self, tap: Interaction, view: Mapping[str, Any]) -> bool:
         """Redraw the open modal, also over what was drawn for an earlier choice; never over what a later one drew.
 
         False: it is not shown, because of that or because the modal was closed.
@@ -182,13 +182,13 @@ class Desk:
         return False
 
 
-def _mark(tap: Tap) -> dict[str, str]:
+def _mark(tap: Interaction) -> dict[str, str]:
     """What a form keeps of having been opened on one's own page."""
     known = str(tap.view.get("external_id") or "")
     return {"external_id": known} if known.startswith(FROM_HOME) else {}
 
 
-def as_slack_knows_it(tap: Tap, answer: Mapping[str, Any]) -> dict[str, Any]:
+def as_slack_knows_it(tap: Interaction, answer: Mapping[str, Any]) -> dict[str, Any]:
     """An answer to a form, whose fields have ids of Slack's own kind.
 
     Where another page takes its place, one's own page is known to lie beneath that too.

@@ -11,8 +11,8 @@ import aiohttp
 import structlog
 from slack_sdk.errors import SlackClientError
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.text import HOME_ZONE, Words, words
 from bot.views.components.help import GROUPS
 from bot.views.components.incidents import home_with, page_with
@@ -28,7 +28,7 @@ class NotRecordedError(Exception):
     """A tap that was not recorded: Slack gets an error, so that the person sees at once that it did not go through."""
 
 
-async def incident(desk: Desk, tap: Tap, error: Exception) -> Answer:
+async def incident(desk: HandlerContext, tap: Interaction, error: Exception) -> Answer:
     """Log our fault once, under a number, and tell the person the number by the way that they came.
 
     Raises NotRecordedError for a button whose act is not stored.
@@ -57,21 +57,21 @@ async def incident(desk: Desk, tap: Tap, error: Exception) -> Answer:
     return None
 
 
-def logged(tap: Tap) -> str:
+def logged(tap: Interaction) -> str:
     """What the log may say of an act: never which of several buttons it was, nor a word that somebody typed."""
     if tap.act.via == "command":
         return tap.name if tap.name in VERBS else "typed"
     return tap.name.partition(".")[0]
 
 
-async def _language(desk: Desk, tap: Tap) -> Words:
+async def _language(desk: HandlerContext, tap: Interaction) -> Words:
     try:
         return await desk.words(tap)
     except Exception:  # noqa: BLE001  the database is away, and with it the language of whoever acted
         return words()
 
 
-def _in_the_form(tap: Tap, text: str, said: Words, *, recorded: bool) -> Answer:
+def _in_the_form(tap: Interaction, text: str, said: Words, *, recorded: bool) -> Answer:
     """At the first field, so that what was entered stays; or where there is none, or all is recorded, as a page."""
     fields = (str(block.get("block_id", "")) for block in tap.view.get("blocks") or () if block.get("type") == "input")
     field = next(fields, "")
@@ -80,7 +80,7 @@ def _in_the_form(tap: Tap, text: str, said: Words, *, recorded: bool) -> Answer:
     return {"response_action": "update", "view": page_with(text, said)}
 
 
-async def _after_a_button(desk: Desk, tap: Tap, text: str, said: Words) -> None:
+async def _after_a_button(desk: HandlerContext, tap: Interaction, text: str, said: Words) -> None:
     """Privately where they tapped; on their own page or in a form, as a page over it; else as a direct message."""
     told: Coroutine[Any, Any, object]
     if tap.channel:
@@ -91,7 +91,7 @@ async def _after_a_button(desk: Desk, tap: Tap, text: str, said: Words) -> None:
         await _tried(desk, desk.client.chat_postMessage(channel=tap.act.person, text=text))
 
 
-async def _tried(desk: Desk, telling: Coroutine[Any, Any, object]) -> bool:
+async def _tried(desk: HandlerContext, telling: Coroutine[Any, Any, object]) -> bool:
     """Slack may be the one that is away: then the number stands in the log alone."""
     with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
         await desk.in_time(telling)

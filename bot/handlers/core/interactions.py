@@ -18,7 +18,7 @@ MISSHAPEN = (KeyError, IndexError, TypeError, AttributeError, StopIteration)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Tap:
+class Interaction:
     """One act of one person. `value` is the opaque id that a button or form carries; nothing else is believed."""
 
     act: Act
@@ -91,7 +91,7 @@ def _team(body: Payload, received: Payload) -> str:
     return str(team.get("id") or body.get("team_id") or body.get("user", {}).get("team_id") or "")
 
 
-def from_action(body: Payload, received: Payload) -> Tap:
+def from_action(body: Payload, received: Payload) -> Interaction:
     """A tapped button or a changed choice (`block_actions`)."""
     action = body["actions"][0]
     person, team = str(body["user"]["id"]), _team(body, received)
@@ -99,7 +99,7 @@ def from_action(body: Payload, received: Payload) -> Tap:
     trigger = str(body.get("trigger_id", ""))
     key = _request(team, "action", trigger, action["action_id"], stamp, person)
     view, marks = plainly(body.get("view") or {})
-    return Tap(
+    return Interaction(
         act=Act(
             team=team, person=person, request=key, via="button", action_ts=stamp, payload_sha=_digest(body, received)
         ),
@@ -114,7 +114,7 @@ def from_action(body: Payload, received: Payload) -> Tap:
     )
 
 
-def from_view(body: Payload, received: Payload) -> Tap:
+def from_view(body: Payload, received: Payload) -> Interaction:
     """A form sent off (`view_submission`).
 
     Whoever sends it again, because no answer came in time, does so with a new trigger: the same words in the same
@@ -124,7 +124,7 @@ def from_view(body: Payload, received: Payload) -> Tap:
     told = json.dumps([view.get("private_metadata"), (view.get("state") or {}).get("values")], sort_keys=True)
     key = _request(team, "view", view["id"], view.get("hash", ""), told, person)
     shown, marks = plainly(view)
-    return Tap(
+    return Interaction(
         act=Act(team=team, person=person, request=key, via="form", payload_sha=_digest(body, received)),
         name=str(view["callback_id"]),
         value=str(view.get("private_metadata", "")),
@@ -134,12 +134,12 @@ def from_view(body: Payload, received: Payload) -> Tap:
     )
 
 
-def from_command(body: Payload, received: Payload) -> Tap:
+def from_command(body: Payload, received: Payload) -> Interaction:
     """A typed `/quorate VERB ...`."""
     person, team = str(body["user_id"]), str(body["team_id"])
     verb, rest = command_typed(str(body.get("text", "")))
     key = _request(team, "command", body.get("trigger_id", ""), body.get("text", ""), person)
-    return Tap(
+    return Interaction(
         act=Act(team=team, person=person, request=key, via="command", payload_sha=_digest(body, received)),
         name=verb or "help",
         text=rest,
@@ -149,7 +149,7 @@ def from_command(body: Payload, received: Payload) -> Tap:
     )
 
 
-def from_event(body: Payload, received: Payload) -> Tap:
+def from_event(body: Payload, received: Payload) -> Interaction:
     """Something that happened in the workspace (Events API)."""
     event, team = body["event"], _team(body, received)
     if not isinstance(event["type"], str):
@@ -159,7 +159,7 @@ def from_event(body: Payload, received: Payload) -> Tap:
     key = _request(team, "event", body.get("event_id", ""))
     ours: Payload = next(iter(body.get("authorizations") or ()), {})
     channel = event.get("channel", "")
-    return Tap(
+    return Interaction(
         act=Act(team=team, person=person, request=key, via="event", payload_sha=_digest(body, received)),
         name=str(event["type"]),
         channel=str(channel.get("id", "") if isinstance(channel, Mapping) else channel),

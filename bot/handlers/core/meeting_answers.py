@@ -9,8 +9,8 @@ from typing import Any
 from slack_sdk.errors import SlackApiError
 
 from bot.handlers.core.answers import refusal_page
-from bot.handlers.core.context import Answer, Desk, Handler
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import privately
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
@@ -35,7 +35,7 @@ RUN = "meeting.run"
 """The page from which a meeting is run."""
 
 
-async def meeting_for(desk: Desk, tap: Tap, draw: Draw, to: str = "") -> None:
+async def meeting_for(desk: HandlerContext, tap: Interaction, draw: Draw, to: str = "") -> None:
     """Open the modal that `draw` makes of a meeting, for this reader; `to`: the act for which it is the form."""
     query = MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person, channel=tap.channel)
     about = await desk.read(meeting_brief, query)
@@ -46,7 +46,7 @@ async def meeting_for(desk: Desk, tap: Tap, draw: Draw, to: str = "") -> None:
         await desk.open_modal(tap, draw(about, said))
 
 
-async def refused_form(desk: Desk, tap: Tap, about: MeetingBrief, to: str) -> bool:
+async def refused_form(desk: HandlerContext, tap: Interaction, about: MeetingBrief, to: str) -> bool:
     """Whether the reader has no right to what a form is for, and was told so instead of reading what is in it."""
     finding = await desk.read(why_not, MayQuery(act=tap.act, meeting=about.meeting.id, to=to)) if to else None
     if finding is not None:
@@ -57,7 +57,7 @@ async def refused_form(desk: Desk, tap: Tap, about: MeetingBrief, to: str) -> bo
 def opens_meeting(draw: Draw, to: str = "") -> Handler:
     """What a button does that opens the modal which `draw` makes of its meeting."""
 
-    async def show(desk: Desk, tap: Tap) -> Answer:
+    async def show(desk: HandlerContext, tap: Interaction) -> Answer:
         await meeting_for(desk, tap, draw, to)
         return None
 
@@ -70,7 +70,7 @@ def opens_next(draw: Draw, button: str, *, ahead: bool = False) -> Handler:
     `button`: what does the same for one meeting; `ahead`: it is rather about a meeting to come.
     """
 
-    async def verb(desk: Desk, tap: Tap) -> Answer:
+    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
         found = await meant(desk, tap, button, ahead=ahead)
         if isinstance(found, MeetingBrief):
             await desk.open_modal(tap, draw(found, await desk.words(tap)))
@@ -80,14 +80,14 @@ def opens_next(draw: Draw, button: str, *, ahead: bool = False) -> Handler:
     return verb
 
 
-async def meant(desk: Desk, tap: Tap, button: str, *, ahead: bool = False) -> MeetingBrief | Answer:
+async def meant(desk: HandlerContext, tap: Interaction, button: str, *, ahead: bool = False) -> MeetingBrief | Answer:
     """The meeting that a typed word is about; or the question which, with a button for each that could be meant."""
     found = await desk.read(meetings_meant, MeetingsQuery(act=tap.act, channel=tap.channel, ahead=ahead))
     return found[0] if len(found) == 1 else await which(desk, tap, found, button)
 
 
 async def which(
-    desk: Desk, tap: Tap, found: tuple[MeetingBrief, ...], button: str, none: str = "meetings-none"
+    desk: HandlerContext, tap: Interaction, found: tuple[MeetingBrief, ...], button: str, none: str = "meetings-none"
 ) -> Answer:
     """The question which of several meetings is meant; `none`: what is said where there is none."""
     said = await desk.words(tap)
@@ -97,7 +97,9 @@ async def which(
     return privately(message.text, message.blocks)
 
 
-async def done(desk: Desk, tap: Tap, result: object, key: str, meeting: str = "", **facts: object) -> Answer:
+async def done(
+    desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "", **facts: object
+) -> Answer:
     """Answer a form: back to the page from which the meeting is run, if it came from there; else a receipt."""
     said = await desk.words(tap)
     if isinstance(result, FieldErrors):
@@ -114,7 +116,7 @@ async def done(desk: Desk, tap: Tap, result: object, key: str, meeting: str = ""
     return {"response_action": "update", "view": pages.receipt(text, said)}
 
 
-async def back_to_run(desk: Desk, tap: Tap, text: str, meeting: str = "") -> bool:
+async def back_to_run(desk: HandlerContext, tap: Interaction, text: str, meeting: str = "") -> bool:
     """Redraw the page beneath the form, so that closing the form leads back to it. False: there is none.
 
     Before the meeting that is its agenda, while it is held the page from which it is run, and then its minutes.
@@ -133,12 +135,12 @@ async def back_to_run(desk: Desk, tap: Tap, text: str, meeting: str = "") -> boo
     return True
 
 
-async def look(desk: Desk, tap: Tap, meeting: str = "") -> MeetingBrief | None:
+async def look(desk: HandlerContext, tap: Interaction, meeting: str = "") -> MeetingBrief | None:
     query = MeetingQuery(act=tap.act, meeting=meeting or tap.value, reader=tap.act.person, channel=tap.channel)
     return await desk.read(meeting_brief, query)
 
 
-async def redrawn(desk: Desk, tap: Tap, result: object, key: str, meeting: str = "") -> None:
+async def redrawn(desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "") -> None:
     """After a tap on the page itself: the page anew, with what was recorded or why nothing was."""
     if tap.view.get("type") != "modal":
         return
@@ -150,7 +152,7 @@ async def redrawn(desk: Desk, tap: Tap, result: object, key: str, meeting: str =
     await seen(desk, tap, result, shown=await desk.update_modal(tap, meeting_pages.run(about, said, text)))
 
 
-async def redrawn_here(desk: Desk, tap: Tap, result: object, key: str) -> None:
+async def redrawn_here(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
     """After a tap on a page: the page from which the meeting is run anew, where it is that; else what was recorded."""
     if tap.view.get("callback_id") == RUN:
         await redrawn(desk, tap, result, key, str(tap.view.get("private_metadata", "")))
@@ -158,7 +160,7 @@ async def redrawn_here(desk: Desk, tap: Tap, result: object, key: str) -> None:
         await page_after(desk, tap, result, key)
 
 
-async def page_after(desk: Desk, tap: Tap, result: object, key: str) -> None:
+async def page_after(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
     """After a tap on a page that is read: what was recorded, or why nothing was."""
     if tap.view.get("type") == "modal":
         said = await desk.words(tap)
@@ -170,7 +172,7 @@ async def page_after(desk: Desk, tap: Tap, result: object, key: str) -> None:
         await seen(desk, tap, result, shown=await desk.update_modal(tap, page))
 
 
-async def seen(desk: Desk, tap: Tap, result: object, *, shown: bool) -> None:
+async def seen(desk: HandlerContext, tap: Interaction, result: object, *, shown: bool) -> None:
     """Why nothing was recorded comes as a message where the page could not show it."""
     if isinstance(result, Refusal) and not shown:
         act = replace(tap.act, request=f"{tap.act.request}:unseen")

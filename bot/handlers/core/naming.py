@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import Any
 
 from bot.handlers.core.answers import place_of
-from bot.handlers.core.context import Answer, Desk, Handler
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.services.decisions.reopening import ExtendQuery, extend
 from bot.services.people.in_body import TermsQuery, terms_here
@@ -34,7 +34,7 @@ def on_decision(handler: Handler, **meaning: Any) -> Handler:
     `meaning`: which one is meant where none is named, and what may be done with it; see `MeantQuery`.
     """
 
-    async def verb(desk: Desk, tap: Tap) -> Answer:
+    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
         query = MeantQuery(act=tap.act, typed=tap.text, channel=tap.channel, **meaning)
         found = await desk.read(meant, query)
         if not isinstance(found, Refusal):
@@ -53,7 +53,7 @@ def on_decision(handler: Handler, **meaning: Any) -> Handler:
 def chosen(verbs: Mapping[str, Handler]) -> Handler:
     """One of several decisions was chosen that could be meant: as if its reference had been typed after the verb."""
 
-    async def choose(desk: Desk, tap: Tap) -> Answer:
+    async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
         verb, _, ref = tap.value.partition(" ")
         answer = await verbs[verb](desk, replace(tap, name=verb, text=ref, value=""))
         if isinstance(answer, str):
@@ -72,7 +72,7 @@ def in_own_words(verbs: Mapping[str, Handler]) -> Handler:
     help.
     """
 
-    async def verb(desk: Desk, tap: Tap) -> Answer:
+    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
         if (named := IN_WELSH.get(tap.name)) is not None:
             return await verbs[named](desk, replace(tap, name=named))
         if is_like_a_vote(typed := f"{tap.name} {tap.text}".strip()):
@@ -98,7 +98,7 @@ def asking(kind: str) -> Handler:
 def showing(kind: str) -> Handler:
     """The message of this kind about a decision, to whoever asked alone."""
 
-    async def show(desk: Desk, tap: Tap) -> Answer:
+    async def show(desk: HandlerContext, tap: Interaction) -> Answer:
         about = await desk.read(
             brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person)
         )
@@ -111,7 +111,7 @@ def showing(kind: str) -> Handler:
     return show
 
 
-async def told(desk: Desk, tap: Tap, result: object, done: str) -> Answer:
+async def told(desk: HandlerContext, tap: Interaction, result: object, done: str) -> Answer:
     """The answer to a typed command: what was recorded. To a tap, and to a refusal, the private message is enough."""
     if tap.act.via != "command":
         return None
@@ -122,7 +122,7 @@ async def told(desk: Desk, tap: Tap, result: object, done: str) -> Answer:
     return said.say(done, ref=about.ref if about else "")
 
 
-async def _no_extension(desk: Desk, tap: Tap) -> Answer:
+async def _no_extension(desk: HandlerContext, tap: Interaction) -> Answer:
     said = await desk.words(tap)
     about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
     refusal = await desk.read(extend, ExtendQuery(act=tap.act, decision=tap.value, channel=tap.channel))

@@ -10,8 +10,8 @@ import aiohttp
 import structlog
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.core.context import Answer, Desk, word_of
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext, word_of
+from bot.handlers.core.interactions import Interaction
 from bot.services.bodies.known_people import PersonQuery, RememberPerson, is_known, remember_person
 from bot.services.bodies.languages import Language
 from storage.database.failures import NotStoredError
@@ -55,7 +55,7 @@ def _belongs(team: str, profile: Mapping[str, Any]) -> bool:
     return profile.get("team_id", team) == team or team in there
 
 
-async def get_to_know(desk: Desk, tap: Tap, person: str) -> None:
+async def get_to_know(desk: HandlerContext, tap: Interaction, person: str) -> None:
     """Ask Slack about somebody whom nobody here knew so far, before they are given a part.
 
     Where Slack does not answer in time they stay unknown, and the act is refused as it would be without this.
@@ -73,7 +73,7 @@ async def get_to_know(desk: Desk, tap: Tap, person: str) -> None:
         log.warning("person not looked up", trouble=type(error).__name__)
 
 
-async def get_to_know_everybody(desk: Desk, team: str) -> None:
+async def get_to_know_everybody(desk: HandlerContext, team: str) -> None:
     """Page through the people of the workspace in the background; what Slack refuses is asked again later."""
     cursor = ""
     while True:
@@ -98,12 +98,12 @@ def _patience(error: Exception) -> float:
     return float(said) if str(said).isdecimal() else AGAIN_SECONDS
 
 
-async def _remember(desk: Desk, team: str, profile: Mapping[str, Any]) -> None:
+async def _remember(desk: HandlerContext, team: str, profile: Mapping[str, Any]) -> None:
     act = Act(team=team, person="", request="", via="directory")
     await desk.run(remember_person, RememberPerson(act=act, person=read_person(team, profile)))
 
 
-async def changed(desk: Desk, tap: Tap) -> Answer:
+async def changed(desk: HandlerContext, tap: Interaction) -> Answer:
     person = read_person(tap.act.team, tap.event["user"])
     await desk.run(remember_person, RememberPerson(act=tap.act, person=person))
     return None

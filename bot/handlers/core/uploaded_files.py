@@ -10,8 +10,8 @@ import aiohttp
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.handlers.core.context import Desk
-    from bot.handlers.core.interactions import Tap
+    from bot.handlers.core.context import HandlerContext
+    from bot.handlers.core.interactions import Interaction
 
 SLACK = ".slack.com"
 
@@ -20,13 +20,13 @@ class NotHandedOverError(Exception):
     """Slack did not hand a file over, or not in time."""
 
 
-def file_in(tap: Tap, name: str = "file") -> Mapping[str, Any] | None:
+def file_in(tap: Interaction, name: str = "file") -> Mapping[str, Any] | None:
     """What stands in a form's file field, as Slack describes it; None where it is empty."""
     fields = tap.view.get("state", {}).get("values", {}).get(name, {})
     return next((one for element in fields.values() for one in element.get("files") or ()), None)
 
 
-async def read_file(desk: Desk, file: Mapping[str, Any], most: int) -> bytes:
+async def read_file(desk: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
     """Its bytes, while Slack waits for the answer; of a file with more than `most`, one more than these at least."""
     try:
         return await desk.in_time(_read(desk, file, most))
@@ -34,7 +34,7 @@ async def read_file(desk: Desk, file: Mapping[str, Any], most: int) -> bytes:
         raise NotHandedOverError from None
 
 
-async def _read(desk: Desk, file: Mapping[str, Any], most: int) -> bytes:
+async def _read(desk: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
     """From Slack and from nowhere else: our token goes with the question."""
     address = urlsplit(str(file.get("url_private_download", "")))
     ours = urlsplit(desk.client.base_url)

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after, opens, place_of
-from bot.handlers.core.context import Answer, Desk, Handler
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import on_decision, showing
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Choice
@@ -23,13 +23,13 @@ from storage.facts import StepKind
 _CHOICES = {f"casting.{choice.value}": choice for choice in (Choice.FOR, Choice.AGAINST)}
 
 
-async def give(desk: Desk, tap: Tap) -> Answer:
+async def give(desk: HandlerContext, tap: Interaction) -> Answer:
     command = GiveCastingVote(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name])
     await desk.run(give_casting_vote, command)
     return None
 
 
-async def confirm(desk: Desk, tap: Tap) -> Answer:
+async def confirm(desk: HandlerContext, tap: Interaction) -> Answer:
     command = ConfirmResult(act=tap.act, decision=tap.value, note=tap.entered("note"))
     return await after(desk, tap, await desk.run(confirm_result, command), "result-confirmed-done")
 
@@ -37,7 +37,7 @@ async def confirm(desk: Desk, tap: Tap) -> Answer:
 def _if_asked(kind: StepKind, handler: Handler) -> Handler:
     """The sub-verb for a step of whoever presides; everybody else learns why it is not theirs, or not needed."""
 
-    async def verb(desk: Desk, tap: Tap) -> Answer:
+    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
         refusal = await desk.read(not_asked, PresiderQuery(act=tap.act, decision=tap.value, kind=kind))
         if refusal is None:
             return await handler(desk, tap)

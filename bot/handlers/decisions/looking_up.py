@@ -9,8 +9,8 @@ import structlog
 from slack_sdk.errors import SlackClientError
 
 from bot.handlers.core.answers import opens
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import on_decision, privately
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.home import HomeQuery, home_of
@@ -25,7 +25,7 @@ from bot.views.votes import explanation
 log = structlog.get_logger(__name__)
 
 
-async def decisions(desk: Desk, tap: Tap) -> Answer:
+async def decisions(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate decisions WORDS`: of the body whose channel this is, or of all one’s bodies."""
     lines = await desk.read(register, RegisterQuery(act=tap.act, channel=tap.channel, words=tap.text))
     there = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, channel=tap.channel))
@@ -35,20 +35,20 @@ async def decisions(desk: Desk, tap: Tap) -> Answer:
     return privately(message.text, message.blocks)
 
 
-async def open_home(desk: Desk, tap: Tap) -> Answer:
+async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.event.get("tab", "home") == "home":
         with suppress(TimeoutError):  # Slack takes its time, and the page is on its way
             await desk.in_time(publish_home(desk, tap))
     return None
 
 
-async def publish_home(desk: Desk, tap: Tap) -> None:
+async def publish_home(desk: HandlerContext, tap: Interaction) -> None:
     """Draw one's own page as it is now."""
     brief = await desk.read(home_of, HomeQuery(act=tap.act))
     await desk.client.views_publish(user_id=tap.act.person, view=home(brief, await desk.words(tap)))
 
 
-async def redraw_home(desk: Desk, tap: Tap) -> None:
+async def redraw_home(desk: HandlerContext, tap: Interaction) -> None:
     """After an act on one's own page. A page that cannot be drawn now stays as it was: the act is recorded already."""
     try:
         await publish_home(desk, tap)
@@ -56,7 +56,7 @@ async def redraw_home(desk: Desk, tap: Tap) -> None:
         log.warning("home not redrawn", why=type(error).__name__)
 
 
-async def help_(desk: Desk, tap: Tap) -> Answer:
+async def help_(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate help`: what is typed most; all of it on request; and the answer to a sub-verb that nobody knows."""
     said = await desk.words(tap)
     if tap.name == "home.help" or tap.text == "all":

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.handlers.core.answers import after, asking_money, opens
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import page_after
 from bot.handlers.core.naming import no_extension, on_decision
 from bot.rules.facts.findings import Refusal
@@ -30,18 +30,18 @@ _FORMS = {
 _DONE = {"decision.urgent": "urgent-decided-done"}
 
 
-def _about(tap: Tap) -> tuple[str, str, str]:
+def _about(tap: Interaction) -> tuple[str, str, str]:
     """The body that the form is about, the ended decision that is opened again, and the proposal that is taken up."""
     body, earlier, proposal, *_ = [*str(tap.view.get("private_metadata", "")).split(" "), "", ""]
     return body, earlier, proposal
 
 
-def _elsewhere(tap: Tap) -> str:
+def _elsewhere(tap: Interaction) -> str:
     """The other language for which the form has fields; "": none."""
     return next((name.removeprefix("text_") for name in tap.all_entered if name.startswith("text_")), "")
 
 
-def _command(tap: Tap) -> OpenDecision:
+def _command(tap: Interaction) -> OpenDecision:
     body, earlier, proposal = _about(tap)
     urgent, other = tap.view.get("callback_id") == "decision.urgent", _elsewhere(tap)
     return OpenDecision(
@@ -71,7 +71,7 @@ def _command(tap: Tap) -> OpenDecision:
     )
 
 
-async def start(desk: Desk, tap: Tap) -> Answer:
+async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate open`, or the button on the home page; `/quorate urgent` for what the terms let one decide alone.
 
     A member who may open none can propose one.
@@ -88,7 +88,7 @@ async def start(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def again(desk: Desk, tap: Tap) -> Answer:
+async def again(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form of a new decision, with the words and the amount of one that has ended."""
     about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
     said = await desk.words(tap)
@@ -101,7 +101,7 @@ async def again(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def put_right(desk: Desk, tap: Tap) -> Answer:
+async def put_right(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form of an open decision as it was sent, to put a mistake in it right."""
     about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
     said = await desk.words(tap)
@@ -114,7 +114,7 @@ async def put_right(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def correct(desk: Desk, tap: Tap) -> Answer:
+async def correct(desk: HandlerContext, tap: Interaction) -> Answer:
     """Somebody may have voted meanwhile: then withdrawing it is the way on."""
     _, earlier, _ = _about(tap)
     command = CorrectDecision(act=tap.act, decision=earlier, form=_command(tap))
@@ -127,7 +127,7 @@ async def correct(desk: Desk, tap: Tap) -> Answer:
     return await asking_money(desk, tap, result) or await after(desk, tap, result, "corrected-done", **facts)
 
 
-async def redraw(desk: Desk, tap: Tap) -> Answer:
+async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
     """Another body, class, date or time was chosen: say at once what the terms make of it."""
     kind = _FORMS[str(tap.view.get("callback_id", "decision.open"))]
     body, earlier, proposal = _about(tap)
@@ -150,19 +150,19 @@ async def redraw(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def send(desk: Desk, tap: Tap) -> Answer:
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(open_decision, _command(tap))
     asked = await asking_money(desk, tap, result)
     done = "petition-vote-done" if isinstance(result, ToBeSeconded) else _DONE.get(tap.name, "decision-opened-done")
     return asked or await after(desk, tap, result, done)
 
 
-async def withdraw(desk: Desk, tap: Tap) -> Answer:
+async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
     command = WithdrawDecision(act=tap.act, decision=tap.value, reason=tap.entered("reason"))
     return await after(desk, tap, await desk.run(withdraw_decision, command), "decision-withdrawn-done")
 
 
-async def open_up(desk: Desk, tap: Tap) -> Answer:
+async def open_up(desk: HandlerContext, tap: Interaction) -> Answer:
     """A decision is not confidential any more; the page says so."""
     result = await desk.run(disclose, Disclose(act=tap.act_on_page, decision=tap.value))
     await page_after(desk, tap, result, "disclosed-done")

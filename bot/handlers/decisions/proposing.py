@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.services.decisions.proposals import (
     DeclineProposal,
     ProposalQuery,
@@ -19,13 +19,13 @@ from bot.views.decisions import opening_form
 from bot.views.votes import proposals
 
 
-async def send(desk: Desk, tap: Tap) -> Answer:
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("title", "text", "amount")}
     result = await desk.run(propose, Propose(act=tap.act, body=tap.value, **facts))
     return await after(desk, tap, result, "proposed-done")
 
 
-async def take(desk: Desk, tap: Tap) -> Answer:
+async def take(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form that opens a decision, filled in."""
     found = await desk.read(proposal_to_open, ProposalQuery(act=tap.act, proposal=tap.value))
     said = await desk.words(tap)
@@ -38,12 +38,12 @@ async def take(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def ask_why(desk: Desk, tap: Tap) -> Answer:
+async def ask_why(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.open_modal(tap, proposals.declining(tap.value, await desk.words(tap)))
     return None
 
 
-async def refuse(desk: Desk, tap: Tap) -> Answer:
+async def refuse(desk: HandlerContext, tap: Interaction) -> Answer:
     command = DeclineProposal(act=tap.act, proposal=tap.value, reason=tap.entered("reason"))
     return await after(desk, tap, await desk.run(decline, command), "proposal-declined-done")
 

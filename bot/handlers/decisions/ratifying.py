@@ -5,8 +5,8 @@ from __future__ import annotations
 from functools import partial
 
 from bot.handlers.core.answers import after, modal_for
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import back_to_run, look
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, meeting_asked, ratify
 from bot.services.people import meeting_facts
@@ -15,7 +15,7 @@ from bot.views.votes import decision_forms
 from storage.facts import SittingState
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     asked = await desk.read(meeting_asked, AskedToRatify(act=tap.act, decision=tap.value))
     about = meeting_facts.MeetingQuery(act=tap.act, meeting=asked.meeting.id, reader=tap.act.person) if asked else None
     at = await desk.read(meetings.meeting_brief, about) if about else None
@@ -25,7 +25,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def record(desk: Desk, tap: Tap) -> Answer:
+async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     command = Ratify(
         act=tap.act,
         decision=tap.value,
@@ -45,7 +45,7 @@ async def record(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, result, key, ratified=answer)
 
 
-async def _run_from_here(desk: Desk, tap: Tap, meeting: str, text: str) -> bool:
+async def _run_from_here(desk: HandlerContext, tap: Interaction, meeting: str, text: str) -> bool:
     """Back to the page from which a meeting is run, while it is held. False: the form was opened elsewhere."""
     about = await look(desk, tap, meeting)
     return (
@@ -55,7 +55,7 @@ async def _run_from_here(desk: Desk, tap: Tap, meeting: str, text: str) -> bool:
     )
 
 
-def _seats(tap: Tap, field: str) -> tuple[str, ...]:
+def _seats(tap: Interaction, field: str) -> tuple[str, ...]:
     return tuple(seat for seat in tap.entered(field).split(",") if seat)
 
 

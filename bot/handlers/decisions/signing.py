@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after, opens
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.services.decisions.signature import Sign, sign
 from bot.views.votes import decision_forms
 
 
-async def give(desk: Desk, tap: Tap) -> Answer:
+async def give(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(sign, Sign(act=tap.act, decision=tap.value, signed=True))
     return None
 
 
-async def decline(desk: Desk, tap: Tap) -> Answer:
+async def decline(desk: HandlerContext, tap: Interaction) -> Answer:
     command = Sign(act=tap.act, decision=tap.value, signed=False, reason=tap.entered("reason"))
     return await after(desk, tap, await desk.run(sign, command), "signature-declined-done")
 

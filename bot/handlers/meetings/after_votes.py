@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import refusal_page
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.meetings.dates import DatesQuery, where_to_call
@@ -14,7 +14,7 @@ from bot.views.components.blocks import note
 from bot.views.votes.to_meeting import brought
 
 
-async def bring(desk: Desk, tap: Tap) -> Answer:
+async def bring(desk: HandlerContext, tap: Interaction) -> Answer:
     """On a page the page says what came of it; in a message it is said below, to one person alone."""
     result = await desk.run(bring_to_meeting, BringToMeeting(act=tap.act_on_page, decision=tap.value))
     on_page = tap.act_on_page.on_page

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from bot.handlers.core.context import Answer, Desk, Handler
-from bot.handlers.core.interactions import Payload, Tap
+from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.interactions import Interaction, Payload
 from bot.handlers.core.meeting_answers import done, redrawn, refused_form
 from bot.handlers.core.slack_people import get_to_know
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
@@ -23,7 +23,7 @@ from bot.views.meetings.attendance import APOLOGIES, DEPUTY, HERE
 def _by_name(draw: Callable[[NamedMeeting, Words], Mapping[str, Any]], to: str) -> Handler:
     """What a button does that opens a form, for the act `to`, in which people are chosen by their names."""
 
-    async def ask(desk: Desk, tap: Tap) -> Answer:
+    async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
         call = await desk.read(named_meeting, MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person))
         said = await desk.words(tap)
         if call is None:
@@ -35,7 +35,7 @@ def _by_name(draw: Callable[[NamedMeeting, Words], Mapping[str, Any]], to: str) 
     return ask
 
 
-async def note_attendance(desk: Desk, tap: Tap) -> Answer:
+async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     """Only what was changed in the form is noted: of the others somebody else may have said so meanwhile."""
     (was_here, here), (was_away, away) = (_ticked(tap, name) for name in (HERE, APOLOGIES))
     if both := (here - was_here) & (away - was_away):
@@ -50,37 +50,37 @@ async def note_attendance(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, result, "attendance-done")
 
 
-def _ticked(tap: Tap, name: str) -> tuple[set[str], set[str]]:
+def _ticked(tap: Interaction, name: str) -> tuple[set[str], set[str]]:
     """Who was ticked in a list when the form was opened, and who is now."""
     first = {one["value"] for one in _list(tap, name).get("initial_options", ())}
     return first, {one for one in tap.entered(name).split(",") if one}
 
 
-def _list(tap: Tap, name: str) -> Payload:
+def _list(tap: Interaction, name: str) -> Payload:
     return next((block["element"] for block in tap.view["blocks"] if block["block_id"] == name), {})
 
 
-async def acting(desk: Desk, tap: Tap) -> Answer:
+async def acting(desk: HandlerContext, tap: Interaction) -> Answer:
     await get_to_know(desk, tap, tap.entered("person"))
     command = NoteActing(act=tap.act, meeting=tap.value, seat=tap.entered("seat"), person=tap.entered("person"))
     return await done(desk, tap, await desk.run(note_acting, command), "acting-done")
 
 
-async def everybody(desk: Desk, tap: Tap) -> Answer:
+async def everybody(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap notes all as being there; whoever is not is taken out of the list."""
     result = await desk.run(note_everybody, NoteEverybody(act=tap.act_on_page, meeting=tap.value))
     await redrawn(desk, tap, result, "everybody-done")
     return None
 
 
-async def nobody(desk: Desk, tap: Tap) -> Answer:
+async def nobody(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap says of all who are there that they have nothing to declare."""
     result = await desk.run(nobody_declares, NobodyDeclares(act=tap.act_on_page, meeting=tap.value))
     await redrawn(desk, tap, result, "nobody-declares-done")
     return None
 
 
-async def chair(desk: Desk, tap: Tap) -> Answer:
+async def chair(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(preside, Preside(act=tap.act, meeting=tap.value, seat=tap.entered("seat")))
     return await done(desk, tap, result, "preside-done")
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import done, meant, opens_meeting, opens_next, page_after, which_meeting
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
@@ -12,7 +12,7 @@ from bot.services.read_models.meeting import MeetingBrief
 from bot.views.meetings import apologies
 
 
-async def nothing(desk: Desk, tap: Tap) -> Answer:
+async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap; the answer is private."""
     result = await desk.run(declare_nothing, DeclareNothing(act=tap.act_on_page, meeting=tap.value))
     if not isinstance(result, Refusal):
@@ -21,7 +21,7 @@ async def nothing(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def type_nothing(desk: Desk, tap: Tap) -> Answer:
+async def type_nothing(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate nothing`: of the meeting that is being held or comes next."""
     found = await meant(desk, tap, "meeting.nothing-to-declare")
     if not isinstance(found, MeetingBrief):
@@ -31,7 +31,7 @@ async def type_nothing(desk: Desk, tap: Tap) -> Answer:
     return None if isinstance(result, Refusal) else which_meeting(found, said.say("nothing-to-declare-done"), said)
 
 
-async def view(desk: Desk, tap: Tap) -> Answer:
+async def view(desk: HandlerContext, tap: Interaction) -> Answer:
     command = ShareView(act=tap.act, meeting=tap.value, item=tap.entered("item"), words=tap.entered("words"))
     return await done(desk, tap, await desk.run(share_view, command), "view-shared-done")
 

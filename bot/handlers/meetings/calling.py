@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
     RUN,
     done,
@@ -41,7 +41,7 @@ from storage.facts import PresenceState
 # --- calling and standing down ----------------------------------------------------------------------
 
 
-async def meetings(desk: Desk, tap: Tap) -> Answer:
+async def meetings(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate meeting`: the meetings of the body; `/quorate meeting new`: the form for another."""
     if tap.text.lower().startswith("new"):
         return await ask_call(desk, tap)
@@ -52,7 +52,7 @@ async def meetings(desk: Desk, tap: Tap) -> Answer:
     return privately(message.text, message.blocks)
 
 
-async def ask_call(desk: Desk, tap: Tap) -> Answer:
+async def ask_call(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form for another meeting; for a member who may call none, the one that asks for it, where there is one."""
     brief = await desk.read(calling, CallingQuery(act=tap.act, channel=tap.channel))
     said = await desk.words(tap)
@@ -65,7 +65,7 @@ async def ask_call(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def redraw_call(desk: Desk, tap: Tap) -> Answer:
+async def redraw_call(desk: HandlerContext, tap: Interaction) -> Answer:
     """Another body, kind or day was chosen: say at once what the terms make of the notice."""
     typed = tap.all_entered
     query = CallingQuery(
@@ -82,7 +82,7 @@ async def redraw_call(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def call(desk: Desk, tap: Tap) -> Answer:
+async def call(desk: HandlerContext, tap: Interaction) -> Answer:
     command = CallMeeting(
         act=tap.act,
         body=tap.entered("body") or tap.value,
@@ -97,13 +97,13 @@ async def call(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, await desk.run(call_meeting, command), "meeting-called-done")
 
 
-async def stand(desk: Desk, tap: Tap) -> Answer:
+async def stand(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(stand_down, StandDown(act=tap.act, meeting=tap.value, reason=tap.entered("reason")))
     asked = bool(getattr(result, "missing", ()))
     return await done(desk, tap, result, "stand-down-asked-done" if asked else "stood-down-done")
 
 
-async def agree_stand_down(desk: Desk, tap: Tap) -> Answer:
+async def agree_stand_down(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(stand_down, StandDown(act=tap.act, meeting=tap.value))
     return None
 
@@ -128,7 +128,7 @@ AHEAD = (PresenceState.APOLOGIES, PresenceState.EXPECTED)
 """What one says of a meeting to come."""
 
 
-async def note_me(desk: Desk, tap: Tap) -> Answer:
+async def note_me(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap; the answer is private."""
     state = _SAID[tap.name]
     result = await desk.run(note_self, NoteSelf(act=tap.act, meeting=tap.value, state=state))
@@ -137,7 +137,7 @@ async def note_me(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def type_me(desk: Desk, tap: Tap) -> Answer:
+async def type_me(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate here`, `apologies`, `coming`, `leaving`: of the meeting that is being held or comes next."""
     state = _TYPED[tap.name]
     button = next(action for action, does in _SAID.items() if does is state)
@@ -149,7 +149,7 @@ async def type_me(desk: Desk, tap: Tap) -> Answer:
     return None if isinstance(result, Refusal) else which_meeting(found, said.say(f"noted-{state.value}"), said)
 
 
-async def run(desk: Desk, tap: Tap) -> Answer:
+async def run(desk: HandlerContext, tap: Interaction) -> Answer:
     """The page from which a meeting is run, anew where it is open; for those who do not run it, its agenda."""
     about = await look(desk, tap) if tap.view.get("callback_id") == RUN else None
     if about is None:
@@ -164,13 +164,13 @@ def _run_page(brief: MeetingBrief, said: Words) -> Mapping[str, Any]:
     return meeting_pages.run(brief, said) if may else meeting_pages.agenda(brief, said)
 
 
-async def start(desk: Desk, tap: Tap) -> Answer:
+async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(begin, Begin(act=tap.act_on_page, meeting=tap.value))
     await redrawn(desk, tap, result, "meeting-begun-done")
     return None
 
 
-async def take(desk: Desk, tap: Tap) -> Answer:
+async def take(desk: HandlerContext, tap: Interaction) -> Answer:
     """Another item was chosen."""
     chosen = next((said for name, said in tap.all_entered.items() if name.startswith("rest.")), "")
     result = await desk.run(take_item, TakeItem(act=tap.act_on_page, item=chosen))
@@ -178,13 +178,13 @@ async def take(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def ask_move(desk: Desk, tap: Tap) -> Answer:
+async def ask_move(desk: HandlerContext, tap: Interaction) -> Answer:
     """The button beside a meeting."""
     await _ask_move(desk, tap, tap.value)
     return None
 
 
-async def ask_move_now(desk: Desk, tap: Tap) -> Answer:
+async def ask_move_now(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate reschedule`: of the next meeting."""
     found = await meant(desk, tap, "meeting.move", ahead=True)
     if not isinstance(found, MeetingBrief):
@@ -193,13 +193,13 @@ async def ask_move_now(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def _ask_move(desk: Desk, tap: Tap, meeting: str) -> None:
+async def _ask_move(desk: HandlerContext, tap: Interaction, meeting: str) -> None:
     brief = await desk.read(moving, MovingQuery(act=tap.act, meeting=meeting))
     said = await desk.words(tap)
     await desk.open_modal(tap, pages.not_found(said) if brief is None else views.moving(brief, said))
 
 
-async def redraw_move(desk: Desk, tap: Tap) -> Answer:
+async def redraw_move(desk: HandlerContext, tap: Interaction) -> Answer:
     """Another day was chosen: say at once what the terms make of the notice."""
     typed = tap.all_entered
     meeting = str(tap.view.get("private_metadata", ""))
@@ -210,7 +210,7 @@ async def redraw_move(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def move(desk: Desk, tap: Tap) -> Answer:
+async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("date", "time", "which", "place", "reason")}
     result = await desk.run(move_meeting, MoveMeeting(act=tap.act, meeting=tap.value, **facts))
     return await done(desk, tap, result, "meeting-moved-done")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import privately
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.dates import DatesQuery, dates_of
@@ -17,7 +17,7 @@ _CHOSEN = re.compile(r"(\w+) ([\w-]+) (\d{4}-\d\d-\d\d)(?: (\d\d:\d\d))?", re.AS
 """What a button carries: the body, the kind of meeting, the day and perhaps the time. The form checks all of it."""
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate dates`: the next dates of the body whose channel this is, or of one's own; privately."""
     said = await desk.words(tap)
     brief = await desk.read(dates_of, DatesQuery(act=tap.act, channel=tap.channel))
@@ -27,7 +27,7 @@ async def show(desk: Desk, tap: Tap) -> Answer:
     return privately(message.text, message.blocks)
 
 
-async def open_page(desk: Desk, tap: Tap) -> Answer:
+async def open_page(desk: HandlerContext, tap: Interaction) -> Answer:
     """The button in the calendar: the same as a page, of that body."""
     said = await desk.words(tap)
     brief = await desk.read(dates_of, DatesQuery(act=tap.act, body=tap.value))
@@ -36,7 +36,7 @@ async def open_page(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def choose(desk: Desk, tap: Tap) -> Answer:
+async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form for a new meeting on that day; nothing is called before it is sent."""
     found = _CHOSEN.fullmatch(tap.value)
     body, kind, date, time = found.groups(default="") if found else ("", "", "", "")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 
 from bot.handlers.core.answers import after, refusal_page
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import decision_typed
 from bot.services.common.files import Tongue
@@ -18,7 +18,7 @@ from bot.views.papers.documents import DOCUMENTS
 from bot.views.papers.file_form import asking
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form with the document filled in beside which the button stood."""
     about = tap.value.partition(" ")[2]
     about = "" if about.startswith("=") else about
@@ -26,7 +26,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def typed(desk: Desk, tap: Tap) -> Answer:
+async def typed(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate file`, `/quorate file minutes`: the form with what was typed filled in; a decision means its notice."""
     first, _, rest = tap.text.strip().partition(" ")
     wanted = next((one.value for one in Document if one == first.lower()), "")
@@ -36,7 +36,7 @@ async def typed(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def _notice(desk: Desk, tap: Tap, named: str) -> Answer:
+async def _notice(desk: HandlerContext, tap: Interaction, named: str) -> Answer:
     """Of the decision that was named, or else of the last one that was closed."""
     query = DocumentQuery(act=tap.act, document=Document.NOTICE, about=named, channel=tap.channel)
     found = await desk.read(document, query)
@@ -48,7 +48,7 @@ async def _notice(desk: Desk, tap: Tap, named: str) -> Answer:
     return None
 
 
-async def _open(desk: Desk, tap: Tap, query: OfferQuery, wanted: str) -> None:
+async def _open(desk: HandlerContext, tap: Interaction, query: OfferQuery, wanted: str) -> None:
     said, offers = await desk.words(tap), await desk.read(offered, query)
     if offers:
         await desk.open_modal(tap, asking(offers, said, about=query.about, wanted=wanted))
@@ -56,7 +56,7 @@ async def _open(desk: Desk, tap: Tap, query: OfferQuery, wanted: str) -> None:
         await desk.open_modal(tap, pages.receipt(said.say("file-none"), said))
 
 
-async def changed(desk: Desk, tap: Tap) -> Answer:
+async def changed(desk: HandlerContext, tap: Interaction) -> Answer:
     """Another document was chosen: it comes as other kinds of file, and may have days to choose."""
     about = str(tap.view.get("private_metadata", ""))
     offers = await desk.read(offered, OfferQuery(act=tap.act, about=about, channel=tap.channel))
@@ -65,7 +65,7 @@ async def changed(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def send(desk: Desk, tap: Tap) -> Answer:
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     """It comes as a message, once it is written. Where there is nothing to choose, it comes as it always does."""
     named, _, about = tap.entered("what").partition(" ")
     body = about[1:] if about.startswith("=") else ""
@@ -80,7 +80,7 @@ async def send(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, await desk.run(ask_file, command), "file-comes")
 
 
-def _day(tap: Tap, name: str) -> date | None:
+def _day(tap: Interaction, name: str) -> date | None:
     return date.fromisoformat(said) if (said := tap.all_entered.get(name, "")) else None
 
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import done, look, meant, seen
 from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.findings import Refusal
@@ -15,7 +15,7 @@ from bot.views.components import pages
 from bot.views.meetings import invitations
 
 
-async def invite_now(desk: Desk, tap: Tap) -> Answer:
+async def invite_now(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate invite` and `/quorate uninvite`: the meeting that is being held or comes next."""
     found = await meant(desk, tap, "meeting.invite", ahead=True)
     if not isinstance(found, MeetingBrief):
@@ -24,13 +24,13 @@ async def invite_now(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """The button below an agenda, or on the page from which a meeting is run."""
     await _ask(desk, tap, await look(desk, tap))
     return None
 
 
-async def _ask(desk: Desk, tap: Tap, about: MeetingBrief | None) -> None:
+async def _ask(desk: HandlerContext, tap: Interaction, about: MeetingBrief | None) -> None:
     """The form; to whoever cannot invite anybody, the clause instead."""
     said = await desk.words(tap)
     if about is None:
@@ -41,7 +41,7 @@ async def _ask(desk: Desk, tap: Tap, about: MeetingBrief | None) -> None:
     await desk.open_modal(tap, page)
 
 
-async def send(desk: Desk, tap: Tap) -> Answer:
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.entered("person"):
         await get_to_know(desk, tap, tap.entered("person"))
     if tap.entered("item") == invitations.WHOLE or not tap.entered("person"):
@@ -52,7 +52,7 @@ async def send(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, await desk.run(invite, command), "invite-done")
 
 
-async def withdraw(desk: Desk, tap: Tap) -> Answer:
+async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
     """The button beside an invitation; the form is drawn anew without it."""
     result = await desk.run(take_back, TakeBack(act=tap.act_on_page, invitation=tap.value))
     if tap.view.get("type") != "modal":

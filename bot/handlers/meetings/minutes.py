@@ -6,8 +6,8 @@ import re
 from dataclasses import replace
 from functools import partial
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import done, meeting_for, opens_meeting, page_after, refused_form, which
 from bot.services.minutes.copies import SEND, CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.corrections import (
@@ -32,12 +32,12 @@ FIELD = "note."
 ELSEWHERE = re.compile(r"note-([a-z]+)\.(.+)")
 
 
-def notes_entered(tap: Tap) -> dict[str, str]:
+def notes_entered(tap: Interaction) -> dict[str, str]:
     """By agenda item, what the form says under it."""
     return {name.removeprefix(FIELD): said for name, said in tap.all_entered.items() if name.startswith(FIELD)}
 
 
-def notes_elsewhere(tap: Tap) -> dict[str, dict[str, str]]:
+def notes_elsewhere(tap: Interaction) -> dict[str, dict[str, str]]:
     """By agenda item, what the form says in other languages."""
     found: dict[str, dict[str, str]] = {}
     for name, said in tap.all_entered.items():
@@ -46,7 +46,7 @@ def notes_elsewhere(tap: Tap) -> dict[str, dict[str, str]]:
     return found
 
 
-async def amend(desk: Desk, tap: Tap) -> Answer:
+async def amend(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AmendNotes(act=tap.act, meeting=tap.value, notes=notes_entered(tap), elsewhere=notes_elsewhere(tap))
     return await done(desk, tap, await desk.run(amend_notes, command), "notes-amended-done")
 
@@ -54,18 +54,18 @@ async def amend(desk: Desk, tap: Tap) -> Answer:
 PUT_RIGHT = "right"
 
 
-async def ask_correction(desk: Desk, tap: Tap) -> Answer:
+async def ask_correction(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(correct, Correct(act=tap.act, meeting=tap.value, words=tap.entered("words")))
     return await done(desk, tap, result, "correction-done")
 
 
-async def open_answer(desk: Desk, tap: Tap) -> Answer:
+async def open_answer(desk: HandlerContext, tap: Interaction) -> Answer:
     meeting, _, asked = tap.value.partition(" ")
     await meeting_for(desk, replace(tap, value=meeting), partial(corrections.answering, asked=asked), "minutes-noting")
     return None
 
 
-async def answer_asked(desk: Desk, tap: Tap) -> Answer:
+async def answer_asked(desk: HandlerContext, tap: Interaction) -> Answer:
     meeting, _, asked = tap.value.partition(" ")
     command = AnswerCorrection(
         act=tap.act,
@@ -79,13 +79,13 @@ async def answer_asked(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, await desk.run(answer_correction, command), "correction-answered-done", meeting)
 
 
-async def ask_copies(desk: Desk, tap: Tap) -> Answer:
+async def ask_copies(desk: HandlerContext, tap: Interaction) -> Answer:
     """The button below the minutes, or on one's own page."""
     await _ask_copies(desk, tap, tap.value)
     return None
 
 
-async def ask_copies_now(desk: Desk, tap: Tap) -> Answer:
+async def ask_copies_now(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate copies`: of the last meeting."""
     found = await desk.read(minutes_meant, MeetingsQuery(act=tap.act, channel=tap.channel))
     if len(found) != 1:
@@ -94,7 +94,7 @@ async def ask_copies_now(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def _ask_copies(desk: Desk, tap: Tap, meeting: str) -> None:
+async def _ask_copies(desk: HandlerContext, tap: Interaction, meeting: str) -> None:
     """The form; where there is nobody to copy to, or everybody has a copy, what stands."""
     query = MeetingQuery(act=tap.act, meeting=meeting, reader=tap.act.person, channel=tap.channel)
     about = await desk.read(named_meeting, query)
@@ -113,7 +113,7 @@ async def _ask_copies(desk: Desk, tap: Tap, meeting: str) -> None:
         await desk.open_modal(tap, copy_forms.copying(about, said, mails=desk.mails))
 
 
-async def copied(desk: Desk, tap: Tap) -> Answer:
+async def copied(desk: HandlerContext, tap: Interaction) -> Answer:
     """Who has a copy now, and how it went."""
     recipients = tuple(filter(None, tap.entered("recipients").split(",")))
     command = CopyMinutes(act=tap.act, meeting=tap.value, recipients=recipients, way=tap.entered("way"))
@@ -121,13 +121,13 @@ async def copied(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, await desk.run(copy_minutes, command), done_so)
 
 
-async def release(desk: Desk, tap: Tap) -> Answer:
+async def release(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(release_minutes, ReleaseMinutes(act=tap.act_on_page, meeting=tap.value))
     await page_after(desk, tap, result, "minutes-released-done")
     return None
 
 
-async def witness(desk: Desk, tap: Tap) -> Answer:
+async def witness(desk: HandlerContext, tap: Interaction) -> Answer:
     """The message that asked says from now on that they are written down."""
     await desk.run(witness_record, WitnessRecord(act=tap.act, meeting=tap.value))
     return None

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import page_after
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.calling import CallingQuery, calling
@@ -23,7 +23,7 @@ from bot.views.meetings import forms
 from bot.views.votes import petitions
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form for somebody who may call no meeting, and can have one called."""
     brief = await desk.read(where_to_ask, AskingQuery(act=tap.act, body=tap.value, channel=tap.channel))
     said = await desk.words(tap)
@@ -31,12 +31,12 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def begin(desk: Desk, tap: Tap) -> Answer:
+async def begin(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(ask_for_meeting, AskForMeeting(act=tap.act, body=tap.value, title=tap.entered("title")))
     return await after(desk, tap, result, "petition-asked-done")
 
 
-async def add(desk: Desk, tap: Tap) -> Answer:
+async def add(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap; the message shows it, and the answer is private."""
     result = await desk.run(join, Join(act=tap.act, petition=tap.value))
     if not isinstance(result, Refusal):
@@ -44,14 +44,14 @@ async def add(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def stop(desk: Desk, tap: Tap) -> Answer:
+async def stop(desk: HandlerContext, tap: Interaction) -> Answer:
     """On the page about a decision; the page says so."""
     result = await desk.run(ask_to_stop, AskToStop(act=tap.act_on_page, decision=tap.value))
     await page_after(desk, tap, result, "petition-stop-done")
     return None
 
 
-async def call(desk: Desk, tap: Tap) -> Answer:
+async def call(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form that calls the meeting, with what members want to discuss there."""
     said = await desk.words(tap)
     found = await desk.read(wanted, WantedQuery(act=tap.act, petition=tap.value))

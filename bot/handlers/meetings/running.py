@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import asking_money
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
     done,
     look,
@@ -44,7 +44,7 @@ from bot.views.minutes import drafted
 from storage.facts import ItemState
 
 
-async def item(desk: Desk, tap: Tap) -> Answer:
+async def item(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AddItem(
         act=tap.act,
         meeting=tap.value,
@@ -57,7 +57,7 @@ async def item(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, result, "item-late-done" if getattr(result, "late", False) else "item-added-done")
 
 
-async def mark(desk: Desk, tap: Tap) -> Answer:
+async def mark(desk: HandlerContext, tap: Interaction) -> Answer:
     """An item is kept among the members, or open again."""
     command = KeepConfidential(act=tap.act, item=tap.entered("item"), reason=tap.entered("reason"))
     result = await desk.run(keep_confidential, command)
@@ -65,14 +65,14 @@ async def mark(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, result, key)
 
 
-async def agree(desk: Desk, tap: Tap) -> Answer:
+async def agree(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(agree_agenda, AgreeAgenda(act=tap.act_on_page, meeting=tap.value))
     key = "agenda-agreed-waits" if getattr(result, "missing", ()) else "agenda-agreed-done"
     await redrawn_here(desk, tap, result, key)
     return None
 
 
-async def leave(desk: Desk, tap: Tap) -> Answer:
+async def leave(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(leave_out, LeaveOut(act=tap.act_on_page, item=tap.value))
     await redrawn_here(desk, tap, result, "item-left-out-done")
     return None
@@ -81,7 +81,7 @@ async def leave(desk: Desk, tap: Tap) -> Answer:
 # --- under an item ------------------------------------------------------------------------------------
 
 
-async def ask_put(desk: Desk, tap: Tap) -> Answer:
+async def ask_put(desk: HandlerContext, tap: Interaction) -> Answer:
     found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
     said = await desk.words(tap)
     if found is None:
@@ -91,7 +91,7 @@ async def ask_put(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def put(desk: Desk, tap: Tap) -> Answer:
+async def put(desk: HandlerContext, tap: Interaction) -> Answer:
     command = PutDecision(
         act=tap.act,
         item=tap.value,
@@ -117,13 +117,13 @@ async def put(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, result, key, await _meeting(desk, tap))
 
 
-async def _meeting(desk: Desk, tap: Tap) -> str:
+async def _meeting(desk: HandlerContext, tap: Interaction) -> str:
     """The meeting on whose agenda the item of a form stands."""
     found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
     return found[0].meeting.id if found else ""
 
 
-async def ask_settle(desk: Desk, tap: Tap) -> Answer:
+async def ask_settle(desk: HandlerContext, tap: Interaction) -> Answer:
     found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
     said = await desk.words(tap)
     if found is None:
@@ -133,14 +133,14 @@ async def ask_settle(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def settle(desk: Desk, tap: Tap) -> Answer:
+async def settle(desk: HandlerContext, tap: Interaction) -> Answer:
     outcome = ItemState(tap.entered("outcome") or ItemState.DONE)
     command = SettleItem(act=tap.act, item=tap.value, outcome=outcome, note=tap.entered("note"))
     result = await desk.run(settle_item, command)
     return await done(desk, tap, result, "settled-done", await _meeting(desk, tap))
 
 
-async def end_vote(desk: Desk, tap: Tap) -> Answer:
+async def end_vote(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap, once all were heard; else the question whether the others were asked."""
     left = await desk.read(still_to_ask, ItemQuery(act=tap.act, about=tap.value))
     about = await desk.read(meeting_of_decision, ItemQuery(act=tap.act, about=tap.value))
@@ -155,7 +155,7 @@ async def end_vote(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def end_asked(desk: Desk, tap: Tap) -> Answer:
+async def end_asked(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(
         close_vote, CloseVote(act=tap.act, decision=tap.value, asked=True, money=tap.entered(MONEY))
     )
@@ -163,7 +163,7 @@ async def end_asked(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, result, "vote-closed-done", about or "")
 
 
-async def action(desk: Desk, tap: Tap) -> Answer:
+async def action(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AddAction(
         act=tap.act,
         meeting=tap.value,
@@ -175,14 +175,14 @@ async def action(desk: Desk, tap: Tap) -> Answer:
     return await done(desk, tap, await desk.run(add_action, command), "action-added-done")
 
 
-async def finish(desk: Desk, tap: Tap) -> Answer:
+async def finish(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(finish_action, FinishAction(act=tap.act, action=tap.value))
     if not hasattr(result, "finding"):
         await desk.whisper(tap, (await desk.words(tap)).say("action-finished-done"))
     return None
 
 
-async def actions(desk: Desk, tap: Tap) -> Answer:
+async def actions(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate actions`: what is to be done, the late ones first."""
     lines = await desk.read(actions_listed, ActionsQuery(act=tap.act, channel=tap.channel))
     message = points.action_list(lines, await desk.words(tap))
@@ -192,14 +192,14 @@ async def actions(desk: Desk, tap: Tap) -> Answer:
 # --- the close and the minutes ------------------------------------------------------------------------
 
 
-async def close(desk: Desk, tap: Tap) -> Answer:
+async def close(desk: HandlerContext, tap: Interaction) -> Answer:
     confirmed = tap.entered("confirmed") == "yes"
     taken = tap.entered("taken") == "done"
     command = CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"), taken=taken)
     return await done(desk, tap, await desk.run(close_meeting, command), "meeting-closed-done")
 
 
-async def read_minutes(desk: Desk, tap: Tap) -> Answer:
+async def read_minutes(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate minutes`: of the last meeting."""
     found = await desk.read(minutes_meant, MeetingsQuery(act=tap.act, channel=tap.channel))
     if len(found) != 1:
@@ -208,13 +208,13 @@ async def read_minutes(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def send(desk: Desk, tap: Tap) -> Answer:
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(send_minutes, SendMinutes(act=tap.act_on_page, meeting=tap.value))
     await redrawn_here(desk, tap, result, "minutes-sent-done")
     return None
 
 
-async def approve(desk: Desk, tap: Tap) -> Answer:
+async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(approve_minutes, ApproveMinutes(act=tap.act_on_page, meeting=tap.value))
     await redrawn_here(desk, tap, result, "minutes-approved-done")
     return None

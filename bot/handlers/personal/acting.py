@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from bot.handlers.core.answers import after
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import privately
 from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.record import Choice
@@ -26,7 +26,7 @@ from bot.views.people import overview as views
 _CHOICES = {f"proxyvote.{choice.value}": choice for choice in Choice}
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate acting [key]`: who acts for whom in the body whose channel this is, or in one's own."""
     said = await desk.words(tap)
     query = ActingQuery(act=tap.act, channel=tap.channel, key=body_typed(tap.text))
@@ -37,17 +37,19 @@ async def show(desk: Desk, tap: Tap) -> Answer:
     return privately(message.text, message.blocks)
 
 
-async def ask_alternate(desk: Desk, tap: Tap) -> Answer:
+async def ask_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate alternate`, or the button."""
     return await _open(desk, tap, views.name_alternate)
 
 
-async def ask_proxy(desk: Desk, tap: Tap) -> Answer:
+async def ask_proxy(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate proxy`, or the button."""
     return await _open(desk, tap, views.proxy_for_a_time)
 
 
-async def _open(desk: Desk, tap: Tap, draw: Callable[[ActingBrief, Words], Mapping[str, Any]]) -> Answer:
+async def _open(
+    desk: HandlerContext, tap: Interaction, draw: Callable[[ActingBrief, Words], Mapping[str, Any]]
+) -> Answer:
     said = await desk.words(tap)
     query = ActingQuery(act=tap.act, channel=tap.channel, body=tap.value, key=body_typed(tap.text))
     brief = await desk.read(acting_in, query)
@@ -57,7 +59,7 @@ async def _open(desk: Desk, tap: Tap, draw: Callable[[ActingBrief, Words], Mappi
     return None
 
 
-async def redraw(desk: Desk, tap: Tap) -> Answer:
+async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
     """For how long was chosen: ask for its days, or for its meeting."""
     said = await desk.words(tap)
     brief = await desk.read(acting_in, ActingQuery(act=tap.act, body=tap.value))
@@ -68,7 +70,7 @@ async def redraw(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def send_alternate(desk: Desk, tap: Tap) -> Answer:
+async def send_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
     await get_to_know(desk, tap, tap.entered("person"))
     command = NameAlternate(
         act=tap.act,
@@ -88,7 +90,7 @@ async def send_alternate(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, given, "mandate-given-done")
 
 
-async def send_proxy(desk: Desk, tap: Tap) -> Answer:
+async def send_proxy(desk: HandlerContext, tap: Interaction) -> Answer:
     instruction = tap.entered("instruction")
     command = GiveStandingProxy(
         act=tap.act,
@@ -104,35 +106,35 @@ async def send_proxy(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, await desk.run(give_standing_proxy, command), "mandate-given-done")
 
 
-async def answer(desk: Desk, tap: Tap) -> Answer:
+async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AnswerMandate(act=tap.act, mandate=tap.value, accept=tap.name == "mandate.accept")
     await desk.run(answer_mandate, command)
     return None
 
 
-async def end(desk: Desk, tap: Tap) -> Answer:
+async def end(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(end_mandate, EndMandate(act=tap.act, mandate=tap.value))
     return None
 
 
-async def choose(desk: Desk, tap: Tap) -> Answer:
+async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     """A tap on one of the buttons of a free proxy; the receipt comes as a direct message."""
     await desk.run(cast_for_proxy, CastForProxy(act=tap.act, proxy=tap.value, choice=_CHOICES[tap.name]))
     return None
 
 
-async def ask_return(desk: Desk, tap: Tap) -> Answer:
+async def ask_return(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(ask_to_return, AskToReturn(act=tap.act, mandate=tap.value))
     return None
 
 
-async def answer_leave(desk: Desk, tap: Tap) -> Answer:
+async def answer_leave(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AnswerReturn(act=tap.act, mandate=tap.value, agree=tap.name == "return.agree")
     await desk.run(answer_return, command)
     return None
 
 
-async def answer_sent(desk: Desk, tap: Tap) -> Answer:
+async def answer_sent(desk: HandlerContext, tap: Interaction) -> Answer:
     """A member says whether they sent whoever was noted as acting for them, and whether to vote."""
     sent, attends = tap.name != "alternate.not-sent", tap.name == "alternate.attends"
     await desk.run(answer_sending, AnswerSending(act=tap.act, sending=tap.value, sent=sent, attends=attends))

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import privately
 from bot.handlers.personal.feed_addresses import address, digest_of, new_secret
 from bot.rules.facts.findings import Refusal
@@ -12,7 +12,7 @@ from bot.views.components import home_pages, pages
 from bot.views.duties import calendars as views
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate calendar`: what comes next in the body whose channel this is, or in all one's own; privately."""
     said = await desk.words(tap)
     brief = await desk.read(calendar_of, CalendarQuery(act=tap.act, channel=tap.channel))
@@ -22,7 +22,7 @@ async def show(desk: Desk, tap: Tap) -> Answer:
     return privately(message.text, message.blocks)
 
 
-async def make(desk: Desk, tap: Tap) -> Answer:
+async def make(desk: HandlerContext, tap: Interaction) -> Answer:
     """Make an address, or make it anew. The secret goes to the screen of whoever asked, and nowhere else."""
     said, body = await desk.words(tap), _body(tap)
     if not desk.site:
@@ -44,7 +44,7 @@ async def make(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def stop(desk: Desk, tap: Tap) -> Answer:
+async def stop(desk: HandlerContext, tap: Interaction) -> Answer:
     """Stop an address; the page, if it was done on one, is drawn anew."""
     said = await desk.words(tap)
     stopped = await desk.run(stop_feed, StopFeed(act=tap.act, body=_body(tap)))
@@ -58,7 +58,7 @@ async def stop(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-def _body(tap: Tap) -> str:
+def _body(tap: Interaction) -> str:
     return "" if tap.value == views.ALL else tap.value
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.handlers.core.answers import after
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.terms.interests import Confirms
 from bot.services.interests.confirmations import ConfirmYearly, YearlyConfirmed, confirm_yearly
 from bot.services.interests.register import InterestsQuery, interests_of
@@ -15,7 +15,7 @@ from bot.views.people import interests
 from bot.views.people import yearly as views
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate confirm`, or a button: both questions in one form."""
     query = InterestsQuery(act=tap.act, body=tap.value, channel=tap.channel)
     found = await desk.read(interests_of, query)
@@ -24,7 +24,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def send(desk: Desk, tap: Tap) -> Answer:
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     """Each question that was answered is an act of its own; where something has changed, the register follows."""
     done: list[str] = []
     said = await desk.words(tap)
@@ -47,13 +47,13 @@ async def send(desk: Desk, tap: Tap) -> Answer:
     return {"response_action": "update", "view": pages.receipt(text, said)}
 
 
-async def go_on(desk: Desk, tap: Tap) -> Answer:
+async def go_on(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap; the message is drawn anew with the answer."""
     await desk.run(confirm_yearly, _command(tap, Confirms.MEMBERSHIP))
     return None
 
 
-def _command(tap: Tap, confirms: Confirms, *, confirmed: bool = True) -> ConfirmYearly:
+def _command(tap: Interaction, confirms: Confirms, *, confirmed: bool = True) -> ConfirmYearly:
     """Two answers come in one form, so each has a request of its own."""
     act = replace(tap.act, request=f"{tap.act.request}:{confirms.value}") if tap.act.request else tap.act
     return ConfirmYearly(act=act, body=tap.value, confirms=confirms, confirmed=confirmed)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import privately
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
@@ -14,14 +14,14 @@ from bot.views.duties import pages as duty_pages
 from bot.views.votes import decision_forms
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate duties`: what one owes; for whoever runs a body, what everybody owes there."""
     brief = await desk.read(duties_of, DutiesQuery(act=tap.act, channel=tap.channel))
     message = duty_pages.duties(brief, await desk.words(tap))
     return privately(message.text, message.blocks)
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate done`: which duty, and a note or a link; a button is about one already."""
     found = await desk.read(duties_to_say, DutiesQuery(act=tap.act, channel="" if tap.value else tap.channel))
     said = await desk.words(tap)
@@ -33,7 +33,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def record(desk: Desk, tap: Tap) -> Answer:
+async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     chosen, alike, _ = (tap.entered("duty") or tap.value).partition(duty_pages.ALIKE)
     body, _, duty = chosen.partition(":")
     needed = tap.entered("became") != duty_pages.BECAME[1]
@@ -48,7 +48,7 @@ async def record(desk: Desk, tap: Tap) -> Answer:
     return {"response_action": "update", "view": pages.receipt(said.say("duty-recorded"), said)}
 
 
-async def undo(desk: Desk, tap: Tap) -> Answer:
+async def undo(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap, asked about first; the answer is private."""
     result = await desk.run(take_back_duty, TakeBackDuty(act=tap.act, done=tap.value))
     said = await desk.words(tap)

@@ -15,8 +15,8 @@ from bot.views.components import home_pages
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.handlers.core.context import Answer, Desk, Handler
-    from bot.handlers.core.interactions import Tap
+    from bot.handlers.core.context import Answer, Handler, HandlerContext
+    from bot.handlers.core.interactions import Interaction
 
 _TYPED: Mapping[str, Handler] = {
     "home.duties": duties.show,
@@ -31,7 +31,7 @@ _TYPED: Mapping[str, Handler] = {
 }
 
 
-async def page(desk: Desk, tap: Tap) -> Answer:
+async def page(desk: HandlerContext, tap: Interaction) -> Answer:
     """What the sub-verb answers privately in a channel, as a page; some open a page themselves."""
     answer: Any = await _TYPED[tap.name](desk, replace(tap, channel="", text="", value=""))
     if answer is not None:

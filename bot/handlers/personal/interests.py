@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.handlers.core.answers import after, modal_for, refusal_page
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.votes import conflicts
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import telling
@@ -39,7 +39,7 @@ _INTEREST = (("interest",), ("interests",), ("new", "interest"), ("buddiant",), 
 """What is typed after "declare" besides a decision's reference."""
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate declare`, or the button; `declare REF` is about one decision, `declare item` about an agenda."""
     words = telling(tap.text)
     if words in _ITEM:
@@ -54,7 +54,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def declare(desk: Desk, tap: Tap) -> Answer:
+async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
     command = DeclareInterest(act=tap.act, body=tap.entered("body") or tap.value, **_entered(tap))
     result = await desk.run(declare_interest, command)
     if isinstance(result, InterestDeclared) and (result.suggested or result.late):
@@ -64,7 +64,7 @@ async def declare(desk: Desk, tap: Tap) -> Answer:
     )
 
 
-async def nothing(desk: Desk, tap: Tap) -> Answer:
+async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap records it, and the page or the home tab on which it was tapped shows it."""
     result = await desk.run(declare_interest, DeclareInterest(act=tap.act, body=tap.value, kind=NOTHING))
     if tap.view.get("type") != "modal":
@@ -76,12 +76,12 @@ async def nothing(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def ask_change(desk: Desk, tap: Tap) -> Answer:
+async def ask_change(desk: HandlerContext, tap: Interaction) -> Answer:
     await _about(desk, tap)
     return None
 
 
-async def change(desk: Desk, tap: Tap) -> Answer:
+async def change(desk: HandlerContext, tap: Interaction) -> Answer:
     command = ChangeInterest(act=tap.act, interest=tap.value, **_entered(tap))
     result = await desk.run(change_interest, command)
     if isinstance(result, InterestDeclared) and (result.suggested or result.late):
@@ -89,12 +89,12 @@ async def change(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, result, "interest-changed-done")
 
 
-async def end(desk: Desk, tap: Tap) -> Answer:
+async def end(desk: HandlerContext, tap: Interaction) -> Answer:
     command = EndInterest(act=tap.act, interest=tap.value, ends_on=tap.entered("ends_on"))
     return await after(desk, tap, await desk.run(end_interest, command), "interest-ended-done")
 
 
-async def use(desk: Desk, tap: Tap) -> Answer:
+async def use(desk: HandlerContext, tap: Interaction) -> Answer:
     """From a reminder: the form for a conflict on that decision, with what was declared before filled in."""
     decision, _, ident = tap.value.partition(":")
     found = await desk.read(interest_of, InterestQuery(act=tap.act, interest=ident))
@@ -110,7 +110,7 @@ async def use(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate interests`, or a button: the register of the body that is meant."""
     if tap.view.get("callback_id") == REGISTER:
         await _redraw(desk, tap)
@@ -122,13 +122,13 @@ async def show(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def _redraw(desk: Desk, tap: Tap) -> None:
+async def _redraw(desk: HandlerContext, tap: Interaction) -> None:
     found = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))
     if found is not None:
         await desk.update_modal(tap, views.register(found, await desk.words(tap)))
 
 
-async def _about(desk: Desk, tap: Tap) -> None:
+async def _about(desk: HandlerContext, tap: Interaction) -> None:
     """The form about one declaration of one's own."""
     found = await desk.read(interest_of, InterestQuery(act=tap.act, interest=tap.value))
     register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=found.body)) if found else None
@@ -149,7 +149,7 @@ def _told(result: InterestDeclared, done: str, late: str, said: Words) -> Answer
     return {"response_action": "update", "view": pages.receipt(text, said)}
 
 
-def _entered(tap: Tap) -> dict[str, str]:
+def _entered(tap: Interaction) -> dict[str, str]:
     names = ("kind", "nature", "organisation", "starts_on", "ends_on", "changed_on")
     return {name: tap.entered(name) for name in names}
 

@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.slack_people import get_to_know
 from bot.services.reminders.notices import ChooseNotices, NoticesQuery, choose_notices, notices_of
 from bot.views.people import notices as views
 from storage.facts import Notices
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate notify`."""
     now = await desk.read(notices_of, NoticesQuery(act=tap.act))
     await desk.open_modal(tap, views.page(now, await desk.words(tap)))
     return None
 
 
-async def choose(desk: Desk, tap: Tap) -> Answer:
+async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap; the page then says what holds."""
     await get_to_know(desk, tap, tap.act.person)
     chosen = Notices(tap.name.removeprefix("notices."))

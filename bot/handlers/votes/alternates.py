@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.handlers.core.answers import after, modal_for
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.slack_people import get_to_know
 from bot.rules.facts.findings import Finding
 from bot.services.alternates.candidates import CandidatesQuery, who_can_be_sent
@@ -25,7 +25,7 @@ from bot.views.components.fields import AUTHORITY
 from bot.views.votes import decision_forms
 
 
-async def ask(desk: Desk, tap: Tap) -> Answer:
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form with those who can be sent; or at once why nobody can be."""
     found = await desk.read(who_can_be_sent, CandidatesQuery(act=tap.act, decision=tap.value))
 
@@ -38,7 +38,7 @@ async def ask(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def nominate(desk: Desk, tap: Tap) -> Answer:
+async def nominate(desk: HandlerContext, tap: Interaction) -> Answer:
     await get_to_know(desk, tap, tap.entered("person"))
     command = NominateAlternate(
         act=tap.act,
@@ -53,7 +53,7 @@ async def nominate(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, result, done)
 
 
-async def answer(desk: Desk, tap: Tap) -> Answer:
+async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     accept = tap.name == "alternate.accept"
     await desk.run(answer_nomination, AnswerNomination(act=tap.act, nomination=tap.value, accept=accept))
     return None

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after, opens
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import done
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
@@ -34,12 +34,12 @@ from bot.views.votes import abstaining, decision_forms, rulings
 _RULINGS = {f"conflict.rule.{ruling.value}": ruling for ruling in Ruling}
 
 
-def _votes(tap: Tap) -> bool:
+def _votes(tap: Interaction) -> bool:
     """Whether somebody who declares a conflict votes all the same; asked only where the terms leave it to them."""
     return fields.VOTES.get(tap.entered("votes"), False)
 
 
-async def declare(desk: Desk, tap: Tap) -> Answer:
+async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("kind", "nature")}
     command = DeclareConflict(act=tap.act, decision=tap.value, votes=_votes(tap), **facts)
     result = await desk.run(declare_conflict, command)
@@ -53,7 +53,7 @@ async def declare(desk: Desk, tap: Tap) -> Answer:
     return {"response_action": "update", "view": pages.receipt(told, said)}
 
 
-async def rule(desk: Desk, tap: Tap) -> Answer:
+async def rule(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(rule_on_conflict, RuleOnConflict(act=tap.act, conflict=tap.value, ruling=_RULINGS[tap.name]))
     return None
 
@@ -61,14 +61,14 @@ async def rule(desk: Desk, tap: Tap) -> Answer:
 _ITEM_RULINGS = {f"item.rule.{ruling.value}": ruling for ruling in Ruling}
 
 
-async def ask_for_item(desk: Desk, tap: Tap) -> Answer:
+async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate declare item`, or the button below an agenda: the form with the items of the meetings ahead."""
     items = await desk.read(items_to_declare_on, ItemsQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
     await desk.open_modal(tap, item_conflicts.declaring(items, await desk.words(tap)))
     return None
 
 
-async def declare_for_item(desk: Desk, tap: Tap) -> Answer:
+async def declare_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("item", "kind", "nature")}
     result = await desk.run(declare_on_item, DeclareOnItem(act=tap.act, votes=_votes(tap), **facts))
     if isinstance(result, ItemConflictDeclared) and result.ruling is not None:
@@ -79,12 +79,12 @@ async def declare_for_item(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, result, "item-declared-done", who=person(asked))
 
 
-async def rule_for_item(desk: Desk, tap: Tap) -> Answer:
+async def rule_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(rule_on_item, RuleOnItem(act=tap.act, conflict=tap.value, ruling=_ITEM_RULINGS[tap.name]))
     return None
 
 
-async def ask_abstain(desk: Desk, tap: Tap) -> Answer:
+async def ask_abstain(desk: HandlerContext, tap: Interaction) -> Answer:
     """The form for whoever presides, about a decision or the agenda item that is being taken."""
     said = await desk.words(tap)
     found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
@@ -104,7 +104,7 @@ async def ask_abstain(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def abstain(desk: Desk, tap: Tap) -> Answer:
+async def abstain(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AskToAbstain(act=tap.act, about=tap.value, seat=tap.entered("seat"), reason=tap.entered("reason"))
     result = await desk.run(ask_to_abstain, command)
     found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after, opens
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.record import Choice
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
 from bot.views.components.fields import FREE
@@ -12,7 +12,7 @@ from bot.views.decisions.wording import instruction
 from bot.views.votes import decision_forms
 
 
-async def give(desk: Desk, tap: Tap) -> Answer:
+async def give(desk: HandlerContext, tap: Interaction) -> Answer:
     command = GiveProxy(
         act=tap.act,
         decision=tap.value,
@@ -23,13 +23,13 @@ async def give(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, await desk.run(give_proxy, command), "proxy-given-done", choice=chosen)
 
 
-async def answer(desk: Desk, tap: Tap) -> Answer:
+async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     accept = tap.name == "proxy.accept"
     await desk.run(answer_proxy, AnswerProxy(act=tap.act, proxy=tap.value, accept=accept))
     return None
 
 
-async def revoke(desk: Desk, tap: Tap) -> Answer:
+async def revoke(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(revoke_proxy, RevokeProxy(act=tap.act, proxy=tap.value))
     return None
 

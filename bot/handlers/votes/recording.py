@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after, opens
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import on_decision, privately
 from bot.rules.facts.record import Choice
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
@@ -17,7 +17,7 @@ from storage.facts import ReceivedBy
 from storage.facts.around_meetings import Denies
 
 
-async def record(desk: Desk, tap: Tap) -> Answer:
+async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     command = RecordVote(
         act=tap.act,
         decision=tap.value,
@@ -30,7 +30,7 @@ async def record(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, await desk.run(record_vote, command), "vote-recorded-done")
 
 
-async def objects(desk: Desk, tap: Tap) -> Answer:
+async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
     if said := tap.entered("said"):
         denial = Deny(act=tap.act, decision=tap.value, said=Denies(said), words=tap.entered("words"))
         return await after(desk, tap, await desk.run(deny, denial), "not-so-done")
@@ -38,12 +38,12 @@ async def objects(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, await desk.run(object_to_vote, command), "objected-done")
 
 
-async def withdraws(desk: Desk, tap: Tap) -> Answer:
+async def withdraws(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.run(withdraw_objection, WithdrawObjection(act=tap.act, decision=tap.value))
     return None
 
 
-async def votes(desk: Desk, tap: Tap) -> Answer:
+async def votes(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate votes`: one's own votes and receipts, shown to nobody else."""
     message = message_of(await desk.read(my_votes, VotesQuery(act=tap.act)), await desk.words(tap))
     return privately(message.text, message.blocks)

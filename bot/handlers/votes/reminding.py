@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.read_models.register import BriefQuery, brief
@@ -11,7 +11,7 @@ from bot.text import person
 from bot.views.components import pages
 
 
-async def remind(desk: Desk, tap: Tap) -> Answer:
+async def remind(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(remind_now, RemindNow(act=tap.act_on_page, decision=tap.value))
     said = await desk.words(tap)
     if isinstance(result, Refusal):

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after, opens
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import on_decision, told
 from bot.rules.facts.record import Choice
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
@@ -20,23 +20,23 @@ from bot.services.votes.statements import (
 from bot.views.votes import statement_forms
 
 
-async def lack(desk: Desk, tap: Tap) -> Answer:
+async def lack(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(lack_authority, LackAuthority(act=tap.act, decision=tap.value))
     return await told(desk, tap, result, "lacking-done")
 
 
-async def given(desk: Desk, tap: Tap) -> Answer:
+async def given(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(lack_authority, LackAuthority(act=tap.act, decision=tap.value, lacks=False))
     return await told(desk, tap, result, "authority-given-done")
 
 
-async def must_agree(desk: Desk, tap: Tap) -> Answer:
+async def must_agree(desk: HandlerContext, tap: Interaction) -> Answer:
     """One's organisation must still agree; the receipt comes as a message."""
     result = await desk.run(need_approval, NeedApproval(act=tap.act, decision=tap.value))
     return await told(desk, tap, result, "approval-done")
 
 
-async def state(desk: Desk, tap: Tap) -> Answer:
+async def state(desk: HandlerContext, tap: Interaction) -> Answer:
     command = StatePosition(
         act=tap.act,
         decision=tap.value,
@@ -47,17 +47,17 @@ async def state(desk: Desk, tap: Tap) -> Answer:
     return await after(desk, tap, await desk.run(state_position, command), "position-done")
 
 
-async def share(desk: Desk, tap: Tap) -> Answer:
+async def share(desk: HandlerContext, tap: Interaction) -> Answer:
     command = ShareViews(act=tap.act, decision=tap.value, words=tap.entered("words"))
     return await after(desk, tap, await desk.run(share_views, command), "views-done")
 
 
-async def commits_money(desk: Desk, tap: Tap) -> Answer:
+async def commits_money(desk: HandlerContext, tap: Interaction) -> Answer:
     command = SayMoney(act=tap.act, decision=tap.value, reason=tap.entered("reason"), amount=tap.entered("amount"))
     return await after(desk, tap, await desk.run(say_money, command), "money-done")
 
 
-async def commits_none(desk: Desk, tap: Tap) -> Answer:
+async def commits_none(desk: HandlerContext, tap: Interaction) -> Answer:
     command = TakeMoneyBack(act=tap.act, decision=tap.value, reason=tap.entered("reason"))
     return await after(desk, tap, await desk.run(take_money_back, command), "money-done")
 

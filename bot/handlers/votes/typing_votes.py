@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.channels import message_deleted
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.services.votes.typed_votes import TypedWords, is_like_a_vote, nudge
 
 
-async def said(desk: Desk, tap: Tap) -> Answer:
+async def said(desk: HandlerContext, tap: Interaction) -> Answer:
     """A message of a person's that is nothing but a word of assent or dissent."""
     event = tap.event
     if event.get("subtype") == "message_deleted":

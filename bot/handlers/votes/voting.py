@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import after, modal_for
-from bot.handlers.core.context import Answer, Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import asking
 from bot.rules.facts.record import Choice
 from bot.services.common.fields import FieldErrors
@@ -15,7 +15,7 @@ from bot.views.votes import statement_forms
 _CHOICES = {f"vote.{choice.value}": choice for choice in Choice}
 
 
-async def cast(desk: Desk, tap: Tap) -> Answer:
+async def cast(desk: HandlerContext, tap: Interaction) -> Answer:
     """A tap is a ballot; the receipt, or the clause that stands in the way, comes as a direct message.
 
     Where a vote against counts only with its reason, a form asks for that first.
@@ -27,13 +27,13 @@ async def cast(desk: Desk, tap: Tap) -> Answer:
     return None
 
 
-async def against(desk: Desk, tap: Tap) -> Answer:
+async def against(desk: HandlerContext, tap: Interaction) -> Answer:
     """A vote against with its reason, where the terms ask for one."""
     ballot = CastBallot(act=tap.act, decision=tap.value, choice=Choice.AGAINST, reason=tap.entered("reason"))
     return await after(desk, tap, await desk.run(cast_ballot, ballot), "against-done")
 
 
-async def show(desk: Desk, tap: Tap) -> Answer:
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate vote`: the card, for whoever typed it; to "vote for" the buttons, and that nothing typed is a vote."""
     return await asking("nudge" if is_like_a_vote(tap.text) else "card")(desk, tap)
 

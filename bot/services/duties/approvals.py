@@ -11,10 +11,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
 
 
-def on_approvals(here: BodyThatDay) -> Iterator[Owed]:
+def on_approvals(here: BodyThatDay) -> Iterator[Duty]:
     """For what was deferred because a member lacked the authority, and for what may not be carried out yet."""
     for decision in here.tx.unsettled(here.body.id):
         for one in approvals_missing(here.tx, decision):

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from bot.rules.calendar.duties import Due
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Meeting
 
@@ -36,7 +36,7 @@ HELD = "held"
 """Whether a meeting was held that nobody began here."""
 
 
-def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterator[Owed]:
+def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterator[Duty]:
     """Agreeing to the agenda, agreeing to stand the meeting down, beginning it on its day. `dues`: around it."""
     held_on = here.day(meeting.held_at)
     agenda_on = next((due.on for due in dues if due.name == PAPERS), held_on - DAY)
@@ -56,7 +56,7 @@ def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterat
         yield from _begin(here, house, held_on)
 
 
-def _begin(here: BodyThatDay, house: MeetingFacts, held_on: date) -> Iterator[Owed]:
+def _begin(here: BodyThatDay, house: MeetingFacts, held_on: date) -> Iterator[Duty]:
     """Beginning it on its day; once that is over, saying whether it was held. Until then nothing else is owed of it."""
     meeting, over = house.meeting, held_on < here.today
     key = f"begin:{meeting.id}"
@@ -74,7 +74,7 @@ def _begin(here: BodyThatDay, house: MeetingFacts, held_on: date) -> Iterator[Ow
     yield replace(made, ladder=replace(made.ladder, before=(0,), again=0))
 
 
-def during(here: BodyThatDay, meeting: Meeting) -> Owed:
+def during(here: BodyThatDay, meeting: Meeting) -> Duty:
     """Running a meeting that is being held, and closing it."""
     house = here.house(meeting)
     people = (house.presider,) if house.presider else here.presiding
@@ -82,13 +82,13 @@ def during(here: BodyThatDay, meeting: Meeting) -> Owed:
     return here.about(meeting, "run", date.max, people, "meeting-run", **given)
 
 
-def minutes_to_send(here: BodyThatDay, meeting: Meeting) -> Owed:
+def minutes_to_send(here: BodyThatDay, meeting: Meeting) -> Duty:
     """The draft goes to the members, where no clause says by when."""
     given = {"since": meeting.held_at, "helpers": here.running(here.house(meeting))}
     return here.about(meeting, MINUTES, date.max, here.secretariat, "meeting-minutes", **given)
 
 
-def from_before(here: BodyThatDay, following: Meeting | None) -> Iterator[Owed]:
+def from_before(here: BodyThatDay, following: Meeting | None) -> Iterator[Duty]:
     """The next meeting approves minutes from before the body had Quorate, too."""
     if following is None:
         return
@@ -96,7 +96,7 @@ def from_before(here: BodyThatDay, following: Meeting | None) -> Iterator[Owed]:
         yield _to_approve(here, meeting, following, name="minutes-approval-earlier")
 
 
-def _to_approve(here: BodyThatDay, meeting: Meeting, following: Meeting, **more: object) -> Owed:
+def _to_approve(here: BodyThatDay, meeting: Meeting, following: Meeting, **more: object) -> Duty:
     held, form = here.sittings.get(following.id), here.form(MINUTES)
     sits = held is not None and held.state is SittingState.SITTING
     act = "minutes-approval" if sits else "minutes-approval-later"
@@ -104,7 +104,7 @@ def _to_approve(here: BodyThatDay, meeting: Meeting, following: Meeting, **more:
     return here.about(meeting, "minutes-approval", here.day(following.held_at), here.presiding, act, **given)
 
 
-def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Iterator[Owed]:
+def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Iterator[Duty]:
     """What becomes of the minutes: checked by the members, approved at the next meeting, copied, released."""
     sitting = here.sittings[meeting.id]
     form = here.form(MINUTES)
@@ -126,7 +126,7 @@ def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Ite
         yield here.about(meeting, "minutes-copies", copying.due, here.secretariat, "minutes-copies", **given)
 
 
-def apologies_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Owed | None:
+def apologies_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | None:
     """Members who will not be there name an alternate, give a proxy, or share their views."""
     house = here.house(meeting)
     away = [
@@ -141,7 +141,7 @@ def apologies_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Owed | Non
     return here.of_terms(due, meeting.id, here.in_seats(open_seats), "meeting-cover", **given)
 
 
-def chair_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Owed | None:
+def chair_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | None:
     """The chair makes sure that somebody presides while away."""
     if chair_is_covered(here.tx, here.house(meeting)):
         return None

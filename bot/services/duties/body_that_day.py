@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import ladder_of
 from bot.rules.days.local_times import day_of, ends
-from bot.services.duties.duty import NO_DAY, Owed
+from bot.services.duties.duty import NO_DAY, Duty
 from bot.services.duties.owners import BodyPeople
 from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.people.confidence import to_everybody
@@ -95,8 +95,8 @@ class BodyThatDay(BodyPeople):
         """The duty of this name, as the terms have it."""
         return next((duty for duty in self.terms.duties if duty.name == name), None)
 
-    def owed(self, name: str, /, about: str, on: date, owners: tuple[str, ...], act: str, **more: object) -> Owed:
-        """A duty that is due at the end of a local day. `more`: any other field of `Owed`."""
+    def owed(self, name: str, /, about: str, on: date, owners: tuple[str, ...], act: str, **more: object) -> Duty:
+        """A duty that is due at the end of a local day. `more`: any other field of `Duty`."""
         given: dict[str, object] = {
             "key": f"{name}:{about}",
             "name": name,
@@ -112,11 +112,11 @@ class BodyThatDay(BodyPeople):
             "zone": self.terms.time_zone,
             "words": self.terms.words,
         }
-        return Owed(**{**given, **more})  # type: ignore[arg-type]  # the names are those of Owed
+        return Duty(**{**given, **more})  # type: ignore[arg-type]  # the names are those of Duty
 
     def about(
         self, meeting: Meeting, name: str, /, on: date, owners: tuple[str, ...], act: str, **more: object
-    ) -> Owed:  # fmt: skip
+    ) -> Duty:  # fmt: skip
         """A duty around a meeting that the terms have no slot for."""
         return self.owed(name, meeting.id, on, owners, act, **{**at_meeting(meeting), "subject": meeting.id, **more})
 
@@ -143,7 +143,7 @@ class BodyThatDay(BodyPeople):
             stored=sitting is not None,
         )
 
-    def of_terms(self, due: Due, /, about: str, owners: tuple[str, ...], act: str, **more: object) -> Owed:
+    def of_terms(self, due: Due, /, about: str, owners: tuple[str, ...], act: str, **more: object) -> Duty:
         """A duty that the terms name, on the day that follows from them."""
         form = self.form(due.name)
         called = {"name": form.called, "title": form.title} if form is not None and form.title else {}
@@ -158,7 +158,7 @@ def _end(on: date, zone: ZoneInfo) -> datetime:
     return ends(on, zone)
 
 
-def without_repeats(owed: Owed) -> Owed:
+def without_repeats(owed: Duty) -> Duty:
     """A missed duty of which nobody is reminded every so often: it only stands on the list."""
     return replace(owed, ladder=replace(owed.ladder, again=0))
 

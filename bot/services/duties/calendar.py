@@ -17,12 +17,12 @@ if TYPE_CHECKING:
 
     from bot.rules.calendar.duties import Due
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
 
 _ASKED = {duty_of(confirms): confirms for confirms in Confirms}
 
 
-def by_calendar(here: BodyThatDay) -> Iterator[Owed]:
+def by_calendar(here: BodyThatDay) -> Iterator[Duty]:
     """Duties of the calendar that nobody said are done or needless: those due by `until`, and all that were missed.
 
     Every so often people are reminded of the first missed one of each kind: it speaks for those after it.
@@ -50,7 +50,7 @@ def dated(here: BodyThatDay, last: date | None = None) -> tuple[Due, ...]:
     return days_of_terms(here.tx, here.body, first, last or here.last, _chair_since(here))
 
 
-def _open(here: BodyThatDay, due: Due) -> Iterator[Owed]:
+def _open(here: BodyThatDay, due: Due) -> Iterator[Duty]:
     """One duty, unless somebody said what became of it."""
     if f"{due.name}:{due.on.isoformat()}" not in here.done:
         yield here.of_terms(due, due.on.isoformat(), here.owing(due), DUTY_DONE)
@@ -63,7 +63,7 @@ def _chair_since(here: BodyThatDay) -> date | None:
     return chair_since(here.tx, here.body, here.terms)
 
 
-def _confirmations(here: BodyThatDay) -> Iterator[Owed]:
+def _confirmations(here: BodyThatDay) -> Iterator[Duty]:
     """What members were asked to confirm, and who has not answered."""
     for name, confirms in _ASKED.items():
         form = here.form(name)

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, Meeting
 
@@ -39,14 +39,14 @@ _CALLED = {
 }
 
 
-def on_closed(here: BodyThatDay) -> Iterator[Owed]:
+def on_closed(here: BodyThatDay) -> Iterator[Duty]:
     """What every closed decision of the body still waits for, however long ago it closed."""
     for decision in here.tx.unsettled(here.body.id):
         if decision.state is DecisionState.CLOSED:
             yield from _of_decision(here, here.tx.terms_on(decision), load_facts(here.tx, decision))
 
 
-def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Owed]:
+def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:
     decision = facts.decision
     waiting = waits_for(here.tx, facts)
     if Waiting.SIGNATURE in waiting and decision.veto_until is None:  # nobody owes a veto
@@ -76,7 +76,7 @@ def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Itera
         yield made
 
 
-def _signature(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Owed:
+def _signature(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Duty:
     """Owed by the signatories, on the same day where it was urgent; where none may sign, naming one is owed.
 
     After one has declined nobody is reminded to sign: whoever presides settles what stood in the way.
@@ -103,14 +103,14 @@ def _since(
     clause: str,
     *,
     asked: datetime | None = None,
-) -> Owed:
+) -> Duty:
     """What is due some days after the close, or after it was asked for, where nothing names a day."""
     since = asked or decision.closed_at or decision.opened_at
     said = {**on_decision(decision), "subject": decision.id, "clause": clause, "since": since}
     return here.owed(_CALLED[act], decision.id, here.within(since), owners, act, **said)
 
 
-def _ratification(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Owed | None:
+def _ratification(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Duty | None:
     """Due at the latest meeting since, or else at the next: at every meeting anew, until it is settled."""
     decision, meeting = facts.decision, _asked(here, facts)
     if meeting is None:
@@ -129,7 +129,7 @@ def _ratification(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Owed
     )
 
 
-def _no_meeting(here: BodyThatDay, terms: Terms, decision: Decision) -> Owed | None:
+def _no_meeting(here: BodyThatDay, terms: Terms, decision: Decision) -> Duty | None:
     """Whoever presides calls the meeting that is to ratify; None where one was held since, or is called."""
     if decision.closed_at is None or any(one.held_at > decision.closed_at for one in here.meetings):
         return None

@@ -13,10 +13,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
 
 
-def on_disputes(here: BodyThatDay) -> Iterator[Owed]:
+def on_disputes(here: BodyThatDay) -> Iterator[Duty]:
     """For each matter that was not agreed on its last occasion, the next of the two."""
     for decision in here.tx.unsettled(here.body.id):
         failure = here.tx.terms_on(decision).failure

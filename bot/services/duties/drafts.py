@@ -6,7 +6,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.days.ladder import Ladder
-from bot.services.duties.duty import NO_DAY, Owed
+from bot.services.duties.duty import NO_DAY, Duty
 from bot.services.setup.checks import others, terms_of
 from storage.facts import Body, DraftState
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def on_drafts(tx: Transaction, person: str) -> Iterator[tuple[Body, Owed]]:
+def on_drafts(tx: Transaction, person: str) -> Iterator[tuple[Body, Duty]]:
     """New bodies that somebody is to activate, and drafts that they have begun; each with its body as it is to be."""
     for draft in tx.drafts():
         if draft.state is DraftState.SUBMITTED and draft.body is None and _to_activate(tx, draft, person):
@@ -32,9 +32,9 @@ def _to_activate(tx: Transaction, draft: Draft, person: str) -> bool:
     return terms is not None and person in others(tx, draft, terms, draft.submitted_by or draft.started_by)
 
 
-def _owed(draft: Draft, name: str, act: str, person: str) -> tuple[Body, Owed]:
+def _owed(draft: Draft, name: str, act: str, person: str) -> tuple[Body, Duty]:
     body = Body(team=draft.team, id=draft.id, key=draft.key, name=draft.name, channel=draft.channel, terms="")
-    owed = Owed(
+    owed = Duty(
         key=f"{name}:{draft.id}",
         name=name,
         body=draft.id,

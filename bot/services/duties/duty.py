@@ -31,7 +31,7 @@ NO_DAY = datetime.max.replace(tzinfo=UTC)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Owed:
+class Duty:
     """A duty that somebody owes now or soon; one that is done is not there any more."""
 
     key: str
@@ -96,7 +96,7 @@ class Owed:
         return person in self.owners or person in self.helpers
 
 
-def line_of(owed: Owed, *, team: str, person: str, day: date, kind: RungKind, late: bool) -> ToldLine:
+def line_of(owed: Duty, *, team: str, person: str, day: date, kind: RungKind, late: bool) -> ToldLine:
     """What is kept of a duty that goes into somebody's digest of a day."""
     return ToldLine(
         team=team,
@@ -118,9 +118,9 @@ def line_of(owed: Owed, *, team: str, person: str, day: date, kind: RungKind, la
     )
 
 
-def once_owed(line: ToldLine, terms: Terms) -> Owed:
+def once_owed(line: ToldLine, terms: Terms) -> Duty:
     """The duty as it was told: nothing can be done about it, and nobody owes it."""
-    return Owed(
+    return Duty(
         key=line.duty,
         name=line.name,
         body=line.body,

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.record import Choice
     from bot.rules.terms.parts import Terms
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.duties.lists import DutyLine
     from storage.facts import Body, Person
     from storage.transaction import Transaction
@@ -40,7 +40,7 @@ class HomeBrief:
     opens_in: str = ""
 
     @property
-    def waits(self) -> tuple[Owed, ...]:
+    def waits(self) -> tuple[Duty, ...]:
         """What somebody waits for already; the other duties have a day of their own, which is near or past."""
         return tuple(line.owed for line in self.duties if line.owed.since is not None)
 

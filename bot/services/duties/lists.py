@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
     from datetime import datetime
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Body
     from storage.facts.duties import DutyDone
     from storage.transaction import Transaction
@@ -45,12 +45,12 @@ class DutiesQuery:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DutyLine:
-    owed: Owed
+    owed: Duty
     body: Body
     late: bool
     mine: bool
     """The reader owes it, or may do it as well."""
-    earlier: tuple[Owed, ...] = ()
+    earlier: tuple[Duty, ...] = ()
     """What was missed of the same kind before, and stands in the same line."""
 
 
@@ -123,7 +123,7 @@ def duties_at_home(tx: Transaction, person: str, now: datetime) -> tuple[DutyLin
     return _each_once(line for line in (*found, *_of_drafts(tx, person)) if _is_near(line.owed, now))
 
 
-def _is_near(owed: Owed, now: datetime) -> bool:
+def _is_near(owed: Duty, now: datetime) -> bool:
     return owed.can_be_done(now) if owed.since is not None else owed.due <= now + AT_HOME
 
 

@@ -30,14 +30,14 @@ if TYPE_CHECKING:
     from bot.rules.calendar.duties import Due
     from bot.rules.schema.duty_slots import DutyForm
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Meeting, Sitting
 
 LAST = 3
 """Meetings that nobody began here: so many of the latest are still asked after."""
 
 
-def by_meetings(here: BodyThatDay) -> Iterator[Owed]:
+def by_meetings(here: BodyThatDay) -> Iterator[Duty]:
     """What is owed around every meeting that is not settled for good."""
     past, followers = len(here.meetings) - len(here.ahead), _followers(here)
     yield from from_before(here, followers[0])
@@ -81,7 +81,7 @@ def _is_ahead(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None) -> b
     return meeting.held_at > here.now and (sitting is None or sitting.state is SittingState.CALLED)
 
 
-def _items(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _items(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     """The call for items: of those who have brought none, until it closes; nothing is owed afterwards."""
     if not _is_ahead(here, meeting, sitting) or here.end(due.on) <= here.now:
         return None
@@ -91,7 +91,7 @@ def _items(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Du
     return _made(here, meeting, due, asked, "agenda-item") if asked else None
 
 
-def _papers(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _papers(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     """Until somebody says that agenda and papers are out."""
     if sitting is not None and sitting.papers_sent_at is not None:
         return None
@@ -100,7 +100,7 @@ def _papers(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: D
     return _made(here, meeting, due, here.who(due.owner), "meeting-agenda")
 
 
-def _missed(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _missed(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     """What nobody did before a meeting that was held: it stands on the list until somebody says what became of it."""
     was_held = sitting is not None and sitting.state is SittingState.CLOSED
     if not was_held or not here.keeps(due.on) or f"{due.name}:{meeting.id}" in here.done:
@@ -108,7 +108,7 @@ def _missed(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: D
     return without_repeats(_made(here, meeting, due, here.owing(due), DUTY_DONE))
 
 
-def _declarations(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _declarations(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     """Each member declares, or says that there is nothing to declare, before the meeting begins."""
     if not _is_ahead(here, meeting, sitting):
         return None
@@ -120,7 +120,7 @@ def _declarations(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, 
     return _made(here, meeting, due, silent, "meeting-declare", at=meeting.held_at)
 
 
-def _log(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _log(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     """The financial log is completed while the meeting is on, before it is closed."""
     if sitting is None or sitting.state is not SittingState.SITTING:
         return None
@@ -128,7 +128,7 @@ def _log(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due)
     return replace(made, ladder=replace(made.ladder, before=(0,)))
 
 
-def _minutes(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _minutes(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     """The draft of a meeting that was held goes to the members; the meeting is closed first."""
     if sitting is None or sitting.began_at is None or sitting.minutes is not MinutesState.NONE:
         return None
@@ -137,20 +137,20 @@ def _minutes(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: 
     return replace(made, since=NO_DAY if sits else meeting.held_at, helpers=here.running(here.house(meeting)))
 
 
-def _apologies(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _apologies(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     return apologies_cover(here, meeting, due) if _is_ahead(here, meeting, sitting) else None
 
 
-def _chair(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _chair(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     return chair_cover(here, meeting, due) if _is_ahead(here, meeting, sitting) else None
 
 
-def _elsewhere(_here: BodyThatDay, _meeting: Meeting, _sitting: Sitting | None, _due: Due) -> Owed | None:
+def _elsewhere(_here: BodyThatDay, _meeting: Meeting, _sitting: Sitting | None, _due: Due) -> Duty | None:
     """A duty that follows from a decision or from the minutes is owed there, and not by its day around a meeting."""
     return None
 
 
-def _own(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Owed | None:
+def _own(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     """Something that the terms want around each meeting, and only a person can say is done."""
     form = here.form(due.name)
     if f"{due.name}:{meeting.id}" in here.done or _is_met(here, meeting, form):
@@ -174,13 +174,13 @@ def _is_met(here: BodyThatDay, meeting: Meeting, form: DutyForm | None) -> bool:
 
 def _made(
     here: BodyThatDay, meeting: Meeting, due: Due, owners: tuple[str, ...], act: str, *, at: datetime | None = None
-) -> Owed:
+) -> Duty:
     """A duty around a meeting; `at`: where it is due at a moment and not at the end of the day."""
     more = {} if at is None else {"due": at}
     return here.of_terms(due, meeting.id, owners, act, subject=meeting.id, **at_meeting(meeting), **more)
 
 
-_HOW: dict[str, Callable[[BodyThatDay, Meeting, Sitting | None, Due], Owed | None]] = {
+_HOW: dict[str, Callable[[BodyThatDay, Meeting, Sitting | None, Due], Duty | None]] = {
     "agenda-items": _items,
     "items-asked": _items,
     "papers": _papers,

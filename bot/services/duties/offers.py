@@ -21,13 +21,13 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Meeting
 
 OPEN = frozenset({SittingState.CALLED, SittingState.SITTING})
 
 
-def on_offers(here: BodyThatDay) -> Iterator[Owed]:
+def on_offers(here: BodyThatDay) -> Iterator[Duty]:
     """Answers to requests, rulings on agenda items, and changes of the terms that wait for the second person."""
     yield from _mandates(here)
     yield from _proposals(here)
@@ -40,7 +40,7 @@ def on_offers(here: BodyThatDay) -> Iterator[Owed]:
     yield from _changes(here)
 
 
-def _proposals(here: BodyThatDay) -> Iterator[Owed]:
+def _proposals(here: BodyThatDay) -> Iterator[Duty]:
     """What members propose waits for those who may open it."""
     for one in here.tx.proposals_open(here.body.id):
         said = {"since": one.proposed_at, "subject": one.id, "title": one.title}
@@ -54,7 +54,7 @@ def _has_begun(here: BodyThatDay, meeting: Meeting) -> bool:
     return sitting is not None and (sitting.began_at is not None or meeting.held_at <= here.now)
 
 
-def _mandates(here: BodyThatDay) -> Iterator[Owed]:
+def _mandates(here: BodyThatDay) -> Iterator[Duty]:
     acts = {MandateKind.ALTERNATE: "answer-mandate", MandateKind.PROXY: "answer-mandate-proxy"}
     rules = {MandateKind.ALTERNATE: here.terms.alternates, MandateKind.PROXY: here.terms.proxies}
     for one in here.tx.mandates(here.body.id):
@@ -73,7 +73,7 @@ def _mandates(here: BodyThatDay) -> Iterator[Owed]:
             )
 
 
-def _rulings(here: BodyThatDay, meeting: Meeting) -> Iterator[Owed]:
+def _rulings(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
     """Ruled on before the item is taken, and so before the meeting is over."""
     waiting = [one for one in here.tx.item_conflicts(meeting.id) if one.ruling is None]
     house = load_meeting(here.tx, meeting.id, lock=False) if waiting else None
@@ -99,7 +99,7 @@ def _rulings(here: BodyThatDay, meeting: Meeting) -> Iterator[Owed]:
         )
 
 
-def _sendings(here: BodyThatDay, meeting: Meeting) -> Iterator[Owed]:
+def _sendings(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
     """Whether a member sent whoever was noted as acting for them: a result may wait for it."""
     rule = here.terms.alternates
     for one in doubted(here.tx.sendings(meeting.id)):
@@ -119,7 +119,7 @@ def _sendings(here: BodyThatDay, meeting: Meeting) -> Iterator[Owed]:
             )
 
 
-def _changes(here: BodyThatDay) -> Iterator[Owed]:
+def _changes(here: BodyThatDay) -> Iterator[Duty]:
     for draft in here.tx.drafts():
         if draft.body != here.body.id or draft.state is not DraftState.SUBMITTED or draft.submitted_at is None:
             continue

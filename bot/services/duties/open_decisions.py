@@ -21,13 +21,13 @@ if TYPE_CHECKING:
     from bot.rules.days.ladder import Ladder
     from bot.rules.terms.parts import Terms
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision
     from storage.transaction import Transaction
 
 
-def on_open(here: BodyThatDay) -> Iterator[Owed]:
+def on_open(here: BodyThatDay) -> Iterator[Duty]:
     """What is owed before each open decision closes; once its deadline has come, nothing is."""
     for decision in here.tx.unsettled(here.body.id):
         over = decision.closes_at is not None and decision.closes_at <= here.now
@@ -53,7 +53,7 @@ def _concerned(tx: Transaction, terms: Terms, decision: Decision) -> Iterator[st
     yield from (presiding_over(tx, decision, terms, one).person for one in tx.conflicts(decision.id) if not one.ruling)
 
 
-def _votes(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Owed]:
+def _votes(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:
     """One of each seat. Whoever presides owes the step to a vote, where somebody stands in the way of agreement."""
     decision = facts.decision
     closes = decision.closes_at or NO_DAY
@@ -75,7 +75,7 @@ def _ladder(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Ladder:
     return replace(here.terms.ladder, before=days) if days else here.terms.ladder
 
 
-def _rulings(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Owed]:
+def _rulings(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:
     for one in facts.conflicts:
         if one.ruling is None:
             person = presiding_over(here.tx, facts.decision, terms, one).person
@@ -85,7 +85,7 @@ def _rulings(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[
             yield replace(owed, since=one.declared_at, to_rule=to_rule(here.tx, facts, one.id))
 
 
-def _offers(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Owed]:
+def _offers(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:
     """Nominations and proxies that wait for an answer, and free proxies that wait for a choice."""
     alternates = "" if terms.alternates is None else terms.alternates.clause
     proxies = "" if terms.proxies is None else terms.proxies.clause
@@ -110,7 +110,7 @@ def _by(here: BodyThatDay, facts: DecisionFacts, asked: datetime) -> datetime:
 
 def _made(
     here: BodyThatDay, facts: DecisionFacts, act: str, owners: tuple[str, ...], due: datetime, **more: str
-) -> Owed:
+) -> Duty:
     """What is due at a moment; it is called as the act that settles it. `about`: the seat or offer in its key."""
     decision = facts.decision
     about = more.pop("about", "")

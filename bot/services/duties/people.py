@@ -19,13 +19,13 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
 
 LONG = 3
 """Months without a meeting, after which a body is asked for the next."""
 
 
-def about_people(here: BodyThatDay) -> Iterator[Owed]:
+def about_people(here: BodyThatDay) -> Iterator[Duty]:
     """Duties that the record of seats, alternates, attendance and meetings asks for; and the actions of people."""
     for one in here.tx.actions_open(here.body.id):
         given = {"subject": one.id, "title": one.words, "meeting": one.meeting, "since": one.entered_at}
@@ -41,7 +41,7 @@ def about_people(here: BodyThatDay) -> Iterator[Owed]:
     yield from _gap(here)
 
 
-def _sub_groups(here: BodyThatDay) -> Iterator[Owed]:
+def _sub_groups(here: BodyThatDay) -> Iterator[Duty]:
     """On the last day of a sub-group whoever presides ends it, or gives it another."""
     for one in here.tx.sub_groups(here.body.id):
         given = {"subject": one.id, "title": one.name, "clause": here.terms.membership.clause}
@@ -67,7 +67,7 @@ def _since(here: BodyThatDay, state: AppointmentState) -> Mapping[str, date]:
     return found
 
 
-def _first_declarations(here: BodyThatDay) -> Iterator[Owed]:
+def _first_declarations(here: BodyThatDay) -> Iterator[Duty]:
     """Members who never declared anything enter their interests, or say that they have none; the yearly round asks on.
 
     No clause names a day for it.
@@ -84,7 +84,7 @@ def _first_declarations(here: BodyThatDay) -> Iterator[Owed]:
         yield here.owed("first-declaration", body, date.max, silent, "declare-first", **given)
 
 
-def _alternates(here: BodyThatDay) -> Iterator[Owed]:
+def _alternates(here: BodyThatDay) -> Iterator[Duty]:
     """Each member (or each with a vote) names an alternate, some days after taking the seat."""
     form, begun = here.form("alternate"), _begun(here)
     if form is None or begun is None or form.due.days_in_post is None:
@@ -106,7 +106,7 @@ def _alternates(here: BodyThatDay) -> Iterator[Owed]:
         yield here.owed("alternate", f"{seat}:{person}", on, (person,), "name-alternate", **given)
 
 
-def _vacancies(here: BodyThatDay) -> Iterator[Owed]:
+def _vacancies(here: BodyThatDay) -> Iterator[Duty]:
     form, begun = here.form("vacancy"), _begun(here)
     if form is None or begun is None or form.due.days_vacant is None or all(map(here.holders.get, here.terms.seat_ids)):
         return
@@ -120,7 +120,7 @@ def _vacancies(here: BodyThatDay) -> Iterator[Owed]:
             yield here.owed("vacancy", f"{seat.id}:{left.isoformat()}", on, owners, "appoint", **given)
 
 
-def _no_meeting(here: BodyThatDay) -> Iterator[Owed]:
+def _no_meeting(here: BodyThatDay) -> Iterator[Duty]:
     """Where the terms set no rhythm: whoever presides hears once that the body has not met for three months."""
     last = here.day(here.meetings[-1].held_at) if here.meetings else _begun(here)
     if last is None or here.ahead or here.today <= (on := months_after(last, LONG)):
@@ -130,7 +130,7 @@ def _no_meeting(here: BodyThatDay) -> Iterator[Owed]:
     yield replace(made, ladder=replace(made.ladder, before=(), again=0))
 
 
-def _gap(here: BodyThatDay) -> Iterator[Owed]:
+def _gap(here: BodyThatDay) -> Iterator[Duty]:
     """The next meeting is called in time, with its notice, so that the gap is no longer than the terms allow."""
     rhythm = here.terms.meetings.rhythm
     if rhythm is None:

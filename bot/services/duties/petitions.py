@@ -12,10 +12,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
 
 
-def on_petitions(here: BodyThatDay) -> Iterator[Owed]:
+def on_petitions(here: BodyThatDay) -> Iterator[Duty]:
     """A meeting that enough members want: whoever may call it has so many days, and then they may."""
     rule = here.terms.meetings.on_request
     for one in meetings_wanted(here.tx, here.body.id) if rule else ():

@@ -31,7 +31,7 @@ from storage.queries.inbox import answerable
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.people.parents import Above
     from bot.services.read_models.decision import RegisterLine
     from bot.services.record.budgets import BudgetBrief
@@ -95,8 +95,8 @@ class SendingBrief:
 
     body: Body
     to: Above | None
-    owed: tuple[Owed, ...]
-    chosen: Owed | None
+    owed: tuple[Duty, ...]
+    chosen: Duty | None
     decided: tuple[RegisterLine, ...]
     """None that is confidential: what somebody sends up by default must not name it."""
     budgets: tuple[BudgetBrief, ...]
@@ -177,7 +177,7 @@ def send_up(tx: Transaction, command: SendUp) -> WentUp | Refusal | FieldErrors:
     )
 
 
-def keep_sent(tx: Transaction, body: Body, sent: SentUp, duty: Owed | None) -> None:
+def keep_sent(tx: Transaction, body: Body, sent: SentUp, duty: Duty | None) -> None:
     """On record, and the duty that asked for it is done."""
     tx.add_sent_up(sent)
     data = {"sent": sent.id, "asks": sent.asks.value, "title": tx.text(sent.title), "text": tx.text(sent.words)}
@@ -212,7 +212,7 @@ def _may(tx: Transaction, body: Body, person: str) -> Finding | None:
     return barred("report-up", roles_in(tx, body.id, terms, person), terms)
 
 
-def _owed(tx: Transaction, body: Body, now: datetime) -> tuple[Owed, ...]:
+def _owed(tx: Transaction, body: Body, now: datetime) -> tuple[Duty, ...]:
     """What is owed to the body above, the late first."""
     return tuple(one for one in to_be_said(tx, body, now, now + AHEAD) if one.asks)
 

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.findings import Finding, Refusal
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Body
     from storage.transaction import Transaction
 
@@ -103,7 +103,7 @@ def say_duty_done(tx: Transaction, command: SayDutyDone) -> DutySaidDone | Refus
 def settle_duty(
     tx: Transaction,
     body: Body,
-    one: Owed,
+    one: Duty,
     note: str,
     *,
     at: datetime | None = None,
@@ -118,7 +118,7 @@ def settle_duty(
     return done
 
 
-def _keep(tx: Transaction, body: Body, one: Owed, note: str, at: datetime, *, needed: bool) -> DutyDone:
+def _keep(tx: Transaction, body: Body, one: Duty, note: str, at: datetime, *, needed: bool) -> DutyDone:
     person = tx.act.person
     done = DutyDone(
         team=tx.team,
@@ -188,7 +188,7 @@ def _roles(tx: Transaction, body: Body, owing: frozenset[str]) -> frozenset[Role
     return frozenset(role for role, so in is_so.items() if so)
 
 
-def _not_to_say(tx: Transaction, body: Body, one: Owed | None) -> Finding | None:
+def _not_to_say(tx: Transaction, body: Body, one: Duty | None) -> Finding | None:
     """Why this person cannot say it of this duty now, or None."""
     if one is None:
         return _not_owed(tx, body)

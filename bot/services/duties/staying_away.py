@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Meeting
 
 THERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.ATTENDING, PresenceState.LEFT})
@@ -24,7 +24,7 @@ ASK_AFTER = "member-absent"
 TAKEN_UP = "member-taken-up"
 
 
-def staying_away(here: BodyThatDay) -> Iterator[Owed]:
+def staying_away(here: BodyThatDay) -> Iterator[Duty]:
     """What is owed because nobody came: in a seat, or in a place in attendance."""
     taken_up = tuple(_taken_up(here))
     yield from taken_up
@@ -32,7 +32,7 @@ def staying_away(here: BodyThatDay) -> Iterator[Owed]:
     yield from _places_in_attendance(here)
 
 
-def _members(here: BodyThatDay) -> Iterator[Owed]:
+def _members(here: BodyThatDay) -> Iterator[Duty]:
     """Members who came to none of the last meetings, and sent nobody, as many as the body lets pass.
 
     Whoever presides asks after them; of their own absence the secretariat does.
@@ -62,7 +62,7 @@ def _members(here: BodyThatDay) -> Iterator[Owed]:
         yield here.owed(ASK_AFTER, key, on, owners, DUTY_DONE, **given)
 
 
-def _taken_up(here: BodyThatDay) -> Iterator[Owed]:
+def _taken_up(here: BodyThatDay) -> Iterator[Duty]:
     """Members of whom a clause says that the body takes it up: whoever presides puts it on the agenda."""
     rules = [one for one in here.terms.meetings.missed if one.then == "taken-up"]
     if not rules:
@@ -85,7 +85,7 @@ def _noted(here: BodyThatDay) -> list[tuple[Meeting, dict[str, Came]]]:
     return [(meeting, one) for meeting, one in found if {Came.MEMBER, Came.ALTERNATE} & set(one.values())]
 
 
-def _places_in_attendance(here: BodyThatDay) -> Iterator[Owed]:
+def _places_in_attendance(here: BodyThatDay) -> Iterator[Duty]:
     """Places in attendance whose holder was at none of the last meetings, as many as the terms let pass."""
     form = here.form("missed-meetings")
     if form is None or form.due.meetings_missed is None:

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.services.common.roles import Role
-    from storage.facts import Parcel
+    from storage.facts import OutboxMessage
     from storage.transaction import Transaction
 
 
@@ -169,7 +169,7 @@ def owed_file(body: str, data: Mapping[str, object], act: Act) -> DocumentQuery:
     )
 
 
-def parcel_asked(tx: Transaction, query: ParcelQuery) -> Parcel | None:
+def parcel_asked(tx: Transaction, query: ParcelQuery) -> OutboxMessage | None:
     """The message that brings, or brought, a file to whoever asks."""
     found = tx.parcel(query.key)
     return found if found is not None and found.kind == FILE and found.to == query.act.person else None

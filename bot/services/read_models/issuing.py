@@ -13,7 +13,7 @@ from storage.queries.inbox import answerable
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from storage.facts import Parcel
+    from storage.facts import OutboxMessage
     from storage.transaction import Transaction
 
 
@@ -59,7 +59,7 @@ class KeepWith:
     """What the next try to send a file has to know of this one."""
 
     act: Act
-    parcel: Parcel
+    parcel: OutboxMessage
     data: Mapping[str, object]
 
 

@@ -19,7 +19,7 @@ from storage.facts import DecisionState, MinutesState, OfferState, SittingState
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
     from storage.facts.digests import ToldLine
@@ -46,7 +46,7 @@ class Ended:
 DONE, MISSED, NOT_NEEDED = (Ended(became=one) for one in (Became.DONE, Became.MISSED, Became.NOT_NEEDED))
 
 
-def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], still: Owed | None) -> Ended:
+def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], still: Duty | None) -> Ended:
     """Of a duty that the reader does not owe any longer. `said`: what stands on record of duties, by their keys."""
     if still is not None:
         return Ended(became=Became.WITH_OTHERS, by=still.owners)

@@ -23,7 +23,7 @@ from storage.facts import Consent, DecisionState, SittingState
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Body, Decision, Meeting
     from storage.transaction import Transaction
 
@@ -72,7 +72,7 @@ class Entry:
     clause: str = ""
     cancelled: bool = False
     sequence: int = 0
-    duty: Owed | None = None
+    duty: Duty | None = None
     given: date | None = None
     """Of a meeting: the day on which notice of it was given."""
 
@@ -189,7 +189,7 @@ def _duties(tx: Transaction, body: Body, person: str | None) -> Iterator[Entry]:
             )
 
 
-def _shown(owed: Owed, person: str | None) -> bool:
+def _shown(owed: Duty, person: str | None) -> bool:
     """Whether a duty stands in this calendar: a member's own, or the body's; a vote's deadline stands there anyway."""
     if owed.name in _SAID_BY_ITS_DEADLINE:
         return False

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from datetime import datetime
     from zoneinfo import ZoneInfo
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Body
     from storage.facts.digests import Reminder
     from storage.transaction import Transaction
@@ -49,15 +49,15 @@ class DigestQuery:
 class DigestLine:
     """One duty. `kind`: as what the reader hears of it; `yours`: whether the reader is among those who owe it."""
 
-    owed: Owed
+    owed: Duty
     body: Body
     zone: str
     kind: RungKind
     yours: bool
     late: bool
-    earlier: tuple[Owed, ...] = ()
+    earlier: tuple[Duty, ...] = ()
     """What was missed of the same kind before, and stands in the same line."""
-    entered: Owed | None = None
+    entered: Duty | None = None
     """The one of them of which the reader was to hear on that day, where that is not `owed`."""
     asked_apart: bool = False
     """Whether a message of its own has asked for it since, so that it is not to stand here as well."""
@@ -67,7 +67,7 @@ class DigestLine:
 class SettledLine:
     """A duty that was told, and of which nothing is asked of the reader any more."""
 
-    owed: Owed
+    owed: Duty
     body: Body
     ended: Ended = DONE
 
@@ -165,7 +165,7 @@ def _clocks(tx: Transaction, person: str, bodies: tuple[str, ...]) -> ZoneInfo |
     return None if body is None else clocks_of(tx.person(person), tx.terms(body.terms))
 
 
-def _owed_in(tx: Transaction, bodies: Collection[Body]) -> Iterator[tuple[Body, tuple[Owed, ...]]]:
+def _owed_in(tx: Transaction, bodies: Collection[Body]) -> Iterator[tuple[Body, tuple[Duty, ...]]]:
     """What is owed in each body, worked out once for all whose digests are drawn in the same minute."""
     now = tx.now()
     read_bodies(tx, bodies)
@@ -179,7 +179,7 @@ def _owed_in(tx: Transaction, bodies: Collection[Body]) -> Iterator[tuple[Body, 
     return ((body, kept[body.id] or ()) for body in bodies)
 
 
-def _still_so(kept: tuple[datetime, tuple[Owed, ...]] | None, now: datetime) -> tuple[Owed, ...] | None:
+def _still_so(kept: tuple[datetime, tuple[Duty, ...]] | None, now: datetime) -> tuple[Duty, ...] | None:
     """What was owed a moment ago; None where that is long ago, or something has come due since."""
     if kept is None or not timedelta() <= now - kept[0] < A_MINUTE:
         return None
@@ -187,7 +187,7 @@ def _still_so(kept: tuple[datetime, tuple[Owed, ...]] | None, now: datetime) -> 
     return None if any(then < one.due <= now for one in owed) else owed
 
 
-def _of_body(tx: Transaction, body: Body, duties: Iterable[Owed], entered: Iterable[Reminder]) -> Iterator[DigestLine]:
+def _of_body(tx: Transaction, body: Body, duties: Iterable[Duty], entered: Iterable[Reminder]) -> Iterator[DigestLine]:
     """The lines of one person in one body; of a duty of which somebody hears twice the later step of its ladder."""
     now, terms = tx.now(), tx.terms(body.terms)
     owed = {one.key: one for one in duties}

@@ -21,7 +21,7 @@ from storage.queries.inbox import answerable
 if TYPE_CHECKING:
     from datetime import date, datetime
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Body
     from storage.transaction import Transaction
 
@@ -111,7 +111,7 @@ def put_off(tx: Transaction, query: WayQuery) -> bool:
     return True
 
 
-def _is_asked(owed: Owed, query: WayQuery) -> bool:
+def _is_asked(owed: Duty, query: WayQuery) -> bool:
     """Whether a duty is what a message asks of its reader."""
     if query.act.person not in owed.owners:
         return False

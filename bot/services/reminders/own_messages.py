@@ -9,7 +9,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import date, datetime
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.transaction import Transaction
 
 THE_SAME_HOURS = timedelta(hours=12)
@@ -36,7 +36,7 @@ ASKED_IN: Mapping[str, str] = {
 """By the name of a duty, the message that asks for it when it arises: its kind and what it is about."""
 
 
-def just_asked(tx: Transaction, owed: Owed, person: str, at: datetime) -> bool:
+def just_asked(tx: Transaction, owed: Duty, person: str, at: datetime) -> bool:
     """Whether somebody was asked for a duty by its own message in the hours before a moment."""
     if owed.name not in ASKED_IN:
         return False
@@ -45,7 +45,7 @@ def just_asked(tx: Transaction, owed: Owed, person: str, at: datetime) -> bool:
     return asked is not None and at - asked < THE_SAME_HOURS
 
 
-def asked_since(owed: Owed, rung_on: date, now: datetime) -> bool:
+def asked_since(owed: Duty, rung_on: date, now: datetime) -> bool:
     """Whether a reminder from before a meeting is over: what the meeting answered is asked in a message of its own."""
     ahead = rung_on <= owed.on
     return owed.name == "ratification" and ahead and owed.held_at is not None and owed.held_at <= now

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from bot.services.people.seated import Seated
     from bot.services.read_models.meeting import MeetingBrief
-    from storage.facts import Parcel
+    from storage.facts import OutboxMessage
 
 OWED, ACTED, TIME, TROUBLE = "somebody-owes-it", "somebody-acted", "its-time-came", "something-went-wrong"
 KINDS: Mapping[str, tuple[str, str]] = {
@@ -96,7 +96,9 @@ KINDS: Mapping[str, tuple[str, str]] = {
 """What brings each kind of message, and the part of the terms on which it stands."""
 
 
-def occasion(parcel: Parcel, about: DecisionBrief | MeetingBrief | Seated | DigestBrief | None) -> dict[str, object]:
+def occasion(
+    parcel: OutboxMessage, about: DecisionBrief | MeetingBrief | Seated | DigestBrief | None
+) -> dict[str, object]:
     """The payload of a message's metadata: its kind and why it goes out, without a name, a title or a choice.
 
     What the parcel says of its own occasion under `why` (the duties of a digest, say) goes before what its kind says.

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.days.ladder import RungKind
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Body
     from storage.facts.digests import Standing, ToldLine
     from storage.transaction import Transaction
@@ -41,7 +41,7 @@ class Changes:
     busy: bool
 
 
-def told_changes(tx: Transaction, body: Body, owed: Sequence[Owed], now: datetime) -> Changes:
+def told_changes(tx: Transaction, body: Body, owed: Sequence[Duty], now: datetime) -> Changes:
     """Which lines of the digests of a body are to stand otherwise, for what is owed now. Writes nothing."""
     told = tx.told_in(body.id, now.date() - KEPT, now.date() - OWED_KEPT)
     by_key = {one.key: one for one in owed} if told else {}

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
     from bot.rules.days.ladder import Rung
     from bot.rules.terms.parts import Terms
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from storage.facts import Body
     from storage.transaction import Transaction
 
@@ -64,7 +64,7 @@ class EnterReminders:
 class Call:
     """A rung to be told to one person on a day of theirs."""
 
-    owed: Owed
+    owed: Duty
     kind: RungKind
     rung_on: date
     person: str
@@ -96,7 +96,7 @@ class Coming:
 
 
 def reminders_coming(
-    tx: Transaction, body: Body, owed: Sequence[Owed], since: datetime | None, now: datetime
+    tx: Transaction, body: Body, owed: Sequence[Duty], since: datetime | None, now: datetime
 ) -> Coming:
     """What there is to enter since a moment (None: nothing is looked back for), and when next. Writes nothing."""
     found = [call.enters for call in _calls(tx, body, owed, since or now, now) if _makes_sense(call, now)]
@@ -125,12 +125,12 @@ def horizon(terms: Terms, now: datetime) -> datetime:
     return now + timedelta(days=max(before, default=0) + _SHIFTED)
 
 
-def owed_now(tx: Transaction, body: Body, now: datetime) -> tuple[Owed, ...]:
+def owed_now(tx: Transaction, body: Body, now: datetime) -> tuple[Duty, ...]:
     """Every duty of a body of which somebody may be reminded now."""
     return owed_by(tx, body, now, horizon(tx.terms(body.terms), now))
 
 
-def recipients(tx: Transaction, body: Body, owed: Owed, kind: RungKind) -> tuple[str, ...]:
+def recipients(tx: Transaction, body: Body, owed: Duty, kind: RungKind) -> tuple[str, ...]:
     """Who hears of a duty on a rung: who owes it; whoever presides; the secretariat, or else the chair."""
     match kind:
         case RungKind.OWNER:
@@ -170,7 +170,7 @@ def _makes_sense(call: Call, now: datetime) -> bool:
     return call.kind is not RungKind.OWNER or call.of_late or call.owed.due > now
 
 
-def _calls(tx: Transaction, body: Body, owing: Sequence[Owed], since: datetime, now: datetime) -> Iterator[Call]:
+def _calls(tx: Transaction, body: Body, owing: Sequence[Duty], since: datetime, now: datetime) -> Iterator[Call]:
     """Every rung around these moments of every duty that is owed, to each who is to hear of it; each in its order."""
     terms = tx.terms(body.terms)
     off = days_off(terms, now)
@@ -187,7 +187,7 @@ def _calls(tx: Transaction, body: Body, owing: Sequence[Owed], since: datetime, 
                     yield Call(owed=owed, kind=rung.kind, rung_on=rung.on, person=person, zone=zone, day=day)
 
 
-def _told_elsewhere(tx: Transaction, owed: Owed, rung: Rung) -> bool:
+def _told_elsewhere(tx: Transaction, owed: Duty, rung: Rung) -> bool:
     """Whether the terms, or the duty itself, have another way of telling the same on another message."""
     if owed.act in VOTES and rung.kind is RungKind.OWNER:
         decision = tx.decision(owed.decision)

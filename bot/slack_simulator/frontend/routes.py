@@ -29,7 +29,7 @@ Answering = Callable[[web.Request], Awaitable[Json]]
 
 
 @dataclass(frozen=True, slots=True)
-class Desk:
+class FrontendRoutes:
     """The routes under /desk and the page itself."""
 
     stage: Stage

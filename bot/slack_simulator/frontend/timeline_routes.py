@@ -14,7 +14,7 @@ from bot.slack_simulator.stage import Stage
 
 
 @dataclass(frozen=True, slots=True)
-class TimelineDesk:
+class TimelineRoutes:
     """The routes of the page, of what it lists, and of the run."""
 
     stage: Stage

@@ -17,7 +17,7 @@ from bot.views.votes.rulings import by_name, final_rulings, rulings
 
 if TYPE_CHECKING:
     from bot.services.common.to_rule import ToRule
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
 
 NAME = 50
 TO_CHECK = "accuracy"
@@ -79,7 +79,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
 """The buttons that settle a duty by its act; what it is about is their value."""
 
 
-def duty_buttons(one: Owed, words: Words) -> list[Block]:
+def duty_buttons(one: Duty, words: Words) -> list[Block]:
     """The buttons that settle it; each says what it does when it is read alone."""
     match one.act:
         case "vote":
@@ -107,7 +107,7 @@ def duty_buttons(one: Owed, words: Words) -> list[Block]:
             return [final(_about(one, action, key, words), words) for action, key in (*read, *BUTTONS.get(one.act, ()))]
 
 
-def _rulings(one: Owed, asked: ToRule, words: Words) -> list[Block]:
+def _rulings(one: Duty, asked: ToRule, words: Words) -> list[Block]:
     if asked.final:
         return final_rulings(one.subject, one.ref, by_name(asked.name, own(asked.seat, CALLED), words), words)
     rule, own_ones = asked.terms.alternates, body_words(asked.terms)
@@ -119,26 +119,26 @@ def _rulings(one: Owed, asked: ToRule, words: Words) -> list[Block]:
     ]
 
 
-def _about(one: Owed, action: str, key: str, words: Words) -> Block:
+def _about(one: Duty, action: str, key: str, words: Words) -> Block:
     label = words.say(key, **own_words(one.words))
     value = f"{one.body}:{one.key}" if action in {"duty.done", "report.up"} else one.subject or one.body
     spoken = words.say("button-about", label=label, ref=one.ref or duty_name(one, words))
     return button(action, label, value, spoken)
 
 
-def _sign(one: Owed, words: Words) -> Block:
+def _sign(one: Duty, words: Words) -> Block:
     return _asked(one, words, "signature.sign", "button-sign", (words.say("sign-title"), _named(one, words)))
 
 
-def _casting(one: Owed, choice: str, words: Words) -> Block:
+def _casting(one: Duty, choice: str, words: Words) -> Block:
     sure = words.say("casting-sure", choice=words.say(f"choice-{choice}"), decision=_named(one, words))
     return _asked(one, words, f"casting.{choice}", f"button-casting-{choice}", (words.say("casting-title"), sure))
 
 
-def _asked(one: Owed, words: Words, action: str, key: str, asked: tuple[str, str]) -> Block:
+def _asked(one: Duty, words: Words, action: str, key: str, asked: tuple[str, str]) -> Block:
     """A button that asks first: what it does cannot be undone."""
     return asking_first(_about(one, action, key, words), *asked, words.say(key), words.say("close-form"))
 
 
-def _named(one: Owed, words: Words) -> str:
+def _named(one: Duty, words: Words) -> str:
     return words.say("named", ref=one.ref, title=own(one.title, CALLED))

@@ -27,7 +27,7 @@ from bot.views.duties.naming import CALLED, duty_line
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.duties.home import HomeBrief
     from bot.services.duties.lists import DutyLine
     from bot.services.read_models.decision import RegisterLine
@@ -99,7 +99,7 @@ def _said(line: DutyLine, words: Words, *, several: bool) -> str:
     return " ".join(said)
 
 
-def _vote(one: Owed, words: Words) -> str:
+def _vote(one: Duty, words: Words) -> str:
     """The matter, and by when."""
     title = own(one.title, CALLED)
     if not one.has_day:
@@ -107,7 +107,7 @@ def _vote(one: Owed, words: Words) -> str:
     return words.say("home-vote", title=title, moment=words.moment(one.due, one.zone))
 
 
-def _needed(one: Owed, words: Words) -> Block:
+def _needed(one: Duty, words: Words) -> Block:
     label = words.say("button-explain" if one.act in ENDED else "button-needed")
     return button("decision.needed", label, one.decision, words.say("button-about", label=label, ref=one.ref))
 

@@ -12,7 +12,7 @@ from bot.views.votes.rulings import by_name
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
 
 CALLED = 150
 """Characters of what somebody calls the subject of a duty."""
@@ -27,7 +27,7 @@ SAID = "duty-done"
 """What is settled by somebody's word: once its day has passed it was missed."""
 
 
-def duty_name(one: Owed, words: Words) -> str:
+def duty_name(one: Duty, words: Words) -> str:
     """What is to be done, as one says it to whoever does it: "send the draft minutes of ..."."""
     return words.say(
         f"duty-{one.name}" if one.to_rule is None else f"duty-{one.name}-of",
@@ -40,7 +40,7 @@ def duty_name(one: Owed, words: Words) -> str:
     )
 
 
-def duty_line(one: Owed, words: Words, *, late: bool, earlier: Sequence[Owed] = ()) -> str:
+def duty_line(one: Duty, words: Words, *, late: bool, earlier: Sequence[Duty] = ()) -> str:
     """What is to be done, by when, and by which clause. `earlier`: what was missed of the same kind before."""
     duty, cited = duty_name(one, words), words.cited(one.clause)
     if one.name in WITHOUT_DAY:
@@ -61,7 +61,7 @@ def capital(said: str) -> str:
     return said[:1].upper() + said[1:]
 
 
-def _by(one: Owed, words: Words) -> str:
+def _by(one: Duty, words: Words) -> str:
     """The day; of what is due at a moment, the moment."""
     whole_day = one.due == ends(one.on, ZoneInfo(one.zone))
     return words.day(one.on) if whole_day else words.moment(one.due, one.zone)

@@ -32,7 +32,7 @@ from bot.views.duties.buttons import duty_buttons
 from bot.views.duties.naming import capital, duty_line, duty_name, own_words, waiting_for
 
 if TYPE_CHECKING:
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.duties.lists import BodyDuties, DutiesBrief, DutyLine, SaidLine
 
 Data = Mapping[str, object]
@@ -152,7 +152,7 @@ def _which(lines: Sequence[DutyLine], words: Words, *, entered: str) -> Block:
     return form.chosen(Field(name="duty", label=words.say("duty-which")), choices, entered=entered)
 
 
-def _value(one: Owed) -> str:
+def _value(one: Duty) -> str:
     return f"{one.body}:{one.key}"
 
 
@@ -164,7 +164,7 @@ def _asking(blocks: list[Block], about: str, words: Words, *, choice: bool = Tru
     return form.sheet("duty.done", "duty-done", [*blocks, *([asked] if choice else []), noted], words, about=about)
 
 
-def _short(line: DutyLine, one: Owed, words: Words, *, day: bool = True) -> str:
+def _short(line: DutyLine, one: Duty, words: Words, *, day: bool = True) -> str:
     """A duty as a drop-down has room for it, its day first where only that tells it from others."""
     on = f"{words.day(one.on)}: " if day and one.has_day else ""
     return cut(f"{on}{capital(duty_name(one, words))} ({line.body.key})", LABEL)

@@ -16,7 +16,7 @@ from bot.views.decisions.register import entry
 from bot.views.duties.naming import duty_line, duty_name
 
 if TYPE_CHECKING:
-    from bot.services.duties.duty import Owed
+    from bot.services.duties.duty import Duty
     from bot.services.duties.sending_up import SendingBrief, WentUp
 
 Data = Mapping[str, object]
@@ -62,7 +62,7 @@ def known(brief: SendingBrief, words: Words) -> str:
     return "\n".join(_plain(line) for line in said)
 
 
-def _called(one: Owed, words: Words) -> str:
+def _called(one: Duty, words: Words) -> str:
     return f"{duty_name(one, words)}, {words.day(one.on)}"
 
 

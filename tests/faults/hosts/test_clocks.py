@@ -13,7 +13,7 @@ import pytest
 
 from bot import clock
 from bot.jobs import Alarm
-from bot.slack_simulator import Rehearsal
+from bot.slack_simulator import SlackSimulator
 from storage import store as store_module
 from storage.database import sqlite
 from storage.facts import Act
@@ -35,7 +35,7 @@ TWO_MINUTES = timedelta(minutes=2)
 async def _programs(*skews):
     """A workspace, a database, and programs on hosts whose clocks are so far ahead of it."""
     url = postgres_url()
-    slack, store = Rehearsal(signing_secret=SECRET), open_store(url)
+    slack, store = SlackSimulator(signing_secret=SECRET), open_store(url)
     await slack.start()
     await store.start()
     await open_cluster(store, slack.world.team_id)

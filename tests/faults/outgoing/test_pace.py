@@ -39,7 +39,7 @@ async def test_a_busy_card_is_drawn_less_than_fifty_times_a_minute(tmp_path):
 def test_many_messages_drawn_anew_wait_for_their_turn_once_and_cards_for_none(monkeypatch):
     clock = SimpleNamespace(now=1000.0)
     monkeypatch.setattr(rate_limit.asyncio, "get_running_loop", lambda: SimpleNamespace(time=lambda: clock.now))
-    one = rate_limit.Pace(SimpleNamespace(acts=0, under_way=0), lambda: False)
+    one = rate_limit.RateLimiter(SimpleNamespace(acts=0, under_way=0), lambda: False)
     waits = {f"m{n}": one.redraw_in(f"m{n}", "T1", first=False) for n in range(200)}
     assert one.redraw_in("card", "T1", first=True) == 0
     drawn = sorted(clock.now + wait for wait in waits.values())

@@ -11,7 +11,7 @@ from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
-from bot.views.messages import drawn
+from bot.views.messages import render
 from storage.facts import PresenceState
 from tests.services.alternates.naming import answer, name
 from tests.services.meeting_world import HELD, LEAD, called, here, look
@@ -53,9 +53,9 @@ async def test_the_notice_and_whoever_is_away_are_told_by_when(world, late, said
     meeting = await called(world)
     world.now = HELD - timedelta(hours=24) + timedelta(minutes=late) - timedelta(seconds=1)
     brief = await look(world, meeting)
-    assert said in drawn("meeting-notice", brief, {}, (words(),)).text
+    assert said in render("meeting-notice", brief, {}, (words(),)).text
     await here(world, meeting, "dental", PresenceState.APOLOGIES)
-    away = drawn("absent-asked", await look(world, meeting, PEOPLE["dental"]), {"seat": "dental"}, (words(),))
+    away = render("absent-asked", await look(world, meeting, PEOPLE["dental"]), {"seat": "dental"}, (words(),))
     assert said in away.text
     assert ("acting.name" in repr(away.blocks)) is not bool(late)
 

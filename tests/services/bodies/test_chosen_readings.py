@@ -10,7 +10,7 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import StartDraft, start_draft
 from bot.text import words
-from bot.views.messages import drawn
+from bot.views.messages import render
 from tests.services.alternates.test_alternate_confirmations import named
 from tests.services.meeting_world import HELD, LEAD, called, here, look
 from tests.services.votes.test_urgent import URGENT
@@ -29,7 +29,7 @@ async def test_where_the_signatory_is_asked_first_nothing_is_decided_until_then(
     decision = await either.opened(**URGENT, decision_class="financial", amount="2,400")
     brief = await either.brief(decision)
     assert (brief.outcome.result, brief.outcome.waiting_for) == ("undetermined", {"signature"})
-    told = drawn("urgent-decided", brief, {}, (words(),))
+    told = render("urgent-decided", brief, {}, (words(),))
     assert "wants to decide urgently" in told.text
     assert [one["to"] for one in await either.parcels("signature-request")] == [SIGNATORY]
     await either.do(sign, Sign, SIGNATORY, decision=decision, signed=True)

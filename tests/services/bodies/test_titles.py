@@ -9,7 +9,7 @@ from bot.services.reminders.digests import DigestQuery, digest
 from bot.text import tongues, words
 from bot.views.duties.digest import digest as drawn_digest
 from bot.views.duties.pages import duties
-from bot.views.messages import drawn
+from bot.views.messages import render
 from tests.services.alternates.naming import name
 from tests.services.duties.owing import owed
 from tests.services.duties.test_settling_duties import say
@@ -36,7 +36,7 @@ async def test_a_message_that_waited_in_the_outbox_names_the_seat_in_its_readers
     await name(either)
     (offer,) = await taken(either, "mandate-offer")
     assert offer.to == COLLEAGUE
-    said = [drawn(offer.kind, None, offer.data, tongues(one)).text for one in ("cy", "en")]
+    said = [render(offer.kind, None, offer.data, tongues(one)).text for one in ("cy", "en")]
     assert "(Arweinydd Cydweithredol Deintyddol)" in said[0]
     assert "Dental Collaborative Lead" in said[1]
 
@@ -47,7 +47,7 @@ async def test_a_duty_of_the_terms_own_is_called_by_its_name_until_and_after_it_
     (kept,) = await either.look(lambda tx: tx.duties_done(either.body, START.date()))
     assert kept.title == "Programme update for the PCPG"
     (told,) = await taken(either, "duty-said")
-    assert UPDATE in drawn(told.kind, None, told.data, tongues("cy")).text
+    assert UPDATE in render(told.kind, None, told.data, tongues("cy")).text
     listed = await either.ask(duties_of, DutiesQuery, LEAD, channel=CHANNEL)
     assert UPDATE in duties(listed, CY).text
     assert "Programme update for the PCPG" in duties(listed, EN).text

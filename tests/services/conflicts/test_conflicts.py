@@ -21,7 +21,7 @@ from bot.services.conflicts.on_decisions import (
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.text import words
 from bot.views.decisions.conflicts import many_recused
-from bot.views.messages import drawn
+from bot.views.messages import render
 from storage.facts import OfferState
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, STRANGER, refused
 
@@ -90,7 +90,7 @@ async def test_the_ruling_that_bars_more_than_a_third_warns_whoever_gave_it(worl
         conflict = await declare(world, decision, seat)
         await rule(world, conflict)
         brief = await world.brief(decision, PEOPLE["lead"])
-        told = drawn("conflict-ruling", brief, {"conflict": conflict.conflict}, (words(),))
+        told = render("conflict-ruling", brief, {"conflict": conflict.conflict}, (words(),))
         warned.append("More than a third of the members are ruled to have a conflict: 5 of 12" in told.text)
         assert bool(many_recused(brief, words())) is warned[-1]
     assert warned == [False, False, False, False, True]

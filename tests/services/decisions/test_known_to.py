@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.handlers.core.context import Desk
-from bot.handlers.core.interactions import Tap
+from bot.handlers.core.context import HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.decisions import looking_up as reading
 from bot.handlers.votes import voting
 from bot.rules.facts.record import Choice
@@ -114,14 +114,14 @@ async def test_an_outsider_gets_one_answer_whether_or_not_there_is_such_a_decisi
     async def views_open(trigger_id, view):
         shown.append(view)
 
-    desk = Desk(world.store, SimpleNamespace(views_open=views_open))
+    desk = HandlerContext(world.store, SimpleNamespace(views_open=views_open))
     for who in OUTSIDERS:
         for typed in (REF, "cluster-2026-99"):
-            tap = Tap(act=world.act(who, ""), name="vote", text=typed, channel="C0ELSE", trigger="t")
+            tap = Interaction(act=world.act(who, ""), name="vote", text=typed, channel="C0ELSE", trigger="t")
             shown.append(await voting.VERBS["vote"](desk, tap))
         for ident in (decision, "nothing"):
             for page in (reading.explain, reading.needed):
-                await page(desk, Tap(act=world.act(who, ""), name="decision.explain", value=ident, trigger="t"))
+                await page(desk, Interaction(act=world.act(who, ""), name="decision.explain", value=ident, trigger="t"))
     assert "laundry" not in repr(shown)
     assert len({repr(one).replace(f"“{REF}”", "“cluster-2026-99”") for one in shown}) == 2
 

@@ -7,13 +7,13 @@ from datetime import UTC, datetime
 from bot.services.common.permissions import RULES
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.reminders.reasons import KINDS, occasion
-from storage.facts import Parcel
+from storage.facts import OutboxMessage
 
 NOW = datetime(2026, 11, 22, 9, tzinfo=UTC)
 
 
 def parcel(kind, **data):
-    return Parcel(
+    return OutboxMessage(
         team="T", id="P1", key="k", kind=kind, body="B", to="U0LEAD", decision=None, data=data, reminder=False,
         attempts=1, sent_channel="", sent_ts="",
     )  # fmt: skip

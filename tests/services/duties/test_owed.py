@@ -11,7 +11,7 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.corrections import Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from storage.database.connection import Link
+from storage.database.connection import DbConnection
 from tests.databases import sqlite_url
 from tests.services.duties.owing import owed
 from tests.services.meeting_world import HELD, attended, begun, called
@@ -134,7 +134,7 @@ async def test_twelve_members_cost_no_more_queries_than_one(tmp_path, monkeypatc
         await called(world)
         asked[count] = 0
         with monkeypatch.context() as counting:
-            counting.setattr(Link, "rows", counted(asked, count, Link.rows))
+            counting.setattr(DbConnection, "rows", counted(asked, count, DbConnection.rows))
             assert await owed(world, HELD)
         await world.store.stop()
     assert asked[12] <= asked[1] + 2

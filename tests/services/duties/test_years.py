@@ -18,8 +18,8 @@ from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from storage import tables as t
-from storage.database.connection import Link
-from storage.database.pipelined_reads import FarLink
+from storage.database.connection import DbConnection
+from storage.database.pipelined_reads import PipelinedConnection
 from tests.services.alternates.test_alternates import nominate
 from tests.services.conflicts.test_conflicts import declare
 from tests.services.conflicts.test_item_conflicts import declare as declare_on_item
@@ -36,13 +36,13 @@ MOST = 60
 @pytest.fixture
 def statements(monkeypatch):
     """Every statement that went to the database, in its order."""
-    found, run = [], Link.run
+    found, run = [], DbConnection.run
 
     def running(link, statement, values):
         found.append(statement.ready(link.dialect).sql)
         return run(link, statement, values)
 
-    monkeypatch.setattr(Link, "run", running)
+    monkeypatch.setattr(DbConnection, "run", running)
     return found
 
 
@@ -166,5 +166,5 @@ async def test_questions_that_go_together_have_the_same_answers(either, monkeypa
     await busy(either)
     double_bodies(either, 2)
     together = await either.ask(home_of, HomeQuery, PEOPLE["lead"])
-    monkeypatch.setattr(FarLink, "at_once", Link.at_once)
+    monkeypatch.setattr(PipelinedConnection, "at_once", DbConnection.at_once)
     assert await either.ask(home_of, HomeQuery, PEOPLE["lead"]) == together

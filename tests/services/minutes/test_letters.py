@@ -18,7 +18,7 @@ from bot.services.minutes.copies import LETTER, SEND
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meetings import named_meeting
 from bot.text import words
-from bot.views.messages import drawn
+from bot.views.messages import render
 from bot.views.minutes import copy_forms
 from tests.services.meeting_world import look
 from tests.services.minutes.post_box import HANG_UP, open_post_box
@@ -122,7 +122,7 @@ async def test_a_letter_refused_for_good_is_told_to_the_secretariat_with_the_rea
     assert await state(either, meeting) == (None, False)
     (told,) = await either.parcels("copies-refused")
     assert told["to"] == SECRETARY
-    message = drawn("copies-refused", await look(either, meeting, SECRETARY), told["data"], (words("en"),))
+    message = render("copies-refused", await look(either, meeting, SECRETARY), told["data"], (words("en"),))
     assert "Director of Finance (finance@council.example): there is no such address" in message.text
     assert "No such mailbox here" in message.text
     either.now += timedelta(days=1)

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from bot.jobs import sweep
 from bot.services.record.checkpoints import latest_checkpoint, words_at_close
-from storage.database.connection import Link
+from storage.database.connection import DbConnection
 from storage.proof.phrases import WORDS
 from storage.queries.audit import root
 from tests.services.world import SEATS
@@ -47,7 +47,7 @@ async def test_only_what_came_since_the_last_checkpoint_is_read(world, monkeypat
     decision = await world.opened()
     await world.votes(decision, SEATS[:9])
     before = (await latest(world)).size
-    read, run = [], Link.rows
+    read, run = [], DbConnection.rows
 
     def reading(link, statement, **values):
         rows = run(link, statement, **values)
@@ -55,6 +55,6 @@ async def test_only_what_came_since_the_last_checkpoint_is_read(world, monkeypat
             read.append((values["start"], len(rows)))
         return rows
 
-    monkeypatch.setattr(Link, "rows", reading)
+    monkeypatch.setattr(DbConnection, "rows", reading)
     await world.close(decision)
     assert read == [(before, (await latest(world)).size - before)]

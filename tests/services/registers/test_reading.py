@@ -14,7 +14,7 @@ from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.registers.asked import Asked
 from bot.services.registers.decisions import decision_lines
-from storage.database.connection import Link
+from storage.database.connection import DbConnection
 from tests.services.meeting_world import LEAD, SEVEN
 from tests.services.registers.a_year import rows, tree
 from tests.services.registers.written import played
@@ -35,13 +35,13 @@ async def carried(world, **facts):
 @pytest.mark.parametrize("name", ["log", "registers", "report"])
 async def test_sixteen_times_as_many_decisions_cost_no_more_questions(world, monkeypatch, name):
     await played(world, "autumn")
-    asked, run = [0], Link.run
+    asked, run = [0], DbConnection.run
 
     def counted(link, statement, values):
         asked[0] += 1
         return run(link, statement, values)
 
-    monkeypatch.setattr(Link, "run", counted)
+    monkeypatch.setattr(DbConnection, "run", counted)
 
     async def cost():
         asked[0] = 0

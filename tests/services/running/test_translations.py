@@ -11,7 +11,7 @@ from bot.services.read_models.register import RegisterQuery, register
 from bot.services.record.frozen import text_digest
 from bot.text import words
 from bot.views.decisions.register import register as drawn_register
-from bot.views.messages import drawn
+from bot.views.messages import render
 from tests.services.world import CHANNEL, PEOPLE
 
 WELSH = {
@@ -26,13 +26,13 @@ async def test_each_reader_has_the_proposal_in_their_own_language_and_it_is_froz
     kept = await either.look(lambda tx: tx.decision(decision))
     assert (kept.title, elsewhere_of(kept.title)) == ("Wound clinic at the hub", {"cy": WELSH["title_there"]})
     brief = await either.brief(decision)
-    english, welsh = (drawn("card", brief, {}, (words(one),)).text for one in ("en", "cy"))
+    english, welsh = (render("card", brief, {}, (words(one),)).text for one in ("en", "cy"))
     assert "Wound clinic at the hub" in english
     assert "Clinig" not in english
     assert "Clinig clwyfau yn y ganolfan" in welsh
     assert "Ein bod yn ariannu" in welsh
     assert "Wound" not in welsh
-    both = str(drawn("card", brief, {}, (words("cy"), words("en"))).blocks)
+    both = str(render("card", brief, {}, (words("cy"), words("en"))).blocks)
     assert both.index("Ein bod yn ariannu") < both.index("That we fund a wound clinic")
     lines = await either.ask(register, RegisterQuery, PEOPLE["gp"], channel=CHANNEL)
     assert "Clinig clwyfau" in drawn_register(lines, words("cy")).text

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.views.messages import RENDER, SPENT, drawn
+from bot.views.messages import RENDER, SPENT, render
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState, Person
 from tests.views import briefs as b
@@ -221,12 +221,12 @@ def test_a_reminder_that_is_no_longer_owed_is_not_sent():
 def test_what_was_sent_and_asks_for_nothing_more_says_so_without_a_voting_button(kind):
     answered, over = b.opened(reader=b.reader(owes=False)), b.closed()
     tongue = (SAY,)
-    assert drawn(kind, over, {}, tongue) is None
-    told = drawn(kind, over, {}, tongue, again=True)
+    assert render(kind, over, {}, tongue) is None
+    told = render(kind, over, {}, tongue, again=True)
     assert told.text == f"{NAMED}: this is over. There is nothing more for you to do here."
     assert [one["action_id"] for one in buttons(told.blocks)] == ["decision.explain"]
     if kind not in {"nudge", "proxy-reminder"}:
-        told = drawn(kind, answered, {}, tongue, again=True)
+        told = render(kind, answered, {}, tongue, again=True)
         assert told.text.startswith(f"{NAMED}: you have answered. You can change your answer until")
         assert not buttons(told.blocks)
 
@@ -241,6 +241,6 @@ def test_the_rehearsal_begins_with_three_things_to_do():
 
 def test_where_the_corrected_question_came_as_a_second_one_the_first_says_so_in_one_line():
     over = b.opened(state=DecisionState.WITHDRAWN, outlook=None, corrected_as="cluster-2026-4")
-    told = drawn("reminder", over, {}, (SAY,), again=True)
+    told = render("reminder", over, {}, (SAY,), again=True)
     said = f"{NAMED}: this was corrected. The question about cluster-2026-4 is below."
     assert (read(told.blocks), told.text) == ([said], said)

@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.text import words
-from bot.views.messages import RENDER, drawn
+from bot.views.messages import RENDER, render
 from tests.views import briefs as b
 from tests.views.every import data
 
@@ -35,6 +35,6 @@ def test_no_notification_tells_a_choice(kind, state):
     for choice in ("for", "against", "abstain"):
         said = data("A matter").get(kind, {})
         said |= {name: choice for name in ("choice", "instruction", "replaced") if name in said}
-        message = drawn(kind, with_choices(choice, state), said, (words(),))
+        message = render(kind, with_choices(choice, state), said, (words(),))
         told.add(message and message.text)
     assert len(told) == 1, told

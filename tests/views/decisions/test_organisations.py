@@ -10,7 +10,7 @@ from bot.services.read_models.decision import SeatBrief
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.presence import silent
-from bot.views.messages import drawn
+from bot.views.messages import render
 from bot.views.votes import explanation as pages
 from tests.views import briefs as b
 from tests.views.reading import read
@@ -80,6 +80,6 @@ def test_a_lead_is_still_asked_once_another_member_has_voted_for_the_organisatio
 def test_a_member_whose_organisation_has_voted_reads_that_nothing_more_is_asked_of_them():
     reader = b.reader("director-of-planning", seats=("director-of-planning",), owes=False)
     brief = b.opened(outlook=b.outlook(quorate=True), reader=reader, **planning_group("county-director"))
-    told = drawn("reminder", brief, {"seat": "director-of-planning"}, (SAY,), again=True)
+    told = render("reminder", brief, {"seat": "director-of-planning"}, (SAY,), again=True)
     assert told.text.endswith("your organisation has voted. You need do nothing more.")
     assert "- Your organisation has voted. You need do nothing." in read(pages.needed(brief, SAY)["blocks"])
