@@ -34,7 +34,7 @@ from bot.web.calendar_feeds import FeedRoutes
 from bot.web.file_downloads import FileRoutes
 from bot.web.metrics import Metrics, metrics_site
 from bot.web.server import Health, listen, numbered
-from bot.web.slack_http import MOST_BYTES, SlackRoutes
+from bot.web.slack_http import MAX_BYTES, SlackRoutes
 from bot.web.slack_socket import SocketConnection
 from storage.database.failures import SchemaError
 from storage.database.sqlite_file import may_lose_pages
@@ -182,7 +182,7 @@ class Quorate:
         )
 
     async def _listen(self, desk: HandlerContext) -> None:
-        site = web.Application(client_max_size=MOST_BYTES * 2, middlewares=[numbered])
+        site = web.Application(client_max_size=MAX_BYTES * 2, middlewares=[numbered])
         if self.settings.slack_signing_secret is not None:
             secret = self.settings.slack_signing_secret.get_secret_value()
             by_bolt, past_it = partial(self._in_sight, self.bolt.async_dispatch), partial(self._in_sight, tapped, desk)

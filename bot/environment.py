@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
-MOST_BYTES = 10_000
+MAX_BYTES = 10_000
 """A setting is a line; whatever is larger is another file."""
 _BROKEN = "holds a line break: save its file with the line ends of Windows or Unix (CRLF or LF), each setting in a line"
 
@@ -45,8 +45,8 @@ def as_meant(environ: Mapping[str, str], names: Collection[str]) -> dict[str, st
 
 def _content(file: Path) -> str:
     with file.open("rb") as opened:
-        held = opened.read(MOST_BYTES + 1)
-    if len(held) > MOST_BYTES:
+        held = opened.read(MAX_BYTES + 1)
+    if len(held) > MAX_BYTES:
         raise ValueError("it is too large for a setting")
     try:
         value = _bare(held.decode("utf-8-sig"))

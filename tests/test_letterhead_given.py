@@ -11,7 +11,7 @@ import pytest
 from bot.cli.command import main
 from bot.text import words
 from bot.views.bodies.letterheads import refused
-from bot.writers.letterhead import MOST, Problem
+from bot.writers.letterhead import MAX_BYTES, Problem
 from tests.test_files_written import closed  # noqa: F401  a fixture
 from tests.writers.letterheads import letterhead as made
 
@@ -66,7 +66,7 @@ def test_a_file_that_cannot_be_one_changes_nothing(closed, tmp_path, capsys):  #
 @pytest.mark.parametrize("language", ["en", "cy"])
 def test_each_reason_is_a_sentence_with_its_figures(language):
     problems = [
-        Problem(code="too-big", facts={"bytes": MOST + 1, "most": MOST}),
+        Problem(code="too-big", facts={"bytes": MAX_BYTES + 1, "most": MAX_BYTES}),
         Problem(code="too-big-unpacked", facts={"bytes": 50_000_001, "most": 50_000_000}),
         Problem(code="not-word"),
         Problem(code="macros"),

@@ -21,7 +21,7 @@ from bot.text import Words, words
 from bot.text.clean import cut
 from bot.views.decisions.result import told_once
 
-LONGEST = 900
+MAX_VALUE_LENGTH = 900
 """Of what a case expects and what was found, in one sentence."""
 
 
@@ -143,7 +143,7 @@ def _verdict(verdict: Verdict, said: Words) -> str:
 
 
 def _told(verdict: Verdict, key: str, said: Words) -> str:
-    expected, got = (cut(_plain(one[key]), LONGEST) for one in (verdict.expected, verdict.got))
+    expected, got = (cut(_plain(one[key]), MAX_VALUE_LENGTH) for one in (verdict.expected, verdict.got))
     return said.say("case-difference", key=key, expected=expected, got=got)
 
 

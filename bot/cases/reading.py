@@ -13,7 +13,7 @@ from pydantic import ValidationError
 from bot.cases.act_form import ACT_CASES, ACTS, KINDS, ROLES, ActCase, CallWith, OpenWith, SignWith
 from bot.cases.answers import own_duties
 from bot.cases.form import Case, DecisionCase, MeetingCase, NoticeCase, YearCase
-from bot.rules.facts.problems import MOST_PROBLEMS, Problem, near, problems_of, shown
+from bot.rules.facts.problems import MAX_PROBLEMS, Problem, near, problems_of, shown
 from bot.rules.facts.problems import Path as Way
 from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES
 from bot.rules.terms.parts import Terms
@@ -47,9 +47,9 @@ def read_case_file(path: Path) -> CaseFile:
         problems += wrong
         if case is not None:
             cases.append(case)
-        if len(problems) >= MOST_PROBLEMS:
+        if len(problems) >= MAX_PROBLEMS:
             break
-    _raise(document, problems[:MOST_PROBLEMS])
+    _raise(document, problems[:MAX_PROBLEMS])
     return CaseFile(terms, tuple(cases))
 
 

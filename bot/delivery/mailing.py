@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
 log = structlog.get_logger(__name__)
 
-FIRST_PAUSE_SECONDS, MOST_PAUSE_SECONDS = 20.0, 900.0
+FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 20.0, 900.0
 GIVE_UP = timedelta(hours=4)
 """So long a letter is tried that the mail server does not take; then the secretariat hears of it."""
 
@@ -99,7 +99,7 @@ class Mail:
         if parcel.tried_at is not None and now - parcel.tried_at >= GIVE_UP:
             await self._give_up(parcel, "late")
             return
-        pause = min(FIRST_PAUSE_SECONDS * 2.0 ** min(parcel.attempts - 1, 10), MOST_PAUSE_SECONDS)
+        pause = min(FIRST_PAUSE_SECONDS * 2.0 ** min(parcel.attempts - 1, 10), MAX_PAUSE_SECONDS)
         await self.store.postpone(parcel, now + timedelta(seconds=pause), type(error).__name__)
 
     async def _give_up(self, parcel: OutboxMessage, why: str, said: str = "") -> None:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from storage.store import Store
 
 AT_ONCE = 8
-A_SECOND, AT_A_STRETCH = 8.0, 60.0
+MESSAGES_PER_SECOND, MAX_BURST = 8.0, 60.0
 """Messages sent a second over time, and at once after a pause: Slack takes several hundred a minute, and bursts."""
 MANY_TIMES = 8
 """So much more goes out to many workspaces, each of which has Slack's limits for itself."""
@@ -23,7 +23,7 @@ CARD_SECONDS = 1.25
 MANY_ACTS_A_SECOND, MANY_AT_ONCE = 150, 8
 LULL_SECONDS = 0.5
 """While so many acts come in, or wait, messages wait so long for them, and then go one at a time: votes come first."""
-LEAST_IDLE_SECONDS = 0.01
+MIN_IDLE_SECONDS = 0.01
 
 
 @dataclass(slots=True)
@@ -34,7 +34,7 @@ class RateLimiter:
     ending: Callable[[], bool]
     many: bool = False
     _rests: list[float] = field(default_factory=list)
-    _allowed: float = AT_A_STRETCH
+    _allowed: float = MAX_BURST
     _counted: float = 0.0
     _acts: tuple[float, int] = (0.0, 0)
     _many: bool = False
@@ -57,7 +57,7 @@ class RateLimiter:
 
     async def refill(self) -> None:
         """Wait until one more may be sent."""
-        await asyncio.sleep(max(LEAST_IDLE_SECONDS, 1 / (A_SECOND * self._times)))
+        await asyncio.sleep(max(MIN_IDLE_SECONDS, 1 / (MESSAGES_PER_SECOND * self._times)))
 
     def rest(self, seconds: float) -> None:
         """A channel gets nothing more for so long."""
@@ -81,7 +81,7 @@ class RateLimiter:
         """How long to wait for something new to send: until a channel has rested, at most a second."""
         now = asyncio.get_running_loop().time()
         self._rests = [until for until in self._rests if until > now]
-        return max(LEAST_IDLE_SECONDS, min([1.0, *(until - now for until in self._rests)]))
+        return max(MIN_IDLE_SECONDS, min([1.0, *(until - now for until in self._rests)]))
 
     async def _lull(self) -> bool:
         """Wait while many acts come in; whether they still do at the end of it."""
@@ -104,6 +104,8 @@ class RateLimiter:
     def _allowance(self) -> int:
         """How many messages may be sent now."""
         now = asyncio.get_running_loop().time()
-        self._allowed = min(AT_A_STRETCH * self._times, self._allowed + (now - self._counted) * A_SECOND * self._times)
+        self._allowed = min(
+            MAX_BURST * self._times, self._allowed + (now - self._counted) * MESSAGES_PER_SECOND * self._times
+        )
         self._counted = now
         return int(self._allowed)

@@ -20,7 +20,7 @@ from storage.store import Store
 
 log = structlog.get_logger(__name__)
 
-MOST_PAUSE_SECONDS, MOST_LATE_PAUSE_SECONDS = 60.0, 600.0
+MAX_PAUSE_SECONDS, MAX_LATE_PAUSE_SECONDS = 60.0, 600.0
 LATE_AFTER = 20
 """Tries, a quarter of an hour of them, after which officers learn of a message, if Slack takes others meanwhile."""
 TAKES_OTHERS_SECONDS = 120.0
@@ -91,7 +91,7 @@ class RetryPolicy:
         late = parcel.attempts >= LATE_AFTER
         if late and self._taken_at is not None and _now() - self._taken_at < TAKES_OTHERS_SECONDS:
             await self._tell(parcel, LATE, secrets.token_hex(4))
-        pause = min(2.0 ** min(parcel.attempts, 10), MOST_LATE_PAUSE_SECONDS if late else MOST_PAUSE_SECONDS)
+        pause = min(2.0 ** min(parcel.attempts, 10), MAX_LATE_PAUSE_SECONDS if late else MAX_PAUSE_SECONDS)
         await self._postpone(parcel, max(pause, least), why, rest=pace, unsent=unsent)
 
     async def faulty(self, parcel: OutboxMessage, error: Exception) -> None:

@@ -23,10 +23,10 @@ log = structlog.get_logger(__name__)
 
 METADATA = "quorate_parcel"
 PAGE = 200
-PAGES, MOST_PAGES = 5, 30
+PAGES, MAX_PAGES = 5, 30
 """How far back a message of ours is looked for, the newest first: to when it was first tried, and so many pages.
 
-At least PAGES, because Slack's clock and ours may differ by more than SKEW_SECONDS; at most MOST_PAGES, because Slack
+At least PAGES, because Slack's clock and ours may differ by more than SKEW_SECONDS; at most MAX_PAGES, because Slack
 hands out some fifty a minute.
 """
 SKEW_SECONDS = 60.0
@@ -122,7 +122,7 @@ class Sender:
     ) -> str:
         """The time stamp of our message; "" where it is not among those that came since it was first tried."""
         cursor = ""
-        for number in range(1, MOST_PAGES + 1):
+        for number in range(1, MAX_PAGES + 1):
             await lease.hold()
             page = await self.client.conversations_history(
                 channel=channel, include_all_metadata=True, limit=PAGE, cursor=cursor or None
@@ -134,7 +134,7 @@ class Sender:
             cursor = str((page.get("response_metadata") or {}).get("next_cursor") or "")
             if not cursor or (number >= PAGES and _is_before(messages, parcel.tried_at)):
                 return ""
-        log.warning("looked for in vain", kind=parcel.kind, parcel=parcel.id, pages=MOST_PAGES)
+        log.warning("looked for in vain", kind=parcel.kind, parcel=parcel.id, pages=MAX_PAGES)
         return ""
 
     async def conversation(self, to: str) -> str:

@@ -8,7 +8,7 @@ import aiohttp
 from slack_sdk.errors import SlackApiError
 
 TOO_MANY, SERVER_ERROR = 429, 500
-MOST_WAIT_SECONDS = 600.0
+MAX_WAIT_SECONDS = 600.0
 
 
 class Meaning(Enum):
@@ -104,7 +104,7 @@ def never_left(error: Exception) -> bool:
 def seconds_to_wait(error: SlackApiError) -> float:
     """How long Slack asks us to wait: as its header says, ten minutes at most; a second where it says nothing."""
     said = str(getattr(error.response, "headers", {}).get("Retry-After", ""))
-    return min(float(said), MOST_WAIT_SECONDS) if said.isdecimal() else 1.0
+    return min(float(said), MAX_WAIT_SECONDS) if said.isdecimal() else 1.0
 
 
 def code_of(error: SlackApiError) -> str:

@@ -39,7 +39,7 @@ SEEN_SECONDS = 10.0
 """After Slack's yes, until the message is looked for: sometimes it says yes and shows nothing."""
 BARRED_SECONDS = 3600.0
 """So long no file is tried after Slack has said that it takes none."""
-MOST_UNSEEN = 2
+MAX_UNSEEN = 2
 """Times that Slack says yes and shows nothing, after which the file goes another way."""
 BARRED = frozenset(
     {
@@ -99,7 +99,7 @@ class Uploads:
         if isinstance(brief, Refusal):
             return await self._say(errand, {"reason": words(errand.language).finding(brief.finding, None)})
         made = await self._made(errand, brief)
-        if errand.before.get("unseen", 0) < MOST_UNSEEN and asyncio.get_running_loop().time() >= self._barred_until:
+        if errand.before.get("unseen", 0) < MAX_UNSEEN and asyncio.get_running_loop().time() >= self._barred_until:
             try:
                 return await self._uploaded(errand, brief, made)
             except SlackApiError as error:

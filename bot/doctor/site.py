@@ -12,7 +12,7 @@ from bot.clock import Clock
 from bot.doctor.remark import Remark, note, trouble, well
 from bot.settings import Settings
 
-PATIENCE_SECONDS = 10.0
+TIMEOUT_SECONDS = 10.0
 _TRIED = "quorate-doctor"
 
 
@@ -26,7 +26,7 @@ async def look_at_site(settings: Settings) -> list[Remark]:
         return [
             note("QUORATE_URL is not set, so nobody can subscribe to a calendar.", "Nothing need be done without them.")
         ]
-    async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=PATIENCE_SECONDS)) as session:
+    async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)) as session:
         if (away := await _away(session, settings.quorate_url)) is not None:
             return [away]
         found = [well(f"{settings.quorate_url} leads to Quorate.")]

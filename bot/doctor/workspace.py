@@ -18,10 +18,10 @@ from bot.manifests import optional_scopes, scopes
 from bot.settings import Settings
 from storage.facts import Body
 
-PATIENCE_SECONDS = 10.0
+TIMEOUT_SECONDS = 10.0
 SIGNED_SECONDS, APART_SECONDS = 300, 30
 """Slack's requests are believed for five minutes; half a minute is a clock that nobody keeps."""
-MOST_CHANNELS = 40
+MAX_CHANNELS = 40
 """Asked about at a time: Slack allows some fifty such questions a minute."""
 _HISTORY = frozenset({"channels:history", "groups:history", "im:history"})
 _KINDS = {
@@ -36,7 +36,7 @@ async def look_at_slack(settings: Settings, bodies: Iterable[Body]) -> list[Rema
     """All that Slack says of this app; nothing is posted."""
     if settings.slack_bot_token is None:
         return []
-    async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=PATIENCE_SECONDS)) as session:
+    async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)) as session:
         base = settings.slack_api_url
         client = AsyncWebClient(
             token=settings.slack_bot_token.get_secret_value(), base_url=base, session=session, retry_handlers=[]
@@ -112,7 +112,7 @@ async def _line(client: AsyncWebClient, token: str) -> Remark:
 
 
 async def _channels(client: AsyncWebClient, bodies: list[Body]) -> AsyncIterator[Remark]:
-    for body in bodies[:MOST_CHANNELS]:
+    for body in bodies[:MAX_CHANNELS]:
         try:
             answer = await client.conversations_info(channel=body.channel)
         except SlackApiError as error:
@@ -132,8 +132,8 @@ async def _channels(client: AsyncWebClient, bodies: list[Body]) -> AsyncIterator
             yield trouble(
                 f"Quorate is not in the channel of {body.name}.", f"Type /invite @Quorate in #{channel['name']}."
             )
-    if len(bodies) > MOST_CHANNELS:
-        left = len(bodies) - MOST_CHANNELS
+    if len(bodies) > MAX_CHANNELS:
+        left = len(bodies) - MAX_CHANNELS
         yield note(
             f"The channels of {left} more bodies were not looked at.", "Slack allows only so many questions a minute."
         )

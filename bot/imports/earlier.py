@@ -79,7 +79,7 @@ NEEDED = {
     Part.BUDGETS: ("title", "begins", "ends", "amount"),
 }
 DAYS, SUMS = frozenset({"day", "due", "begins", "ends", "declared"}), frozenset({"amount", "decided"})
-MOST_LINES = 2_000
+MAX_LINES = 2_000
 """Rows of a sheet that are taken in at once; what has more is shared out among several workbooks."""
 _NOTES = _words("notes nodiadau")
 _TOTAL = re.compile(r"(?:grand |sub-?)?totals?|(?:is-?)?cyfansw?m(?:au)?", re.IGNORECASE)
@@ -131,8 +131,8 @@ def lines_in(sheets: Mapping[str, Sequence[Sequence[str]]]) -> Lines:
             unknown += [name] if _NOTES.isdisjoint(folded(name).split()) else []
             continue
         known = True
-        rows = rows_of(cells, MOST_LINES + 1)
-        long += [name] if len(rows) > MOST_LINES else []
+        rows = rows_of(cells, MAX_LINES + 1)
+        long += [name] if len(rows) > MAX_LINES else []
         done, kinds = heading_of(rows, lambda _: False, COLUMNS[part])
         places = {kind: kinds.index(kind) for kind in COLUMNS[part] if kind and kind in kinds}
         if rows and (missing := tuple(one for one in NEEDED[part] if one not in places)):

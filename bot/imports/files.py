@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from bot.imports.days import iso_day
-from bot.imports.rows import MOST_CELLS, as_text
+from bot.imports.rows import MAX_CELLS, as_text
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
@@ -78,7 +78,7 @@ def _rows(sheet: Worksheet) -> Iterator[list[str]]:
         if sheet.row_dimensions[number].hidden:
             yield []
             continue
-        cells = [below.get((number, at), (number, at)) for at in range(1, min(sheet.max_column, MOST_CELLS) + 1)]
+        cells = [below.get((number, at), (number, at)) for at in range(1, min(sheet.max_column, MAX_CELLS) + 1)]
         yield [_said(sheet.cell(*cell).value) for cell in cells]
 
 

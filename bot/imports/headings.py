@@ -44,7 +44,7 @@ ROSTER: Vocabulary = {
 _BETWEEN = _words("of the in on at to and or a e for held date day address dyddiad cyfeiriad y yr r o ar yn i neu")
 """Words that stand in a heading and tell nothing of it."""
 _PLAIN_PLACE = _words("place seat role post sedd swydd rol lle")
-_LONGEST = 60
+_MAX_HEADING_LENGTH = 60
 _LOOKED_THROUGH = 15
 """Rows within which a heading is looked for; a title and a few notes may stand above it."""
 
@@ -58,7 +58,7 @@ def folded(text: str) -> str:
 
 def kind_of(cell: str, vocabulary: Vocabulary = ROSTER) -> str:
     """What a column with this heading holds; "" for what is no heading. One in two languages is read by its first."""
-    if len(cell) > _LONGEST:
+    if len(cell) > _MAX_HEADING_LENGTH:
         return ""
     known = _BETWEEN.union(*vocabulary.values())
     for phrase in (re.sub(r"\(.*?\)", " ", cell), *re.split(r"[/|]", cell)):

@@ -9,9 +9,9 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-MOST_ROWS = 6000
+MAX_ROWS = 6000
 """Room for 5,000 members, and for headings and titles between them."""
-MOST_CELLS = 60
+MAX_CELLS = 60
 _MARKS = re.compile(r"<[^<>\n]*>")
 """Mentions and addresses, as Slack and Outlook write them: what stands in them separates nothing."""
 _ENDS = re.compile(r"\r\n?|[\u0085\u2028\u2029]")
@@ -50,13 +50,13 @@ def read_rows(text: str) -> tuple[Row, ...]:
     return rows_of(split)
 
 
-def rows_of(cells: Iterable[Sequence[str]], most: int = MOST_ROWS) -> tuple[Row, ...]:
+def rows_of(cells: Iterable[Sequence[str]], most: int = MAX_ROWS) -> tuple[Row, ...]:
     """Rows of cells, tidied; the empty ones are left out, and so is what comes after `most`."""
     found: list[Row] = []
     for number, row in enumerate(cells, start=1):
         if len(found) >= most:
             break
-        read = tuple(tidied(cell) for cell in row[:MOST_CELLS])
+        read = tuple(tidied(cell) for cell in row[:MAX_CELLS])
         if any(read):
             found.append(Row(number, read))
     return tuple(found)

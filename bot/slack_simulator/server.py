@@ -36,7 +36,7 @@ from bot.slack_simulator.workspace.passes import Passes
 from bot.slack_simulator.workspace.reading import SHIPPED, read_workspace
 from bot.slack_simulator.workspace.world import World
 
-MOST_BYTES = 1_048_576
+MAX_BYTES = 1_048_576
 SIGNING_SECRET = "rehearsal-signing-secret"  # noqa: S105  # guards nothing but this rehearsal
 
 
@@ -151,7 +151,7 @@ class SlackSimulator(Hands):
         """Open the doors. Raises OSError where the port is taken."""
         await self.deliveries.start()
         self.clock.session = aiohttp.ClientSession()
-        app = web.Application(client_max_size=MOST_BYTES)
+        app = web.Application(client_max_size=MAX_BYTES)
         app.add_routes(
             [
                 web.route("*", "/api/{method}", self._api),

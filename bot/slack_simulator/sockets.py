@@ -15,7 +15,7 @@ from bot.slack_simulator.errors import Json
 SOCKETS = 10
 TICKET_SECONDS = 30.0
 WARNING_SECONDS = 10.0
-MOST_BYTES = 20_480
+MAX_BYTES = 20_480
 """A frame of the app's that is longer closes the connection (1009), as Slack does."""
 
 
@@ -56,7 +56,7 @@ class Sockets:
         until = self.tickets.pop(request.query.get("ticket", ""), None)
         if until is None or until < self.clock():
             return web.json_response({"ok": False, "error": "invalid_ticket"}, status=408)
-        wire = web.WebSocketResponse(heartbeat=30, max_msg_size=MOST_BYTES + 1)
+        wire = web.WebSocketResponse(heartbeat=30, max_msg_size=MAX_BYTES + 1)
         await wire.prepare(request)
         if len(self.open) >= SOCKETS:
             await self._disconnect(wire, "too_many_websockets")

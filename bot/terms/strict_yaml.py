@@ -10,16 +10,16 @@ from typing import Any
 
 import yaml
 
-from bot.rules.facts.problems import MOST_PROBLEMS, Problem
+from bot.rules.facts.problems import MAX_PROBLEMS, Problem
 from bot.rules.facts.problems import Path as Way
 from bot.terms.saved import TAB, copied, decoded, tabbed, unquoted
 
 NO_TEXT = "is no text that can be read: save it as UTF-8"
 LARGEST = 1024 * 1024
 DEEPEST = 12
-LONGEST = 5000
+MAX_ENTRIES = 5000
 """The most entries of one list, or of one group of names with values."""
-MOST_VALUES = 50_000
+MAX_VALUES = 50_000
 """The most values in a document: room for 5,000 seats that are listed one by one."""
 
 _INTEGER = re.compile(r"0|-?[1-9]\d{0,8}")
@@ -92,8 +92,8 @@ class _Events:
         self.values += 1
         if len(path) > DEEPEST:
             raise _TooMuchError(_line(event), f"is nested more than {DEEPEST} deep")
-        if self.values > MOST_VALUES:
-            raise _TooMuchError(_line(event), f"holds more than {MOST_VALUES} values")
+        if self.values > MAX_VALUES:
+            raise _TooMuchError(_line(event), f"holds more than {MAX_VALUES} values")
         if isinstance(event, yaml.AliasEvent):
             self._wrong(event, path, "must be written out; an alias (*) is not read", str(event.anchor))
             return None
@@ -141,12 +141,12 @@ class _Events:
         return found
 
     def _not_too_long(self, event: yaml.Event, entries: int) -> None:
-        if entries >= LONGEST:
-            raise _TooMuchError(_line(event), f"holds more than {LONGEST} entries here")
+        if entries >= MAX_ENTRIES:
+            raise _TooMuchError(_line(event), f"holds more than {MAX_ENTRIES} entries here")
 
     def _wrong(self, event: yaml.Event, path: Way, message: str, value: str = "") -> None:
         self.problems.append((_line(event), Problem(path, message, value[:60])))
-        if len(self.problems) >= MOST_PROBLEMS:
+        if len(self.problems) >= MAX_PROBLEMS:
             raise _EnoughError
 
 

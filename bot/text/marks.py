@@ -23,9 +23,9 @@ Mark = Literal["", "person", "bold", "link"]
 _KINDS: Mapping[str, Mark] = {_PERSON: "person", _BOLD: "bold", _LINK: "link"}
 _PERSON_ID = re.compile(r"[UW][A-Z0-9]{1,30}")
 _NAMELESS: Mapping[str, str] = {}
-LONGEST_WORDS = 2900
+MAX_TEXT_LENGTH = 2900
 """Of what people wrote, in one place of a message."""
-LONGEST_SHOWN = 80
+MAX_LINK_LENGTH = 80
 """Of a link: the place to which it leads stands at its beginning."""
 
 Element = dict[str, Any]
@@ -43,12 +43,12 @@ def stress(words: str) -> str:
     return each(words, lambda said: f"{_BOLD}{said}{_END}") if words else ""
 
 
-def own(text: str, most: int = LONGEST_WORDS) -> str:
+def own(text: str, most: int = MAX_TEXT_LENGTH) -> str:
     """What a person wrote, made safe to stand in a sentence: cleaned, on one line, cut."""
     return each(text, lambda said: cut(one_line(said), most))
 
 
-def own_lines(text: str, most: int = LONGEST_WORDS, ending: str = "…") -> str:
+def own_lines(text: str, most: int = MAX_TEXT_LENGTH, ending: str = "…") -> str:
     """What a person wrote, cleaned and cut, with its line breaks."""
     return cut(clean(text), most, ending)
 
@@ -83,7 +83,7 @@ def elements(sentence: str, *, bold: bool = False) -> list[Element]:
         if kind == "person":
             out.append({"type": "user", "user_id": said})
         elif kind == "link":
-            out.append({"type": "link", "url": said, "text": cut(said, LONGEST_SHOWN)})
+            out.append({"type": "link", "url": said, "text": cut(said, MAX_LINK_LENGTH)})
         else:
             element: Element = {"type": "text", "text": said}
             out.append({**element, "style": {"bold": True}} if bold or kind else element)

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.text.tongue import Tongue
 
-LONGEST_FACT = 300
+MAX_FACT_LENGTH = 300
 SECRETARIAT = "role:secretariat"
 HOME_ZONE = "Europe/London"
 PERSONS = frozenset({"person", "alternate", "presiding", "by", "holder", "nominee", "of"})
@@ -34,12 +34,12 @@ def title_of(terms: Terms | None, name: str) -> str:
     """The title of a seat, a place in attendance, a class or an organisation; other names as they are, on one line."""
     if terms is not None and (title := _titles(terms).get(name)) is not None:
         return title
-    return own(name, LONGEST_FACT)
+    return own(name, MAX_FACT_LENGTH)
 
 
 def holder_of(terms: Terms | None, seat: str, words: Tongue) -> str:
     """Who sits in a seat, by name; its title where nobody does, or the name is not known here."""
-    return own(words.held.get(seat, ""), LONGEST_FACT) or title_of(terms, seat)
+    return own(words.held.get(seat, ""), MAX_FACT_LENGTH) or title_of(terms, seat)
 
 
 @lru_cache(maxsize=64)

@@ -23,7 +23,7 @@ from storage.store import Store
 log = structlog.get_logger(__name__)
 
 OTHER, NONE = "other", "none"
-MOST_CLAUSES, MOST_CODES = 200, 400
+MAX_CLAUSES, MAX_CODES = 200, 400
 DATABASE_SECONDS = 2.0
 _CLAUSE = re.compile(r"[0-9]{1,3}(\.[0-9]{1,3}){0,5}(\([a-z0-9]{1,3}\)){0,3}")
 _CODE = re.compile(r"[a-z][a-z0-9_-]{1,47}")
@@ -77,9 +77,9 @@ class Metrics:
         self._depth = self._gauge("outbox_messages", "Messages that are due and not sent yet.")
         self._age = self._gauge("outbox_oldest_seconds", "How long the oldest of them has waited.")
         self._up = self._gauge("database_up", "1 if the database answered just now.")
-        self._clauses = Bounded(_CLAUSE, MOST_CLAUSES)
-        self._codes = Bounded(_CODE, MOST_CODES)
-        self._slack_codes = Bounded(_CODE, MOST_CODES)
+        self._clauses = Bounded(_CLAUSE, MAX_CLAUSES)
+        self._codes = Bounded(_CODE, MAX_CODES)
+        self._slack_codes = Bounded(_CODE, MAX_CODES)
 
     def _counter(self, name: str, what: str, *labels: str) -> Counter:
         return Counter(f"quorate_{name}", what, labels, registry=self.registry)

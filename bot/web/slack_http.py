@@ -19,8 +19,8 @@ from yarl import URL
 
 from bot.handlers.core.reception import unreadable
 
-MOST_BYTES = 256 * 1024
-MOST_SECONDS = 300
+MAX_BYTES = 256 * 1024
+MAX_AGE_SECONDS = 300
 BODY_SECONDS = 5.0
 """Slack itself waits for three; whoever takes longer to say what they began is not Slack."""
 _TIMESTAMP = re.compile(r"[0-9]{10}")
@@ -58,13 +58,13 @@ class SlackRoutes:
     async def enter(self, request: web.Request) -> web.StreamResponse:
         """Answer one POST: 413 too large; 401 unsigned, stale or unreadable. Nothing is parsed unverified."""
         began = time.perf_counter()
-        if (request.content_length or 0) > MOST_BYTES:
+        if (request.content_length or 0) > MAX_BYTES:
             return _closed(413)
         try:
             raw = await _read(request.content)
         except (web.RequestPayloadError, web.HTTPException, HttpProcessingError, OSError, ValueError):
             return _closed(401)
-        if len(raw) > MOST_BYTES:
+        if len(raw) > MAX_BYTES:
             return _closed(413)
         if not self._signed(request, raw):
             if _CERTIFICATE.search(raw):
@@ -95,7 +95,7 @@ class SlackRoutes:
         given = request.headers.get("X-Slack-Signature", "")
         if not (_TIMESTAMP.fullmatch(stamp) and _SIGNATURE.fullmatch(given)):
             return False
-        if abs(time.time() - int(stamp)) > MOST_SECONDS:
+        if abs(time.time() - int(stamp)) > MAX_AGE_SECONDS:
             return False
         due = "v0=" + hmac.digest(self._key, b"v0:" + stamp.encode() + b":" + raw, "sha256").hex()
         return hmac.compare_digest(due, given)
@@ -103,12 +103,12 @@ class SlackRoutes:
 
 async def _read(content: StreamReader) -> bytes:
     """The whole body, or a little more than is let in. Raises what is wrong with it; TimeoutError: it did not come."""
-    raw = content.read_nowait(MOST_BYTES + 1)
+    raw = content.read_nowait(MAX_BYTES + 1)
     if content.at_eof():
         return raw
     async with asyncio.timeout(BODY_SECONDS):
-        while not content.at_eof() and len(raw) <= MOST_BYTES:
-            raw += await content.read(MOST_BYTES + 1 - len(raw))
+        while not content.at_eof() and len(raw) <= MAX_BYTES:
+            raw += await content.read(MAX_BYTES + 1 - len(raw))
     return raw
 
 

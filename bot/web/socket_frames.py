@@ -16,7 +16,7 @@ from slack_sdk.webhook.async_client import AsyncWebhookClient
 
 log = structlog.get_logger(__name__)
 
-MOST_BYTES = 20_000
+MAX_BYTES = 20_000
 """Slack takes 20,480 in a frame, with the envelope's name."""
 TRIES = 3
 SETTLE_SECONDS = 0.5
@@ -35,7 +35,7 @@ def payload_of(answer: BoltResponse) -> Payload | None:
 
 def fits(payload: Payload | None) -> bool:
     """Whether Slack takes it in a frame."""
-    return len(json.dumps(payload)) <= MOST_BYTES
+    return len(json.dumps(payload)) <= MAX_BYTES
 
 
 def beginning(payload: Payload) -> Payload | None:

@@ -21,7 +21,7 @@ SECTIONS = ("head", "short", "present", "items", "actions", "money", "next", "ap
 """Parts of a paper by name, for a body that has an order of its own."""
 WHOLE = "paper"
 PLACE = re.compile(r"\{\{\s*([^{}]*?)\s*\}\}")
-MOST, MOST_UNPACKED = 5_000_000, 50_000_000
+MAX_BYTES, MAX_UNPACKED_BYTES = 5_000_000, 50_000_000
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 R = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}"
 
@@ -36,16 +36,16 @@ class Problem:
 
 def unfit(file: bytes) -> list[Problem]:
     """Every reason not to take this file as a letterhead; none, and papers can be written into it."""
-    if len(file) > MOST:
-        return [Problem(code="too-big", facts={"bytes": len(file), "most": MOST})]
+    if len(file) > MAX_BYTES:
+        return [Problem(code="too-big", facts={"bytes": len(file), "most": MAX_BYTES})]
     try:
         with zipfile.ZipFile(io.BytesIO(file)) as packed:
             size = sum(one.file_size for one in packed.infolist())
             names = [one.filename.lower() for one in packed.infolist()]
     except (zipfile.BadZipFile, ValueError, NotImplementedError):
         return [Problem(code="not-word")]
-    if size > MOST_UNPACKED:
-        return [Problem(code="too-big-unpacked", facts={"bytes": size, "most": MOST_UNPACKED})]
+    if size > MAX_UNPACKED_BYTES:
+        return [Problem(code="too-big-unpacked", facts={"bytes": size, "most": MAX_UNPACKED_BYTES})]
     if any(one.endswith(("vbaproject.bin", "vbadata.xml")) for one in names):
         return [Problem(code="macros")]
     doc = _opened(file)

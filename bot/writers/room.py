@@ -16,7 +16,7 @@ PIECE = "\u200b"
 """A line may end here, though no space is seen."""
 SPACE, WIDEST = 3.3, 12
 """How wide a space and any letter is in 12 point."""
-MOST_ROWS = 400
+MAX_ROWS = 400
 """Of a longer table these are looked at; what stands below is seldom wider."""
 CLINGING = ("decision", "signature", "quiet")
 """Looks that stay on the page of what led to them."""
@@ -36,7 +36,7 @@ def columns(table: Table, width: float, inset: float = 10) -> tuple[float, ...]:
     """A width for each column, in points: as the table asks, but none narrower than its longest word, if it can be."""
     asked = [width * share / sum(table.widths) for share in table.widths]
     least = [needs(head, bold=True) for head in table.columns]
-    for row in table.rows[:MOST_ROWS]:
+    for row in table.rows[:MAX_ROWS]:
         for place, cell in enumerate(row):
             least[place] = max(least[place], *(needs(one.words, bold=one.bold) for one in cell), 0)
     least = [min(one + inset + 1, width * 0.6) for one in least]

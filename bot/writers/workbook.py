@@ -47,7 +47,7 @@ COLOURS = ("#1D4E4A", "#B9CFCD", "#7A1F3D", "#505A5F")
 UNIT, EDGE = 6.75, 5.25
 """How wide a column is, in points: for each character, and around them."""
 LINE = 15.5
-MOST_LETTERS = 32_767
+MAX_LETTERS = 32_767
 """A cell holds no more."""
 ACROSS = 130
 """Characters side by side on one sheet of paper: more would be too small to read."""
@@ -167,7 +167,7 @@ def _cell(sheet: Any, at: tuple[int, int], value: Value, kind: str, look: Any) -
 def _held(words: str) -> str:
     """As much as a cell holds."""
     words = legible(words)
-    return words if len(words) <= MOST_LETTERS else words[: MOST_LETTERS - 1] + "…"
+    return words if len(words) <= MAX_LETTERS else words[: MAX_LETTERS - 1] + "…"
 
 
 def _page(sheet: Any, wide: float, foot: str) -> None:

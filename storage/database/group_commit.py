@@ -12,7 +12,7 @@ from storage.database.connection import DbConnection, Driver, Place, Prepared
 F = TypeVar("F")
 _Later = tuple[Prepared, dict[str, Any]]
 _Asked = tuple[Prepared, object, tuple[tuple[str, Any], ...]]
-MOST_SEEN = 4_096
+MAX_SEEN = 4_096
 """Queries of one table whose answers are kept at most."""
 
 
@@ -36,7 +36,7 @@ class Seen:
 
     def of(self, table: str) -> dict[_Asked, Any]:
         known = self.by_table.setdefault(table, {})
-        if len(known) >= MOST_SEEN:
+        if len(known) >= MAX_SEEN:
             known.clear()
         return known
 

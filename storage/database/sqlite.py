@@ -25,7 +25,7 @@ from storage.database.engine import STOP_WITHIN, R, Work, resolve
 from storage.database.failures import NotStoredError
 from storage.database.group_commit import GroupCommitConnection, Seen
 from storage.database.journal import Journal
-from storage.database.sqlite_file import PATIENCE_MS, open_database
+from storage.database.sqlite_file import BUSY_TIMEOUT_MS, open_database
 
 BATCH = 64
 """Acts that share a commit, at most."""
@@ -184,7 +184,7 @@ class SqliteEngine:
         try:
             connection.execute("BEGIN IMMEDIATE")
         except sqlite3.OperationalError:
-            connection.execute(f"PRAGMA busy_timeout = {PATIENCE_MS}")
+            connection.execute(f"PRAGMA busy_timeout = {BUSY_TIMEOUT_MS}")
             try:
                 await self._on_disk(connection.execute, "BEGIN IMMEDIATE")
             finally:

@@ -12,7 +12,7 @@ from sqlalchemy import create_engine, event, make_url
 from storage.database.failures import ForgetfulError
 
 _PATIENCE = 200
-PATIENCE_MS = 2000
+BUSY_TIMEOUT_MS = 2000
 _PRAGMAS = (
     *("synchronous = FULL", "foreign_keys = ON", "recursive_triggers = ON", "temp_store = MEMORY"),
     "cache_size = -65536",  # KiB: ballots, keys and events lie all over the file
@@ -35,7 +35,7 @@ def open_database(url: str) -> Database:
 
     @event.listens_for(database, "connect")
     def _prepare(connection: Any, _record: Any) -> None:
-        connection.execute(f"PRAGMA busy_timeout = {PATIENCE_MS}")
+        connection.execute(f"PRAGMA busy_timeout = {BUSY_TIMEOUT_MS}")
         _write_ahead(connection)
         for pragma in _PRAGMAS:
             connection.execute(f"PRAGMA {pragma}")

@@ -15,7 +15,7 @@ from sqlalchemy import Connection, Engine
 _HERE = Path(__file__).parent
 _ONE_AT_A_TIME = 0x51_55_4F_52
 """The advisory lock under which PostgreSQL is migrated: several programs may start at once."""
-_PATIENCE_MS = 60_000
+_LOCK_TIMEOUT_MS = 60_000
 """How long one program waits for another that is migrating."""
 
 
@@ -60,7 +60,7 @@ def _begin_alone(connection: Connection) -> None:
     if connection.dialect.name == "sqlite":
         connection.exec_driver_sql("PRAGMA foreign_keys = OFF")
         patience = connection.exec_driver_sql("PRAGMA busy_timeout").scalar_one()
-        connection.exec_driver_sql(f"PRAGMA busy_timeout = {_PATIENCE_MS}")
+        connection.exec_driver_sql(f"PRAGMA busy_timeout = {_LOCK_TIMEOUT_MS}")
         try:
             connection.exec_driver_sql("BEGIN IMMEDIATE")
         finally:
@@ -69,7 +69,7 @@ def _begin_alone(connection: Connection) -> None:
     line: Any = connection.connection.driver_connection
     connection.detach()
     line.patient = True  # tables may take long to change; a connection that waits so goes when this is done
-    connection.exec_driver_sql(f"SET LOCAL lock_timeout = '{_PATIENCE_MS}ms'")
+    connection.exec_driver_sql(f"SET LOCAL lock_timeout = '{_LOCK_TIMEOUT_MS}ms'")
     connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_ONE_AT_A_TIME})")
 
 

@@ -21,7 +21,7 @@ LOOKED_AT = 64
 Of a long backlog to few people the oldest may all have to wait for their turn; where many are owed one each, going
 through them all would take longer.
 """
-LONGEST = timedelta(minutes=15)
+MAX_DELAY = timedelta(minutes=15)
 """No lease and no rest is longer. One that ends later was given by a clock that has been set back since."""
 _now, _far = (bindparam(name, type_=TABLE.c.ready_at.type) for name in ("now", "far"))
 _in_turn = (TABLE.c.ready_at, TABLE.c.number)
@@ -106,9 +106,9 @@ def claim(link: DbConnection, *, limit: int, now: datetime, lease: timedelta) ->
 
     A reminder is marked as taken for good: it is sent at most once. One that stands is drawn anew as often as need be.
     """
-    found = link.rows(_FRONT, now=now, far=now + LONGEST, most=limit)
+    found = link.rows(_FRONT, now=now, far=now + MAX_DELAY, most=limit)
     if len(found) < limit:
-        found = link.rows(_HEADS, now=now, far=now + LONGEST, most=limit)
+        found = link.rows(_HEADS, now=now, far=now + MAX_DELAY, most=limit)
     parcels = []
     for number, *said in found:
         row = dict(zip(_NAMES, said, strict=True))

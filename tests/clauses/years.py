@@ -25,7 +25,7 @@ CHAPTERS = {
 }
 """In the order in which they are played."""
 CHANNELS = {"cluster": "C0CLUSTER", "pcpg": "C0PCPG", "pmg": "C0PMG"}
-LONGEST = 1200.0
+TIMEOUT_SECONDS = 1200.0
 """Seconds that another worker may take to play a year."""
 
 
@@ -39,7 +39,7 @@ def outcomes(body: str, shared: Path) -> dict[str, str]:
     try:
         (shared / f"{body}.playing").mkdir(parents=True)
     except FileExistsError:
-        end = time.monotonic() + LONGEST
+        end = time.monotonic() + TIMEOUT_SECONDS
         while not told.exists():
             assert time.monotonic() < end, f"the year of {body} does not come to its end"
             time.sleep(0.1)

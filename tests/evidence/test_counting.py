@@ -133,22 +133,22 @@ def test_all_votes_of_six_on_a_class_kept_to_meetings_whose_tie_goes_above(kept)
     assert results[Channel.REMOTE] == {"inquorate"}
 
 
-MOST = {"count": "for", "more_than": "1/2", "of": "votes_cast"}
+MAJORITY = {"count": "for", "more_than": "1/2", "of": "votes_cast"}
 
 
 @pytest.mark.parametrize("tie", [{"casting_vote": True}, {"casting_vote": False, "otherwise": "carried"}])
 @pytest.mark.parametrize(
     ("rule", "each_way", "today"),
     [
-        (MOST, 2, "carried"),
+        (MAJORITY, 2, "carried"),
         ({"count": "for", "more_than": "1/1", "of": "against"}, 2, "carried"),
-        ({"any": [MOST, {"count": "for", "at_least": "all", "of": "present"}]}, 2, "carried"),
+        ({"any": [MAJORITY, {"count": "for", "at_least": "all", "of": "present"}]}, 2, "carried"),
         ({"count": "for", "at_least": "51/100", "of": "present"}, 2, "lost"),
         ({"count": "for", "at_least": "2/3", "of": "present"}, 3, "lost"),
         ({"count": "for", "at_least": "all", "of": "present"}, 1, "lost"),
         ({"count": "for", "at_least": "2/1", "of": "against"}, 1, "by a vote"),
         ({"count": "against", "at_most": "1/3", "of": "votes_cast"}, 1, "by a vote"),
-        ({"all": [MOST, {"count": "responded", "at_least": 5}]}, 2, "lost"),
+        ({"all": [MAJORITY, {"count": "responded", "at_least": 5}]}, 2, "lost"),
     ],
 )
 def test_a_tie_gives_a_majority_and_nothing_more_and_what_it_once_carried_stays(tie, rule, each_way, today):

@@ -28,8 +28,8 @@ STORM = (
 @pytest.fixture
 def hurried(monkeypatch):
     """As many messages a second as there is time for: what is proved is who gets what, not how fast."""
-    monkeypatch.setattr(rate_limit, "A_SECOND", 5000.0)
-    monkeypatch.setattr(rate_limit, "AT_A_STRETCH", 5000.0)
+    monkeypatch.setattr(rate_limit, "MESSAGES_PER_SECOND", 5000.0)
+    monkeypatch.setattr(rate_limit, "MAX_BURST", 5000.0)
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
     monkeypatch.setattr(rate_limit, "MANY_ACTS_A_SECOND", 10**6)
 

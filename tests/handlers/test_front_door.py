@@ -20,7 +20,7 @@ from slack_bolt.response import BoltResponse
 
 from bot.web import slack_http as front_door
 from bot.web.server import listen, numbered
-from bot.web.slack_http import MOST_BYTES, SlackRoutes
+from bot.web.slack_http import MAX_BYTES, SlackRoutes
 from tests.patience import PATIENCE
 
 SECRET = "a-signing-secret-for-tests"
@@ -78,7 +78,7 @@ class Door:
 @pytest.fixture
 async def door():
     inside = Inside()
-    site = web.Application(client_max_size=MOST_BYTES * 2, middlewares=[numbered])
+    site = web.Application(client_max_size=MAX_BYTES * 2, middlewares=[numbered])
     site.router.add_post("/slack/events", SlackRoutes(SECRET, inside).enter)
     runner, url = await listen(site, "127.0.0.1", 0, 1.0)
     async with aiohttp.ClientSession() as session:
@@ -157,7 +157,7 @@ async def test_what_is_signed_but_unreadable_is_401(door, raw, caplog):
     assert door.inside.bodies == []
 
 
-@pytest.mark.parametrize(("size", "status"), [(MOST_BYTES - 1, 200), (MOST_BYTES, 200), (MOST_BYTES + 1, 413)])
+@pytest.mark.parametrize(("size", "status"), [(MAX_BYTES - 1, 200), (MAX_BYTES, 200), (MAX_BYTES + 1, 413)])
 async def test_a_body_may_have_256_kibibytes_and_no_more(door, size, status):
     raw = b"text=" + b"a" * (size - 5)
     assert await _post(door, raw, _signed(raw)) == status
@@ -165,7 +165,7 @@ async def test_a_body_may_have_256_kibibytes_and_no_more(door, size, status):
 
 async def test_a_body_that_does_not_say_its_size_is_measured_while_it_comes(door):
     async def pieces():
-        for _ in range(MOST_BYTES // 4096 + 2):
+        for _ in range(MAX_BYTES // 4096 + 2):
             yield b"a" * 4096
 
     assert await _post(door, pieces(), _signed(b"")) == 413

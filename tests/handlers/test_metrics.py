@@ -16,7 +16,7 @@ from bot.rules.facts.record import Channel
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.settings import Settings
-from bot.web.metrics import MOST_CLAUSES, Metrics
+from bot.web.metrics import MAX_CLAUSES, Metrics
 from storage.facts import Act
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import click, lines
@@ -171,13 +171,13 @@ async def test_no_title_name_choice_or_secret_is_in_the_figures(bot):
 
 def test_however_many_clauses_a_body_thinks_of_the_figures_stay_few():
     metrics = Metrics()
-    for number in range(5 * MOST_CLAUSES):
+    for number in range(5 * MAX_CLAUSES):
         finding = Finding(code="not-presiding", met=False, clause=f"{number // 500}.{number % 500}")
         metrics.answered(Refusal(finding=finding))
     (family,) = [one for one in metrics.registry.collect() if one.name == "quorate_refusals"]
     counted = {sample.labels["clause"]: sample.value for sample in family.samples if sample.name.endswith("_total")}
-    assert len(counted) == MOST_CLAUSES + 1
-    assert counted["other"] == 4 * MOST_CLAUSES
+    assert len(counted) == MAX_CLAUSES + 1
+    assert counted["other"] == 4 * MAX_CLAUSES
 
 
 @pytest.mark.parametrize(

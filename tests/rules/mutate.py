@@ -40,7 +40,7 @@ SLOW = {
     *("test_outlook", "test_outlook_whole", "test_early_close"),
 }
 """Tests of other things, or of any facts at all: left out here, so that what is noticed is noticed for a reason."""
-LONGEST = 300
+TIMEOUT_SECONDS = 300
 """Seconds of the processor after which a change that makes the tests run on for ever counts as noticed."""
 FIRST = (
     *(f"tests/rules/decision/test_{name}.py" for name in ("told_numbers", "told_quorums", "ties", "conditions")),
@@ -96,7 +96,7 @@ def noticed(change: Change) -> bool:
 
 
 def _try(change: Change, code: types.CodeType) -> int:
-    signal.setitimer(signal.ITIMER_PROF, LONGEST)
+    signal.setitimer(signal.ITIMER_PROF, TIMEOUT_SECONDS)
     quiet = os.open(os.devnull, os.O_WRONLY)
     os.dup2(quiet, 1)
     os.dup2(quiet, 2)

@@ -34,7 +34,7 @@ from tests.stories.theatre import Theatre, open_theatre
 
 ACTS = 60
 MINUTE = timedelta(minutes=1)
-LONGEST = 120
+TIMEOUT_SECONDS = 120
 """Seconds, on a busy machine too, after which something hangs."""
 WEATHER = (
     {"kind": "answer_lost", "method": "chat.*", "probability": 0.3},
@@ -96,10 +96,10 @@ async def live(seed: int, database: str, folder: Path) -> Told:
                 await sit_down(theatre, dice)
             try:
                 for _ in range(ACTS):
-                    async with asyncio.timeout(LONGEST):
+                    async with asyncio.timeout(TIMEOUT_SECONDS):
                         told.counts[await _something(theatre, hands, dice, later)] += 1
                 theatre.slack.weather.clear()
-                async with asyncio.timeout(LONGEST):
+                async with asyncio.timeout(TIMEOUT_SECONDS):
                     await _quiet(theatre)
                 told.wrong += await broken(theatre, folder)
                 told.counts += await recorded(theatre)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.imports.rows import MOST_ROWS, as_text, read_rows, tidied
+from bot.imports.rows import MAX_ROWS, as_text, read_rows, tidied
 
 TWO = (("Lead", "Carys Llewellyn"), ("Dental", "Huw Bevan"))
 
@@ -65,7 +65,7 @@ def test_cells_as_text_are_read_again_as_the_same():
 
 
 def test_no_more_rows_than_a_list_of_people_has():
-    assert len(read_rows("a,b\n" * MOST_ROWS)) == len(read_rows("a,b\n" * (MOST_ROWS + 1))) == MOST_ROWS
+    assert len(read_rows("a,b\n" * MAX_ROWS)) == len(read_rows("a,b\n" * (MAX_ROWS + 1))) == MAX_ROWS
 
 
 def test_one_dash_is_a_word_and_a_row_of_them_is_a_line():

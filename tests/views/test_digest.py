@@ -14,7 +14,7 @@ from bot.services.reminders.digests import DigestBrief, DigestLine, SettledLine
 from bot.services.reminders.reasons import occasion
 from bot.text import tongues, words
 from bot.views.components.blocks import BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, characters
-from bot.views.duties.digest import MOST, digest
+from bot.views.duties.digest import MAX_LINES, digest
 from bot.views.messages import render
 from storage.facts import OutboxMessage
 from tests.views.briefs import body
@@ -93,7 +93,7 @@ def test_however_much_is_owed_the_message_is_one_that_slack_takes():
     made = digest(brief(*many), SAY)
     assert len(made.blocks) <= BLOCKS_IN_MESSAGE
     assert characters(made.blocks) <= TEXT_IN_MESSAGE
-    assert f"{60 - MOST} more: tap “Show everything to do”." in read(made.blocks)
+    assert f"{60 - MAX_LINES} more: tap “Show everything to do”." in read(made.blocks)
     ids = [block["block_id"] for block in made.blocks if block["type"] == "actions"]
     assert len(ids) == len(set(ids))
 
@@ -147,9 +147,9 @@ def test_what_was_told_says_what_became_of_it_and_has_no_button(became, by, begi
 
 
 def test_what_ended_takes_no_more_room_than_is_left():
-    many = tuple(SettledLine(owed=ACTION, body=body(name="Rhydfelin")) for _ in range(MOST))
+    many = tuple(SettledLine(owed=ACTION, body=body(name="Rhydfelin")) for _ in range(MAX_LINES))
     message = digest(replace(brief(line(), line(replace(ACTION, subject="A2"))), settled=many), SAY)
-    assert "\n".join(read(message.blocks)).count("Done: ") == MOST - 2
+    assert "\n".join(read(message.blocks)).count("Done: ") == MAX_LINES - 2
 
 
 def test_what_was_missed_time_and_again_is_one_line_with_its_number():

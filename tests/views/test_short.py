@@ -12,7 +12,7 @@ from tests.views.bodies import test_bodies
 from tests.views.meetings import test_around_meetings, test_meetings
 from tests.views.reading import read
 
-MOST_WORDS = 60
+MAX_WORDS = 60
 THEIRS = "Clinic"
 """Stands for whatever people wrote: those words are not ours."""
 _WORD = re.compile(r"[^\W_][\w’'.,:/-]*")
@@ -34,6 +34,6 @@ def _drawn():
 @pytest.mark.parametrize("kind", sorted(KINDS.keys() - {"digest"}))
 def test_the_first_button_comes_within_sixty_words(kind):
     said = {name: _before_the_first_button(drawn.blocks) for name, drawn in _drawn() if name.partition(" (")[0] == kind}
-    long = {name: f"{len(words)} words: {' '.join(words)}" for name, words in said.items() if len(words) > MOST_WORDS}
+    long = {name: f"{len(words)} words: {' '.join(words)}" for name, words in said.items() if len(words) > MAX_WORDS}
     assert said
     assert not long, "\n".join(f"{name}: {words}" for name, words in long.items())

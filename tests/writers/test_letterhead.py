@@ -11,7 +11,7 @@ from docx.oxml.ns import qn
 
 from bot.papers import Para
 from bot.writers import letterhead, word
-from bot.writers.letterhead import MOST, Problem, unfit
+from bot.writers.letterhead import MAX_BYTES, Problem, unfit
 from tests.writers.examples import SHORT, paper, run
 from tests.writers.letterheads import changed
 from tests.writers.letterheads import letterhead as made
@@ -102,14 +102,14 @@ def test_each_reason_to_refuse_is_told_with_its_facts(file, problems):
     assert unfit(file) == problems
 
 
-@pytest.mark.parametrize(("size", "codes"), [(MOST, ["not-word"]), (MOST + 1, ["too-big"])])
+@pytest.mark.parametrize(("size", "codes"), [(MAX_BYTES, ["not-word"]), (MAX_BYTES + 1, ["too-big"])])
 def test_a_file_has_five_megabytes(size, codes):
     assert [one.code for one in unfit(b"x" * size)] == codes
 
 
 def test_a_small_file_that_unpacks_to_a_huge_one_is_not_opened(monkeypatch):
     file = made("{{paper}}")
-    monkeypatch.setattr(letterhead, "MOST_UNPACKED", 10_000)
+    monkeypatch.setattr(letterhead, "MAX_UNPACKED_BYTES", 10_000)
     assert [one.code for one in unfit(file)] == ["too-big-unpacked"]
 
 

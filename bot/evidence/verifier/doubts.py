@@ -9,7 +9,7 @@ from typing import Any
 from bot.evidence.verifier.counting import Ended, certain
 from bot.evidence.verifier.terms import Terms
 
-MOST_DOUBTS = 6
+MAX_DOUBTS = 6
 
 
 class TooManyDoubtsError(Exception):
@@ -21,7 +21,7 @@ def decided(terms: Terms, record: Any) -> Ended:
     if incomplete(terms, record):
         return Ended("undetermined")
     doubts = sum(len(unanswered(record, name)) for name in ("there", "sent", "ruled"))
-    if doubts > MOST_DOUBTS:
+    if doubts > MAX_DOUBTS:
         raise TooManyDoubtsError
     return whatever(terms, record, ("there", "sent", "ruled"))
 

@@ -13,7 +13,7 @@ from bot.evidence.verifier.checking import Checked
 from bot.evidence.verifier.log import sha256
 
 AGREES, DIFFERS, CANNOT_TELL = 0, 2, 3
-MOST = 20
+MAX_PROBLEMS = 20
 
 
 def main(arguments: Sequence[str] | None = None, out: TextIO | None = None) -> int:
@@ -45,8 +45,8 @@ def verify(bundle: str, words: Sequence[str], against: str | None, files: Sequen
         return CANNOT_TELL
     lines = [*told(checked, noted, against), *(line for fits, line in papers if fits)]
     if wrong:
-        more = [f"And {len(wrong) - MOST} more."] if len(wrong) > MOST else []
-        lines = ["THIS RECORD DOES NOT AGREE.", *(f"- {one}" for one in wrong[:MOST]), *more]
+        more = [f"And {len(wrong) - MAX_PROBLEMS} more."] if len(wrong) > MAX_PROBLEMS else []
+        lines = ["THIS RECORD DOES NOT AGREE.", *(f"- {one}" for one in wrong[:MAX_PROBLEMS]), *more]
     out.write("\n".join([*lines, *unchecked(checked)]) + "\n")
     return DIFFERS if wrong else AGREES
 

@@ -14,7 +14,7 @@ from bot.services.read_models.letterheads import KeepLetterhead, LetterheadQuery
 from bot.text import plainly
 from bot.views.bodies import letterheads as views
 from bot.views.components import pages
-from bot.writers.letterhead import MOST, unfit
+from bot.writers.letterhead import MAX_BYTES, unfit
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -32,7 +32,7 @@ async def give(desk: HandlerContext, tap: Interaction) -> Answer:
             return _wrong(said.say("letterhead-missing"))
         name = str(file.get("name", ""))
         try:
-            data = await read_file(desk, file, MOST)
+            data = await read_file(desk, file, MAX_BYTES)
         except NotHandedOverError:
             return _wrong(said.say("file-not-read"))
         if problems := await asyncio.to_thread(unfit, data):

@@ -33,7 +33,7 @@ Answer = Mapping[str, Any] | str | None
 
 ANSWER_SECONDS = 2.5
 """From a tap to its answer, whatever Slack's own methods take meanwhile: after three Slack says that it failed."""
-MOST_FORMS = 1_000
+MAX_FORMS = 1_000
 """Open forms of which the latest choice is remembered."""
 _recorded: ContextVar[bool] = ContextVar("recorded", default=False)
 _stale: ContextVar[bool] = ContextVar("stale", default=False)
@@ -162,7 +162,7 @@ class HandlerContext:
         False: it is not shown, because of that or because the modal was closed.
         """
         ident, shown = str(tap.view["id"]), {**apart(view, tap.view, tap.marks), **_mark(tap)}
-        if len(self._chosen) >= MOST_FORMS:
+        if len(self._chosen) >= MAX_FORMS:
             self._chosen.clear()
         self._chosen[ident] = max(tap.act.action_ts, self._chosen.get(ident, ""))
         for known in (tap.view.get("hash"), None):

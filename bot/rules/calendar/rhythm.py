@@ -22,7 +22,7 @@ WEEK = timedelta(days=7)
 _FIFTH = 5
 
 _MONTHS = 12
-_MOST_WEEKS = 8
+_MAX_WEEKS = 8
 """How many weeks on a free and lawful day is looked for: past Christmas, Easter and a long notice."""
 
 
@@ -139,7 +139,7 @@ def _week(day: date) -> int:
 def _free(wanted: date, first: date, latest: date | None, taken: Collection[date], off: Container[date]) -> date:
     """The wanted day, or the nearest one a week or more away that is lawful, free and, if it can be, not too late."""
     start = wanted + max(0, -((wanted - first).days // 7)) * WEEK
-    weeks = sorted(range(-_MOST_WEEKS, _MOST_WEEKS + 1), key=lambda week: (abs(week), week < 0))
+    weeks = sorted(range(-_MAX_WEEKS, _MAX_WEEKS + 1), key=lambda week: (abs(week), week < 0))
     days = [day for day in (start + week * WEEK for week in weeks) if day >= first and day not in taken]
     free = [day for day in days if day not in off] or days
     return min(free, key=lambda day: latest is not None and day > latest)

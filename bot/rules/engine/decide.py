@@ -24,7 +24,7 @@ from bot.rules.schema.basics import Said
 from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
 
-MOST = 6
+MAX_MISSING_ANSWERS = 6
 """Missing answers of which every combination is tried; of more, as many ways as these have, of seats that differ."""
 _Doubted = str | Alternate | Proxy
 """Of whom an answer is missing: the holder of a seat, an alternate, or whoever chose how a proxy votes."""
@@ -77,7 +77,7 @@ def _whatever_is_answered(
     if not doubted:
         return _whatever_is_answered(terms, record, others, tries, certain)
     if question is _WAS_SENT and record.weighed is Weighed.APART:
-        here = "every" if len(doubted) <= MOST else "none"
+        here = "every" if len(doubted) <= MAX_MISSING_ANSWERS else "none"
     ends = (question.answered_no(record, some) for some in ((), doubted))
     ways = _ways(terms, record, question) if here == "every" else ends
     outcomes = [_whatever_is_answered(terms, one, others, tries, certain) for one in ways]
@@ -113,7 +113,7 @@ def _told(
 
 def _tries(terms: Terms, record: Record, certain: _Certain) -> _Tries:
     """How the missing answers are weighed. Of many, all ways end alike or nothing is claimed: as soon as two differ."""
-    if missing_answers(record) <= MOST:
+    if missing_answers(record) <= MAX_MISSING_ANSWERS:
         return "every"
     if record.weighed is not Weighed.ALL:
         return "none"
@@ -124,7 +124,7 @@ def _tries(terms: Terms, record: Record, certain: _Certain) -> _Tries:
     for tried, one in enumerate(chain([all_no], _every_way(terms, record, _QUESTIONS)), start=1):
         outcome = certain(one)
         ends.add((outcome.result, outcome.waiting_for))
-        if len(ends) > 1 or tried > 1 << MOST:
+        if len(ends) > 1 or tried > 1 << MAX_MISSING_ANSWERS:
             return "none"
     return "alike"
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from bot.rules.facts.sets import STANDING_IN, SUM, Sets, set_of
 
-_MOST_DIGITS = 4
+_MAX_DIGITS = 4
 
 
 class Op(StrEnum):
@@ -233,7 +233,7 @@ def written(top: int, bottom: int) -> str:
     """An exact number as people write it: "9", "8.25", or "11/3" where it has no end."""
     if top % bottom == 0:
         return str(top // bottom)
-    for digits in range(1, _MOST_DIGITS + 1):
+    for digits in range(1, _MAX_DIGITS + 1):
         scale = 10**digits
         if top * scale % bottom == 0:
             whole, rest = divmod(top * scale // bottom, scale)

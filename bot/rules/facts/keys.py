@@ -9,7 +9,7 @@ from typing import Any, get_args, get_origin
 from pydantic import BaseModel
 
 Form = type[BaseModel]
-MOST_PLACES = 3
+MAX_PLACES = 3
 
 
 def keys_of(form: Form) -> Mapping[str, Any]:
@@ -62,4 +62,4 @@ def places_of(form: Form) -> Mapping[str, tuple[str, ...]]:
                 if inner not in met:
                     met.add(inner)
                     waiting.append((f"{way}{key}.", inner))
-    return {key: tuple(ways) for key, ways in found.items() if len(ways) <= MOST_PLACES}
+    return {key: tuple(ways) for key, ways in found.items() if len(ways) <= MAX_PLACES}

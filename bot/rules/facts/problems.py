@@ -14,13 +14,13 @@ from bot.rules.facts.keys import keys_at, places_of
 
 Path = tuple[str | int, ...]
 
-MOST_PROBLEMS = 50
+MAX_PROBLEMS = 50
 """So many problems are told at once; whoever has more is told the rest when these are mended."""
 
-MOST_KEYS = 20
+MAX_KEYS = 20
 """More keys than these are not listed beside the one that was probably meant."""
 
-_LONGEST = 60
+_MAX_QUOTE_LENGTH = 60
 
 _OF_A_KEY = "[key]"
 """The last step of a path on which pydantic speaks of a key, and not of what stands there."""
@@ -77,7 +77,7 @@ class Problem:
 
 def _cut(word: str) -> str:
     """No more of a word than tells which one is meant."""
-    return word if len(word) <= _LONGEST else word[:_LONGEST] + "…"
+    return word if len(word) <= _MAX_QUOTE_LENGTH else word[:_MAX_QUOTE_LENGTH] + "…"
 
 
 def near(word: object, known: Iterable[str]) -> str:
@@ -90,12 +90,12 @@ def shown(value: object) -> str:
     """A value as a message quotes it: short, and only where it is a single word or number."""
     if isinstance(value, bool):
         return str(value).lower()
-    return str(value)[:_LONGEST] if isinstance(value, str | int) else ""
+    return str(value)[:_MAX_QUOTE_LENGTH] if isinstance(value, str | int) else ""
 
 
 def problems_of(error: ValidationError, form: type[BaseModel]) -> tuple[Problem, ...]:
     """Everything that pydantic found, in our words; `form`: what was to be filled in."""
-    found = error.errors(include_url=False)[:MOST_PROBLEMS]
+    found = error.errors(include_url=False)[:MAX_PROBLEMS]
     above = {tuple(one["loc"][:end]) for one in found for end in range(len(one["loc"]))}
     # A list of which every entry is wrong is not empty, though pydantic says so.
     return tuple(_problem(one, form) for one in found if one["type"] != "too_short" or tuple(one["loc"]) not in above)
@@ -109,7 +109,7 @@ def _stranger(path: Path, form: type[BaseModel]) -> Problem:
     told, meant, elsewhere = ", ".join(here), near(key, here), ", ".join(places_of(form).get(key, ()))
     if elsewhere and not meant:
         return Problem(path, f"cannot be used here, but as {elsewhere}; these can be: {told}")
-    if meant and len(here) > MOST_KEYS:
+    if meant and len(here) > MAX_KEYS:
         return Problem(path, f"cannot be used here (did you mean '{meant}'?)")
     if meant:
         return Problem(path, f"cannot be used here (did you mean '{meant}'?); these can be: {told}")

@@ -20,7 +20,7 @@ from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
 
 _CORNERS = 4
-MOST = 2000
+MAX_COMBINATIONS = 2000
 """How many ways are tried; where there are more, nothing is claimed."""
 
 Ways = Mapping[str, tuple[Choice | None, ...]]
@@ -73,7 +73,7 @@ def _by_numbers(terms: Terms, record: Record, ways: Ways) -> Tried:
     first = reckoning.result(corners[0])
     if any(reckoning.result(one) is not first for one in corners[1:]):
         return Tried(None, differs=True)
-    if prod(comb(n + len(one) - 1, n) for one, n in groups) > MOST:
+    if prod(comb(n + len(one) - 1, n) for one, n in groups) > MAX_COMBINATIONS:
         return Tried(None, differs=None)
     reached = {begin}
     for options, number in groups:
@@ -107,7 +107,7 @@ def _one_by_one(terms: Terms, record: Record, ways: Ways, corners: Sequence[Mapp
     if any(one is not first for one in others):
         return Tried(None, differs=True)
     groups = _alike(terms, record, ways)
-    if prod(comb(len(seats) + len(choices) - 1, len(seats)) for choices, seats in groups) > MOST:
+    if prod(comb(len(seats) + len(choices) - 1, len(seats)) for choices, seats in groups) > MAX_COMBINATIONS:
         return Tried(None, differs=None)
     if any(decide(terms, one).result is not first for one in _every(record, groups)):
         return Tried(None, differs=True)

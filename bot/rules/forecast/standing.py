@@ -13,7 +13,7 @@ from bot.rules.decision.franchise import Roll, roll, sets_of
 from bot.rules.decision.majority import majority
 from bot.rules.decision.people import recusals
 from bot.rules.decision.quorum import in_force, needs_of
-from bot.rules.engine.decide import MOST, decide, however_ruled, missing_answers
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide, however_ruled, missing_answers
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Record
@@ -212,7 +212,7 @@ def _can_change(terms: Terms, record: Record, sets: Sets) -> bool | None:
 
 def _nothing_more(terms: Terms, record: Record, until: datetime | None) -> bool:
     """Whether a decision carries if it is closed now, however unseen votes are cast and missing rulings go."""
-    return missing_answers(record) <= MOST and all(
+    return missing_answers(record) <= MAX_MISSING_ANSWERS and all(
         _carries(terms, replace(one, closes_at=until)) for one in however_ruled(terms, record)
     )
 

@@ -15,7 +15,7 @@ from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.seats import Seat
 
-MOST = 1200
+MAX_TRIALS = 1200
 """How many ways of voting are tried in full; of more, only the corners."""
 LARGE = 14
 """A body of more seats than this is tried in fewer orders, and only around the numbers on which its terms turn."""
@@ -112,10 +112,10 @@ class Trial:
     def movers(self) -> tuple[int, ...]:
         """The groups one of whose members is tried at each step: all, or of many a few, the presiding among them."""
         every = range(len(self.groups))
-        if len(every) <= _MOST_MOVERS:
+        if len(every) <= _MAX_MOVERS:
             return tuple(every)
         presiding = (i for i in every if set(self.groups[i]) & set(self.terms.may_preside))
-        spread = (i * (len(every) - 1) // (_MOST_MOVERS // 2) for i in range(_MOST_MOVERS // 2 + 1))
+        spread = (i * (len(every) - 1) // (_MAX_MOVERS // 2) for i in range(_MAX_MOVERS // 2 + 1))
         return tuple(sorted({*presiding, *spread}))
 
     def voting(self, group: int) -> bool:
@@ -126,7 +126,7 @@ class Trial:
         """Every way of voting where that is few enough, else the corners; the fewest people first."""
         choices = (2 if self.voting(i) else 1 for i in range(len(self.groups)))
         ways = prod(comb(len(seats) + free, free) for seats, free in zip(self.groups, choices, strict=True))
-        found = self._every() if ways <= MOST else self._corners()
+        found = self._every() if ways <= MAX_TRIALS else self._corners()
         return tuple(sorted(set(found), key=lambda state: (sum(map(sum, state)), state)))
 
     def _every(self) -> Iterator[State]:
@@ -148,7 +148,7 @@ class Trial:
 
 _OPENED = datetime(2001, 1, 1, tzinfo=UTC)
 """When a matter was opened on which silence is assent; any day would do."""
-_MOST_MOVERS = 12
+_MAX_MOVERS = 12
 _CHOICES = (Choice.FOR, Choice.AGAINST, Choice.ABSTAIN)
 
 

@@ -22,7 +22,7 @@ _SUM = re.compile(
 _WELSH = re.compile(rf"\bo {POUNDS}$")
 _UNCLEAR = re.compile(r"\bmil\b")
 _IN_POUNDS = re.compile(rf"^(?:£|gbp\b) ?|(?: o)? ?{POUNDS}$")
-_LONGEST, _TOO_MUCH = 24, 10**24
+_MAX_DIGITS, _TOO_MUCH = 24, 10**24
 """Figures of pounds; of a longer number only that it is too large is of any interest."""
 _END = " .,;:!?'\""
 
@@ -67,7 +67,7 @@ def _worth(said: str, *, welsh: bool) -> int | Unclear | None:
     if found is None or not (found["figure"] or found["part"]):
         return _in_words(said)
     many, figure = found["many"] or "", re.sub(r"^0+(?=\d)|[, ]", "", found["figure"] or "0")
-    if len(figure.partition(".")[0]) > _LONGEST:
+    if len(figure.partition(".")[0]) > _MAX_DIGITS:
         return _TOO_MUCH
     if (found["part"] and "." in figure) or (not many and len(figure.partition(".")[2]) > 2):  # noqa: PLR2004  pence
         return None

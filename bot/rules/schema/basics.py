@@ -13,7 +13,7 @@ from bot.rules.facts.sets import SUM
 LARGEST = 1_000_000_000
 ALL = "all"
 TABLE = "table"
-MOST_SEATS = 5000
+MAX_SEATS = 5000
 """The most members of one body."""
 ID = r"[a-z0-9]+(?:[-_][a-z0-9]+)*"
 SHARE = re.compile(r"all|([1-9]\d{0,3})/([1-9]\d{0,3})")
@@ -22,7 +22,7 @@ Id = Annotated[str, Field(pattern=f"^{ID}$", max_length=60)]
 Words = Annotated[str, Field(min_length=1, max_length=1000)]
 Small = Annotated[int, Field(ge=0, le=1000)]
 Positive = Annotated[int, Field(ge=1, le=1000)]
-Heads = Annotated[int, Field(ge=0, le=MOST_SEATS)]
+Heads = Annotated[int, Field(ge=0, le=MAX_SEATS)]
 """So many members, or votes of members."""
 Weight = Annotated[int, Field(ge=0, le=LARGEST)]
 Weekday = Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"]

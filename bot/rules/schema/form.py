@@ -8,7 +8,7 @@ from pydantic import Field, field_validator
 
 from bot.rules.facts.record import Channel
 from bot.rules.schema.after_slots import AbsenceForm, FailureForm, RatificationForm, SignatureForm, TieForm
-from bot.rules.schema.basics import MOST_SEATS, Id, Said, Slot, Words
+from bot.rules.schema.basics import MAX_SEATS, Id, Said, Slot, Words
 from bot.rules.schema.blank_slots import BlankForm, Reading
 from bot.rules.schema.duty_slots import BodyLadderForm, DutyForm
 from bot.rules.schema.guidance_slots import GuidanceForm
@@ -53,7 +53,7 @@ class TermsForm(Slot):
     readings: tuple[Reading, ...] = ()
     blanks: tuple[BlankForm, ...] = ()
     organisations: tuple[OrganisationForm, ...] = ()
-    seats: Annotated[tuple[SeatForm, ...], Field(min_length=1, max_length=MOST_SEATS)]
+    seats: Annotated[tuple[SeatForm, ...], Field(min_length=1, max_length=MAX_SEATS)]
     more_members: MoreMembersForm | None = None
     attendees: tuple[AttendeeForm, ...] = ()
     offices: tuple[OfficeForm, ...] = ()

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from bot.rules.facts.record import Channel
 from bot.rules.schema.basics import (
-    MOST_SEATS,
+    MAX_SEATS,
     Actor,
     Id,
     IdOrBlank,
@@ -56,7 +56,7 @@ class SeatForm(Slot):
     id: Id
     title: Words
     each: EachForm | None = None
-    number: Annotated[int, Field(ge=1, le=MOST_SEATS)] | None = None
+    number: Annotated[int, Field(ge=1, le=MAX_SEATS)] | None = None
     organisations: tuple[IdOrBlank, ...] = ()
     votes: VotesOrBlank = True
     classes: tuple[Id, ...] = ("core",)

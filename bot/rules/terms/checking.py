@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 from pydantic import BaseModel
 
 from bot.rules.facts.comparing import Op
-from bot.rules.facts.problems import MOST_PROBLEMS, Path, Problem, near
+from bot.rules.facts.problems import MAX_PROBLEMS, Path, Problem, near
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.usual_days import read_usual
 from bot.rules.schema.after_slots import RatificationForm
@@ -35,7 +35,7 @@ def problems_in(form: TermsForm, data: Mapping[str, Any]) -> tuple[Problem, ...]
     found = chain(
         *places, *named, _readings(form, data), _slots(form), duty_problems(form), putting_problems(form), rules
     )
-    return tuple(islice(found, MOST_PROBLEMS))
+    return tuple(islice(found, MAX_PROBLEMS))
 
 
 def rules_of(form: TermsForm) -> Iterator[tuple[Path, RuleForm]]:

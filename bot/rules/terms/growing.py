@@ -9,13 +9,13 @@ from unicodedata import normalize
 from zlib import crc32
 
 from bot.rules.facts.problems import Path, Problem
-from bot.rules.schema.basics import MOST_SEATS
+from bot.rules.schema.basics import MAX_SEATS
 from bot.rules.schema.form import TermsForm
 from bot.rules.schema.slots import OrganisationForm, SeatForm
 from bot.rules.terms.checking_rules import unknown
 from bot.rules.terms.titles import each, in_all_languages
 
-_LONGEST = 60
+_MAX_ID_LENGTH = 60
 _BETWEEN = re.compile(r"[\n;]")
 MEMBER = "member"
 """How the ids of members begin whom the model does not have."""
@@ -57,8 +57,8 @@ def name_problems(whole: TermsForm, fill: Mapping[str, object]) -> Iterator[Prob
         for name, ident in zip(names, ids, strict=True):
             if often[ident] > 1:
                 yield Problem(("fill", blank), "is here twice", name)
-    if len(whole.seats) > MOST_SEATS:
-        yield Problem(("seats",), f"has more than {MOST_SEATS} members", str(len(whole.seats)))
+    if len(whole.seats) > MAX_SEATS:
+        yield Problem(("seats",), f"has more than {MAX_SEATS} members", str(len(whole.seats)))
 
 
 def _several(form: TermsForm, seat: SeatForm, fill: Mapping[str, object]) -> tuple[SeatForm, ...]:
@@ -115,7 +115,11 @@ def _id(base: str, name: str) -> str:
     plain = normalize("NFKD", name).encode("ascii", "ignore").decode().lower()
     words = re.findall(r"[a-z0-9]+", plain) or [name.encode().hex()]
     whole = "-".join([*([base] if base else []), *words])
-    return whole if len(whole) <= _LONGEST else f"{whole[: _LONGEST - 9].rstrip('-')}-{crc32(whole.encode()):08x}"
+    return (
+        whole
+        if len(whole) <= _MAX_ID_LENGTH
+        else f"{whole[: _MAX_ID_LENGTH - 9].rstrip('-')}-{crc32(whole.encode()):08x}"
+    )
 
 
 def growth_problems(form: TermsForm) -> Iterator[Problem]:

@@ -13,7 +13,7 @@ from bot.rules.parsing.mutations import named_in
 KINDS = ("financial", "professional", "personal", "indirect")
 NOTHING = "nothing"
 _LEGAL_FORMS = frozenset({"ltd", "limited", "plc", "llp", "cic", "inc", "cyf", "cyfyngedig", "ccc"})
-_LEAST = 3
+_MIN_NAME_LENGTH = 3
 """Letters of a name; a shorter one would be found everywhere."""
 _POSSESSIVE = re.compile(r"['\u2019]s\b")
 _APART = re.compile(r"[;\n/|]")
@@ -62,7 +62,7 @@ def concerns(organisation: str, said: Iterable[str], organisations: Mapping[str,
         name for one in _several(organisation) for written in _both(one) for name in _names(written, organisations)
     }
     texts = [_plain(text) for words in said for text in _both(words)]
-    return any(named_in(name, text) for name in names - _NOBODY if len(name) >= _LEAST for text in texts)
+    return any(named_in(name, text) for name in names - _NOBODY if len(name) >= _MIN_NAME_LENGTH for text in texts)
 
 
 def _several(organisation: str) -> set[str]:

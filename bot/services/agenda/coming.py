@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 LOOKED_THROUGH = 100
-MOST_MINUTES = 12
+MAX_MINUTES = 12
 """Of so many meetings the minutes can wait on one agenda."""
 
 
@@ -85,7 +85,7 @@ def _unapproved(tx: Transaction, house: MeetingFacts) -> list[Meeting]:
         ),
     )
     found = [one for one in waiting if one is not None and one.held_at < house.meeting.held_at]
-    return sorted(found, key=lambda one: one.held_at)[-MOST_MINUTES:]
+    return sorted(found, key=lambda one: one.held_at)[-MAX_MINUTES:]
 
 
 def waiting_from_before(tx: Transaction, body: Body) -> tuple[Meeting, ...]:

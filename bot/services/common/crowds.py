@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-MOST_TOLD = 300
+MAX_TOLD = 300
 """The most people who are each sent the same message."""
 
 
 def is_crowd(people: Collection[object]) -> bool:
     """Whether these are so many that the channel is told, and not each of them."""
-    return len(people) > MOST_TOLD
+    return len(people) > MAX_TOLD
 
 
 def told_alone(people: tuple[str, ...]) -> tuple[str, ...]:

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
 SENSELESS_MINUTES = 15
 """A reminder that comes later than this before the close helps nobody."""
-LEAST_TOLERANCE = timedelta(minutes=30)
+MIN_TOLERANCE = timedelta(minutes=30)
 OPENED = "opened"
 """The slot of what is asked at the opening."""
 
@@ -124,7 +124,7 @@ def due_slot(terms: Terms, decision: Decision, now: datetime) -> str | None:
         return None
     for slot, at in reversed(reminder_times(terms, decision)):
         if at <= now:
-            on_time = now <= at + max(LEAST_TOLERANCE, (closes - at) * 3 // 4)
+            on_time = now <= at + max(MIN_TOLERANCE, (closes - at) * 3 // 4)
             return slot if on_time and at > (decision.votes_from or decision.opened_at) else None
     return None
 

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 SENDABLE = frozenset({Asks.APPROVE, Asks.NOTE, Asks.NOTHING})
-MOST = 20
+MAX_DECISIONS = 20
 OWN_LIMIT = 600
 
 
@@ -117,7 +117,7 @@ def sending(tx: Transaction, query: SendingQuery) -> SendingBrief | None:
     owed = _owed(tx, body, now)
     last = next(iter(reversed(reports(tx, body.id))), None)
     since = began(tx, body.id, kind_of(query.duty, Asks.NOTE), now)
-    closed = register_lines(tx, (body,), DecisionState.CLOSED, MOST)
+    closed = register_lines(tx, (body,), DecisionState.CLOSED, MAX_DECISIONS)
     return SendingBrief(
         body=body,
         to=above(tx, body),

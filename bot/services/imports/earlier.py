@@ -7,7 +7,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.imports.days import read_day
-from bot.imports.earlier import DAYS, MOST_LINES, NEEDED, SUMS, Part
+from bot.imports.earlier import DAYS, MAX_LINES, NEEDED, SUMS, Part
 from bot.imports.headings import folded
 from bot.imports.people import is_nobody
 from bot.rules.facts.findings import Finding
@@ -31,7 +31,7 @@ KIND_WORDS = {
 }
 """What people call each kind of interest."""
 _KINDS = {word: kind for kind, words in KIND_WORDS.items() for word in words}
-_LONGEST = {
+_MAX_LENGTHS = {
     (Part.ACTIONS, "title"): REASON_LIMIT,
     (Part.INTERESTS, "title"): REASON_LIMIT,
     (Part.MINUTES, "link"): PLACE_LIMIT,
@@ -70,7 +70,7 @@ class EarlierReader:
             for one in columns:
                 self._doubt(0, one, sheet, code="earlier-column-missing", column=one)
         for sheet in lines.long:
-            self._doubt(0, "", sheet, code="earlier-sheet-long", most=MOST_LINES)
+            self._doubt(0, "", sheet, code="earlier-sheet-long", most=MAX_LINES)
         if not lines.known:
             self._doubt(0, "", "", code="earlier-no-sheet")
         return [self._entry(line) for line in lines.lines]
@@ -107,7 +107,7 @@ class EarlierReader:
 
     def _words(self, line: Line, name: str, cell: str) -> str:
         said = clean_text(cell)
-        limit = _LONGEST.get((line.part, name), TITLE_LIMIT)
+        limit = _MAX_LENGTHS.get((line.part, name), TITLE_LIMIT)
         wrong = check_words(said, name="title", limit=limit, required=False)
         if wrong is not None:
             self._keep(line, name, wrong)

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from storage.facts import Person
 
 
-MOST_SUGGESTED = 100
+MAX_SUGGESTED = 100
 
 
 def read_roster(
@@ -67,7 +67,7 @@ class _Reader:
     @property
     def suggests(self) -> bool:
         """Whether a doubt says what was perhaps meant: with very many, the list itself is to be mended."""
-        return len(self.roster.questions) < MOST_SUGGESTED
+        return len(self.roster.questions) < MAX_SUGGESTED
 
     def read(self, row: Row, columns: Columns) -> None:
         called, name = row[columns.place], columns.name(row)

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 MATTERS_LIMIT = 1500
-MOST_MATTERS = 20
+MAX_MATTERS = 20
 LENGTHS = (30, 45, 60, 75, 90, 105, 120, 150, 180, 210, 240, 300, 360, 420, 480)
 """For how many minutes a meeting may be called."""
 
@@ -153,8 +153,8 @@ def may_call(tx: Transaction, body: Body, terms: Terms, kind: str, matters: str)
 def _not_an_agenda(matters: str) -> Finding | None:
     """Why matters do not become items of the agenda, each as it was written and none left out; None where they do."""
     lines = matters_of(matters)
-    if len(lines) > MOST_MATTERS:
-        return Finding(code="matters-too-many", met=False, facts={"most": MOST_MATTERS}, reading="entry")
+    if len(lines) > MAX_MATTERS:
+        return Finding(code="matters-too-many", met=False, facts={"most": MAX_MATTERS}, reading="entry")
     for line in lines:
         wrong = check_words(line, name="matter", limit=TITLE_LIMIT)
         if wrong is not None and "over" in wrong.facts:

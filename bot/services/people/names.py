@@ -16,7 +16,7 @@ TITLES = frozenset(
         *("lady", "rev", "revd", "canon", "cyng", "cynghorydd", "athro", "parch", "parchedig"),
     }
 )
-MOST_NEAR = 3
+MAX_NEAR = 3
 
 
 def plain_name(name: str) -> str:
@@ -33,6 +33,6 @@ def near_names(name: str, known: Iterable[str]) -> tuple[str, ...]:
     """Those of the known names that were perhaps meant: spelt nearly so, or with the same surname."""
     by_plain = {plain_name(one): one for one in known}
     typed = plain_name(name)
-    alike = difflib.get_close_matches(typed, by_plain, n=MOST_NEAR, cutoff=0.75)
+    alike = difflib.get_close_matches(typed, by_plain, n=MAX_NEAR, cutoff=0.75)
     family = [one for one in by_plain if typed and one.rpartition(" ")[2] == typed.rpartition(" ")[2]]
-    return tuple(by_plain[one] for one in dict.fromkeys((*alike, *family)))[:MOST_NEAR]
+    return tuple(by_plain[one] for one in dict.fromkeys((*alike, *family)))[:MAX_NEAR]

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from storage.facts import Body
     from storage.transaction import Transaction
 
-NAME_MOST = 100
+MAX_NAME_LENGTH = 100
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,7 +98,7 @@ def keep_letterhead(tx: Transaction, command: KeepLetterhead) -> LetterheadKept 
     if not command.data:
         tx.log(body.id, f"{source}:letterhead:ended", {"letterhead": before.id if before else None})
         return LetterheadKept(body=body.id)
-    name = clean_text(command.name)[:NAME_MOST]
+    name = clean_text(command.name)[:MAX_NAME_LENGTH]
     made = Letterhead(
         team=tx.team, id=tx.new_id(), body=body.id, name=name, data=command.data, given_by=person, given_at=tx.now()
     )

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import without_lapsed
 from bot.rules.decision.stages import objections
-from bot.rules.engine.decide import MOST, decide
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Choice, Proxy, Record, Weighed
 from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import decides_alone, doubled_seats, sitting_in
@@ -170,7 +170,7 @@ def _on_whose_word(facts: DecisionFacts, terms: Terms) -> DecisionFacts:
 
 def _as_weighed(facts: DecisionFacts, terms: Terms) -> DecisionFacts:
     """The facts with how many missing answers were weighed together when the decision closed."""
-    if len(facts.sendings) + len(facts.conflicts) <= MOST:
+    if len(facts.sendings) + len(facts.conflicts) <= MAX_MISSING_ANSWERS:
         return facts
     return next((one for one in (replace(facts, weighed=how) for how in Weighed) if _was_announced(one, terms)), facts)
 

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from storage.facts import Decision, Ratification, Signature
     from storage.transaction import Transaction
 
-MOST = 100_000
+MAX_DECISIONS = 100_000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,7 +70,7 @@ class DecisionLine:
 
 def decision_lines(tx: Transaction, asked: Asked) -> tuple[DecisionLine, ...]:
     """The body's decisions of these days, the newest first."""
-    known = tx.decisions(body=asked.body.id, limit=MOST)
+    known = tx.decisions(body=asked.body.id, limit=MAX_DECISIONS)
     found = [one for one in known if asked.holds(one.closed_at or one.opened_at)]
     read_decisions(tx, found)
     lines = [_line(tx, one, asked) for one in found]

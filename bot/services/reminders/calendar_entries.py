@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 BACK, AHEAD = timedelta(days=31), timedelta(days=366)
 """How far a calendar reaches: so that what has just been can be looked up, and the next year planned."""
-MOST_DECISIONS = 200
+MAX_DECISIONS = 200
 OF_THE_BODY = frozenset({DUTY_DONE, "action", "call-meeting"})
 """What settles the duties that a body's own calendar shows; all others are between a person and Quorate."""
 FOR_ALL = frozenset({"agenda-items", "papers", "minutes"})
@@ -142,7 +142,7 @@ def _meeting(tx: Transaction, body: Body, meeting: Meeting) -> Iterator[Entry]:
 def _deadlines(tx: Transaction, body: Body, reader: str) -> Iterator[Entry]:
     since = tx.now() - BACK
     everything = sees_of(tx, Shown.DECISION, body.id, reader)
-    for decision in tx.decisions(body=body.id, limit=MOST_DECISIONS):
+    for decision in tx.decisions(body=body.id, limit=MAX_DECISIONS):
         if decision.closes_at is None or decision.closes_at <= since:
             continue
         if everything or any(one.person == reader for one in tx.nominations(decision=decision.id)):

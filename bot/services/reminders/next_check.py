@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
-A_DAY = timedelta(hours=24)
+MAX_CHECK_INTERVAL = timedelta(hours=24)
 """However little seems to come, no body is left alone for longer."""
 AGAIN = timedelta(minutes=1)
 """After something went wrong, or while a message that is to be drawn anew is just being sent."""
@@ -146,7 +146,7 @@ def look_again(tx: Transaction, command: LookAt) -> bool:
 
 def _coming(tx: Transaction, body: Body, opened: tuple[Decision, ...], now: datetime) -> Iterator[datetime | None]:
     """Moments at which time alone may bring a body something; some may lie behind, and some there may not be."""
-    yield now + A_DAY
+    yield now + MAX_CHECK_INTERVAL
     for decision in opened:
         yield from _of_decision(tx, decision)
     yield from (step.at for decision in tx.unsettled(body.id) for step in steps_of(tx, decision))

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from storage.facts import Body
     from storage.transaction import Transaction
 
-MOST_NAMED = 15
+MAX_NAMED = 15
 """Of how many people a message says the names; the others are counted."""
 
 
@@ -117,8 +117,8 @@ def told_of(tx: Transaction, body: Body, petition: Petition, **more: object) -> 
         "title": petition.title,
         "text": "" if petition.form is None else petition.form["text"],
         "by": petition.asked_by,
-        "people": people[:MOST_NAMED],
-        "more": len(people[MOST_NAMED:]),
+        "people": people[:MAX_NAMED],
+        "more": len(people[MAX_NAMED:]),
         "enough": petition.enough_at is not None,
         "over": petition.answered_at is not None,
         "zone": terms.time_zone,

@@ -12,9 +12,9 @@ from bot.slack_simulator.errors import Json, SlackError
 from bot.slack_simulator.stage import Stage
 from bot.slack_simulator.workspace.state import Channel, Message
 
-TEXT_MOST = 40_000
-UPDATE_MOST = 4_000
-METADATA_MOST = 16_000
+MAX_TEXT_LENGTH = 40_000
+MAX_UPDATE_LENGTH = 4_000
+MAX_METADATA_LENGTH = 16_000
 
 
 def compose(text: str | None, blocks: Any, *, most: int, fresh: int) -> tuple[str, list[Json]]:
@@ -38,7 +38,7 @@ def metadata_of(value: Any) -> Json | None:
     shape = isinstance(value, dict) and set(value) == {"event_type", "event_payload"}
     if not shape or not isinstance(value["event_type"], str) or not isinstance(value["event_payload"], dict):
         raise SlackError("invalid_metadata_format")
-    if len(json.dumps(value)) > METADATA_MOST:
+    if len(json.dumps(value)) > MAX_METADATA_LENGTH:
         raise SlackError("metadata_too_large")
     kept: Json = value
     return kept
@@ -83,7 +83,7 @@ def _target(call: Call) -> Channel:
 def post_message(call: Call) -> Json:
     world = call.stage.world
     channel = _target(call)
-    text, blocks = compose(call["text"], call["blocks"], most=TEXT_MOST, fresh=world.fresh())
+    text, blocks = compose(call["text"], call["blocks"], most=MAX_TEXT_LENGTH, fresh=world.fresh())
     metadata = metadata_of(call["metadata"])
     thread = call["thread_ts"]
     if thread is not None and thread not in channel.messages:
@@ -116,7 +116,7 @@ def update(call: Call) -> Json:
     world = call.stage.world
     channel = call.channel()
     message = _own(call, channel, "cant_update_message")
-    text, blocks = compose(call["text"], call["blocks"], most=UPDATE_MOST, fresh=world.fresh())
+    text, blocks = compose(call["text"], call["blocks"], most=MAX_UPDATE_LENGTH, fresh=world.fresh())
     new: Json = {"text": text, "blocks": blocks if call["blocks"] is not None or call["text"] else message.blocks}
     if call["metadata"] is not None:
         new["metadata"] = metadata_of(call["metadata"])
@@ -151,7 +151,7 @@ def post_ephemeral(call: Call) -> Json:
     person = call.person(call["user"])
     if person.id not in channel.members:
         raise SlackError("user_not_in_channel")
-    text, blocks = compose(call["text"], call["blocks"], most=TEXT_MOST, fresh=world.fresh())
+    text, blocks = compose(call["text"], call["blocks"], most=MAX_TEXT_LENGTH, fresh=world.fresh())
     message = world.whisper(channel, person.id, text, blocks=blocks, thread_ts=call["thread_ts"])
     _note(call, channel, message)
     return {"message_ts": message.ts}

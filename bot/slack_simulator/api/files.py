@@ -7,7 +7,7 @@ from bot.slack_simulator.errors import Json, SlackError
 from bot.slack_simulator.workspace.files import SharedFile
 
 SCOPE = "files:write"
-COMMENT_MOST = 4_000
+MAX_COMMENT_LENGTH = 4_000
 
 
 @method(
@@ -43,7 +43,7 @@ def share(call: Call) -> Json:
             raise SlackError("channel_not_found")
         if call.bot not in channel.members:
             raise SlackError("not_in_channel")
-        text = (call["initial_comment"] or "")[:COMMENT_MOST]
+        text = (call["initial_comment"] or "")[:MAX_COMMENT_LENGTH]
         shown = [one.as_json(stage.url) for one in files]
         message = world.post(channel, call.bot, text, files=shown, thread_ts=call["thread_ts"])
         user = channel.with_user

@@ -5,7 +5,7 @@ from __future__ import annotations
 from aiohttp import web
 
 from bot.slack_simulator.api.arguments import declare, read_body, sort_out
-from bot.slack_simulator.api.chat import TEXT_MOST, compose, metadata_of
+from bot.slack_simulator.api.chat import MAX_TEXT_LENGTH, compose, metadata_of
 from bot.slack_simulator.api.front_desk import connection_of, through_weather
 from bot.slack_simulator.blocks.mrkdwn import broadcasts
 from bot.slack_simulator.errors import Json
@@ -52,7 +52,7 @@ def answer(stage: Stage, reply: Reply, sent: Json) -> tuple[Channel, Message | N
         if original is not None:
             world.delete(channel, original)
         return channel, original
-    text, blocks = compose(sent.get("text"), sent.get("blocks"), most=TEXT_MOST, fresh=world.fresh())
+    text, blocks = compose(sent.get("text"), sent.get("blocks"), most=MAX_TEXT_LENGTH, fresh=world.fresh())
     if sent.get("replace_original") and original is not None:
         world.edit(channel, original, text=text, blocks=blocks)
         return channel, original

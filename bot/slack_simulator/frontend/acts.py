@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.slack_simulator.api.chat import TEXT_MOST, compose
+from bot.slack_simulator.api.chat import MAX_TEXT_LENGTH, compose
 from bot.slack_simulator.blocks.elements import elements_of
 from bot.slack_simulator.deliveries import Answer, Deliveries
 from bot.slack_simulator.errors import DeskError, Json, SlackError
@@ -59,7 +59,7 @@ class Acts:
             raise DeskError("is_archived", f"#{place.name} is archived.")
         if not text.strip():
             raise DeskError("no_text", "There is nothing to send.")
-        if len(text) > TEXT_MOST:
+        if len(text) > MAX_TEXT_LENGTH:
             raise DeskError("msg_too_long", "That message is too long.")
         if thread_ts is not None and thread_ts not in place.messages:
             raise DeskError("thread_not_found", "That thread is gone.")
@@ -90,7 +90,7 @@ class Acts:
         if not given.get("text") and not given.get("blocks"):
             return
         try:
-            text, blocks = compose(given.get("text"), given.get("blocks"), most=TEXT_MOST, fresh=world.fresh())
+            text, blocks = compose(given.get("text"), given.get("blocks"), most=MAX_TEXT_LENGTH, fresh=world.fresh())
         except SlackError as why:
             self.stage.ledger.refuse("ack:slash_commands", why.code, why.extra or None)
             raise DeskError("dispatch_failed", f"The app's answer could not be shown ({why.code}).") from why

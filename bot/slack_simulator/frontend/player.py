@@ -14,8 +14,8 @@ from bot.slack_simulator.frontend.clock import Clock
 STEPS = {"hour": timedelta(hours=1), "day": timedelta(days=1)}
 DAY_BEGINS = timedelta(hours=9)
 """A step of a day ends at this hour, so that every day is looked at while people are awake."""
-MOST_DAYS = 1500
-MOST_ROUNDS = 20
+MAX_DAYS = 1500
+MAX_ROUNDS = 20
 SOONEST = timedelta(seconds=1)
 TAKEN_SECONDS = 5.0
 
@@ -60,8 +60,8 @@ class Player:
             return self._tell()
         if self.running:
             raise DeskError("already_playing", "The clock is running already.")
-        if not isinstance(days, int) or isinstance(days, bool) or not 0 < days <= MOST_DAYS:
-            raise DeskError("invalid_days", f"A run has from 1 to {MOST_DAYS} days.")
+        if not isinstance(days, int) or isinstance(days, bool) or not 0 < days <= MAX_DAYS:
+            raise DeskError("invalid_days", f"A run has from 1 to {MAX_DAYS} days.")
         if step not in STEPS:
             raise DeskError("invalid_step", f"A step is one of: {', '.join(STEPS)}.")
         face = await self.clock.read()
@@ -124,7 +124,7 @@ class Player:
         """
         stay: Json = {"seconds": 0, "settle": True}
         order: Json = {"to": to.isoformat(), "settle": True} if to else stay
-        for _ in range(MOST_ROUNDS):
+        for _ in range(MAX_ROUNDS):
             try:
                 face = await self.clock.move(order, tell=False)
             except DeskError as why:

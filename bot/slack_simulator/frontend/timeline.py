@@ -17,7 +17,7 @@ METHODS = {
     "chat.delete": "removal",
 }
 """What one reads in a conversation; windows and Home pages are not messages."""
-WORDS_MOST = 240
+MAX_TEXT_LENGTH = 240
 KIND = "kind"
 """The one entry of a message's metadata that is known here by its name; it may be missing."""
 
@@ -75,4 +75,4 @@ def _there(stage: Stage, entry: Entry) -> bool:
 def _first(text: str | None) -> str:
     """The first words of a message, its lines set apart."""
     words = " · ".join(" ".join(line.split()) for line in (text or "").splitlines() if line.strip())
-    return words if len(words) <= WORDS_MOST else f"{words[:WORDS_MOST].rpartition(' ')[0]} …"
+    return words if len(words) <= MAX_TEXT_LENGTH else f"{words[:MAX_TEXT_LENGTH].rpartition(' ')[0]} …"

@@ -49,7 +49,7 @@ USUAL: Mapping[str, str] = {
     "conflicts": "away",
 }
 """What is meant where nothing is answered; names are in the catalogue."""
-MOST_MEMBERS, LONGEST, MOST_SUM = 200, 100, 60
+MAX_MEMBERS, MAX_NAME_LENGTH, MAX_SUM_LENGTH = 200, 100, 60
 
 _MANY = re.compile(r"(?P<title>.*?)\s+[x×*]\s*(?P<many>\d{1,3})", re.IGNORECASE)
 _VOTELESS = re.compile(
@@ -154,12 +154,12 @@ def as_meant(name: str, typed: str, labels: Mapping[str, str]) -> str:
 
 def unclear(name: str, answer: str) -> Finding | None:
     """Why an answer is none of those that a question has; None where it is one."""
-    if name in {"name", SUM} and len(answer) > (LONGEST if name == "name" else MOST_SUM):
-        return _at("asked-answer-too-long", most=LONGEST if name == "name" else MOST_SUM)
+    if name in {"name", SUM} and len(answer) > (MAX_NAME_LENGTH if name == "name" else MAX_SUM_LENGTH):
+        return _at("asked-answer-too-long", most=MAX_NAME_LENGTH if name == "name" else MAX_SUM_LENGTH)
     if name not in CHOICES or answer in CHOICES[name]:
         return None
     number = _NUMBER.fullmatch(answer) is not None and int(answer) <= NUMBERS.get(name, -1)
-    return None if number else _at("asked-answer-unreadable", answer=answer[:LONGEST], answers=CHOICES[name])
+    return None if number else _at("asked-answer-unreadable", answer=answer[:MAX_NAME_LENGTH], answers=CHOICES[name])
 
 
 def _at(code: str, **facts: Fact) -> Finding:
@@ -174,7 +174,7 @@ def _members(text: str) -> Iterator[Member]:
         several = _MANY.fullmatch(title)
         many = int(several["many"]) if several else 1
         title = " ".join((several["title"] if several else title).split())
-        posts += [(title, votes)] * min(many, MOST_MEMBERS + 1) if title else []
+        posts += [(title, votes)] * min(many, MAX_MEMBERS + 1) if title else []
     titles = [title for title, _ in posts]
     taken: set[str] = set()
     for at, (title, votes) in enumerate(posts):
@@ -199,10 +199,10 @@ def named(title: str, taken: Collection[str] = ()) -> str:
 def _wrong_members(members: tuple[Member, ...], voting: int) -> Finding | None:
     if voting < 2:  # noqa: PLR2004  with one there is nothing to vote on
         return _at("asked-members-missing")
-    if len(members) > MOST_MEMBERS:
-        return _at("asked-members-too-long", most=MOST_MEMBERS)
-    long = next((one.title for one in members if len(one.title) > LONGEST), None)
-    return None if long is None else _at("asked-answer-too-long", most=LONGEST)
+    if len(members) > MAX_MEMBERS:
+        return _at("asked-members-too-long", most=MAX_MEMBERS)
+    long = next((one.title for one in members if len(one.title) > MAX_NAME_LENGTH), None)
+    return None if long is None else _at("asked-answer-too-long", most=MAX_NAME_LENGTH)
 
 
 def _presiding(said: str, members: tuple[Member, ...], voting: list[Member]) -> tuple[Member, Member | None] | Finding:
@@ -213,7 +213,9 @@ def _presiding(said: str, members: tuple[Member, ...], voting: list[Member]) -> 
     names = [" ".join(one.split()) for one in re.split(r"[,\n]", said) if one.strip()]
     for name in names:
         if name.casefold() not in known:
-            return _at("asked-chair-unknown", name=name[:LONGEST], near=known.get(near(name, known), members[0]).title)
+            return _at(
+                "asked-chair-unknown", name=name[:MAX_NAME_LENGTH], near=known.get(near(name, known), members[0]).title
+            )
     if len(names) != len({*map(str.casefold, names)}) or not 1 <= len(names) <= 2:  # noqa: PLR2004  a chair and one who stands in
         return _at("asked-chair-unreadable")
     chair, *others = (known[name.casefold()] for name in names)

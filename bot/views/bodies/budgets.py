@@ -19,14 +19,14 @@ if TYPE_CHECKING:
     from bot.services.record.budgets import BudgetBrief
 
 NAME, SOURCE, AMOUNT = 150, 150, 30
-MOST, MOST_USED = 6, 10
+MAX_BODIES, MAX_USED = 6, 10
 
 
 def budgets(briefs: Sequence[BudgetsBrief], words: Words) -> Message:
     """Each body with its budgets, the newest decisions on each, and buttons for those in charge."""
     lines: list[str] = []
     blocks: list[Block] = []
-    for at, brief in enumerate(briefs[:MOST]):
+    for at, brief in enumerate(briefs[:MAX_BODIES]):
         title = words.say("budgets-title", body=own(brief.body.name, 100))
         blocks.append(header(title))
         lines.append(title)
@@ -78,7 +78,7 @@ def _changes(one: BudgetBrief, words: Words) -> list[str]:
 
 def _used(one: BudgetBrief, words: Words) -> list[str]:
     """The newest decisions first; that there are more is said."""
-    newest = one.used[::-1][:MOST_USED]
+    newest = one.used[::-1][:MAX_USED]
     said = [
         words.say("budget-used", ref=used.ref, title=own(used.title, NAME), amount=words.money(used.amount_pence or 0))
         for used in newest

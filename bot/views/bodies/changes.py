@@ -33,8 +33,8 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
 Data = Mapping[str, object]
-MOST = 60
-MOST_VOTES = 5
+MAX_ENTRIES = 60
+MAX_VOTES = 5
 
 
 def activation_request(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
@@ -96,7 +96,7 @@ def _lists(data: Data, words: Words) -> list[tuple[str, list[str]]]:
         *(("activation-blanks", blanks), ("activation-seats", seats), ("activation-officers", officers)),
         ("review-days", days),
     )
-    return [(words.say(key), entries[:MOST]) for key, entries in found if entries]
+    return [(words.say(key), entries[:MAX_ENTRIES]) for key, entries in found if entries]
 
 
 def _pairs(data: Data, name: str) -> list[tuple[object, object]]:
@@ -135,7 +135,7 @@ def appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message
         lines.append(words.say("told-appointed-until", day=_day(data, "until", words)))
     zone, votes = text_of(data, "zone") or HOME_ZONE, _pairs(data, "votes")
     if votes:
-        open_now = (_open_vote(str(title), str(closes), zone, words) for title, closes in votes[:MOST_VOTES])
+        open_now = (_open_vote(str(title), str(closes), zone, words) for title, closes in votes[:MAX_VOTES])
         lines.append(words.say("told-appointed-votes", votes="; ".join(open_now)))
     if meeting := text_of(data, "meeting"):
         lines.append(words.say("told-appointed-meeting", moment=words.moment(datetime.fromisoformat(meeting), zone)))

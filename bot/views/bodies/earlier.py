@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from bot.services.imports.taking_in import EarlierTaken
     from bot.text import Words
 
-NAME, MOST = 100, 10
+NAME, MAX_PROBLEMS = 100, 10
 
 
 def asking(brief: MembersBrief, words: Words, *, reads_files: bool = True) -> Block:
@@ -43,7 +43,7 @@ def taken(result: EarlierTaken, words: Words) -> str:
     return words.say("pair", first=said, second=words.say("earlier-unknown", names=names))
 
 
-def doubts(errors: Mapping[str, Finding], words: Words, most: int = MOST) -> list[str]:
+def doubts(errors: Mapping[str, Finding], words: Words, most: int = MAX_PROBLEMS) -> list[str]:
     """What is not clear, at its sheet and row; of many the first, and how many more there are."""
     found = doubts_in_order(errors)
     said = [_doubt(sheet, row, errors[name], words) for sheet, row, name in found[:most]]

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.drafts import DraftBrief
     from bot.views.components.blocks import Block
 
-MOST = 90
+MAX_HOLDERS = 90
 """Holders that one form shows; the day of the others comes by the roster, or is the one given for all."""
 
 
@@ -27,7 +27,7 @@ def first_days(brief: DraftBrief, words: Words) -> Block:
     hint = words.say("setup-since-all.hint")
     everybody = Field(name=f"since.{ALL}", label=words.say("setup-since-all"), hint=hint, optional=True)
     asked = [form.day(everybody, entered=str(since.get(ALL, "")))]
-    for post in list(posts(brief.draft, brief.terms))[:MOST] if brief.terms else ():
+    for post in list(posts(brief.draft, brief.terms))[:MAX_HOLDERS] if brief.terms else ():
         name, label = brief.names.get(post.person, ""), place_of(post, words)
         label = words.say("colon", label=label, said=own(name, 60)) if name else label
         field = Field(name=f"since.{post.name}", label=label, optional=True)

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from bot.services.imports.rosters import Doubt, Entry, Roster
 
 ROWS_OF_A_SECTION = 5
-MOST_LEFT_OUT = 10
+MAX_LEFT_OUT = 10
 _DEPUTIES = frozenset({"deputy", "deputies", "alternate", "alternates", "substitute", "dirprwy", "dirprwyon"})
 
 
@@ -96,7 +96,7 @@ def _table(rows: list[tuple[str, str]]) -> list[Block]:
 
 def _not_used(roster: Roster, words: Words) -> Iterator[str]:
     if roster.left_out:
-        rows = [own(said, 60) for _, said in roster.left_out[:MOST_LEFT_OUT]]
+        rows = [own(said, 60) for _, said in roster.left_out[:MAX_LEFT_OUT]]
         yield words.say("setup-list-left-out", rows="; ".join(rows))
     if roster.unused:
         yield words.say("setup-list-unused", names=words.listing(own(name, 40) for name in roster.unused))

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from bot.text import Words
     from storage.facts import Body
 
-NAME, MOST = 100, 20
+NAME, MAX_BODIES = 100, 20
 
 
 def page(bodies: Sequence[Body], words: Words, *, first: str = "") -> Block:
@@ -24,7 +24,7 @@ def page(bodies: Sequence[Body], words: Words, *, first: str = "") -> Block:
         blocks.append(rich(paragraph(words.say("publish-nobody"))))
     else:
         blocks.append(rich(paragraph(words.say("publish-what"))))
-    for body in bodies[:MOST]:
+    for body in bodies[:MAX_BODIES]:
         name, key = own(body.name, NAME), "on" if body.public else "off"
         said = rich(paragraph(words.say(f"publish-{key}", body=name)))
         blocks += [divider(), said, actions(f"publish-{body.id}", _switch(body, words))]

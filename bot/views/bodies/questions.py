@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.terms.asked.questions import CHOICES, LONGEST, MOST_SUM, NUMBERS, QUESTIONS, SAME, SUM, USUAL
+from bot.terms.asked.questions import CHOICES, MAX_NAME_LENGTH, MAX_SUM_LENGTH, NUMBERS, QUESTIONS, SAME, SUM, USUAL
 from bot.views.bodies.setup import PART, asking
 from bot.views.components import form
 from bot.views.components.form import question
@@ -33,7 +33,7 @@ def _question(name: str, brief: DraftBrief, words: Words) -> Block:
         return form.chosen(field, _choices(name, words), entered=USUAL[name])
     usual = words.say(f"asked-{name}.usual") if words.has(f"asked-{name}.usual") else ""
     entered = brief.draft.name or usual if name == "name" else usual
-    most = {"name": LONGEST, SUM: MOST_SUM}.get(name, PART)
+    most = {"name": MAX_NAME_LENGTH, SUM: MAX_SUM_LENGTH}.get(name, PART)
     return form.typed(field, entered=entered, lines=name == "members", most=most)
 
 

@@ -12,18 +12,20 @@ from bot.views.components.message_data import text_of
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
-MOST, LONGEST = 40, 400
+MAX_CHANGES, MAX_TEXT_LENGTH = 40, 400
 
 
 def change_lines(changes: object, words: Words) -> list[str]:
     """A line for each change, after its clause."""
     found = changes if isinstance(changes, Sequence) and not isinstance(changes, str) else ()
     said = []
-    for kind, clause, what in found[:MOST]:
-        part = words.say(f"terms-part-{what}", **body_words(None)) if kind == "part" else own(str(what), LONGEST)
+    for kind, clause, what in found[:MAX_CHANGES]:
+        part = (
+            words.say(f"terms-part-{what}", **body_words(None)) if kind == "part" else own(str(what), MAX_TEXT_LENGTH)
+        )
         line = words.say(f"change-{kind}", what=part)
         said.append(words.say("change-of-clause", clause=str(clause), said=line) if clause else line)
-    more = len(found) - MOST
+    more = len(found) - MAX_CHANGES
     return [*said, *([words.say("change-more", count=more)] if more > 0 else [])]
 
 

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.drafts import DraftBrief
 
-MOST_REMARKS = 5
+MAX_REMARKS = 5
 _DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
 LOOKING = "looking"
 """Marks the review of a draft whose terms are still being looked through: its button looks again and sends nothing."""
@@ -49,7 +49,7 @@ def review(brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, 
     about = [*_body(brief, words), *([words.say("review-public")] if public else [])]
     blocks += _section("review-body", about, words)
     warnings = [_remark(one, brief.terms, words) for one in remarks if one.grade is Grade.WARNING]
-    blocks += _section("review-warnings", warnings[:MOST_REMARKS], words)
+    blocks += _section("review-warnings", warnings[:MAX_REMARKS], words)
     blocks += _section("review-changes", change_lines(brief.changes, words), words)
     blocks += _section("review-blanks", _blanks(brief, words), words)
     if brief.draft.body is None:

@@ -26,7 +26,7 @@ STEPS = ("terms", "blanks", "people", "officers", "days", "review")
 CHANGING = ("terms", "blanks", "review")
 """The steps of a change of terms: those who sit there are appointed, not set up."""
 OWN_PARTS, PART = 10, 3000
-MOST_PLACES = 70
+MAX_PLACES = 70
 """Seats and places that one form shows; the rest of a larger body come by the roster."""
 NO_ORGANISATION = "none"
 NAME, KEY, VALUE, AGREED = 100, 20, 300, 300
@@ -146,7 +146,7 @@ def people(brief: DraftBrief, words: Words, *, reads_files: bool = True) -> Bloc
     seats = [(f"seats.{one.id}", words.called(one.title), draft.seats.get(one.id)) for one in found.seats]
     places = [(f"attendees.{one.id}", words.called(one.title), draft.attendees.get(one.id)) for one in found.attendees]
     for key, group in (("setup-seats", seats), ("setup-attendees", places)):
-        room = MOST_PLACES - len(asked)
+        room = MAX_PLACES - len(asked)
         if group and room > 0:
             asked.append(header(words.say(key)))
             asked += [

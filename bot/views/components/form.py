@@ -19,7 +19,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.shortened import in_pieces
 
-MOST_TYPED = 3000
+MAX_TYPED = 3000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,7 +80,7 @@ def sheet(
     return modal(callback_id, title, blocks, submit=submit, close=words.say("close-form"), about=about)
 
 
-def typed(field: Field, *, entered: str = "", lines: bool = False, most: int = MOST_TYPED, least: int = 0) -> Block:
+def typed(field: Field, *, entered: str = "", lines: bool = False, most: int = MAX_TYPED, least: int = 0) -> Block:
     """Something to type; what was entered before stands there again."""
     element: Block = {"type": "plain_text_input", "action_id": _action(field), "multiline": lines, "max_length": most}
     if least:

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from storage.facts import Conflict, ItemConflict, Nomination
 
 NATURE = 500
-MOST = 10
+MAX_DECLARATIONS = 10
 """Declarations of one person on single matters that the register shows."""
 
 
@@ -64,8 +64,8 @@ def after_close(one: ConflictBrief | Conflict | ItemConflict, closed: datetime |
 
 def on_matters(found: Sequence[DeclaredOn], terms: Terms, words: Words) -> list[str]:
     """For the register: what somebody declared on single decisions and agenda items, word for word, with the ruling."""
-    said = [_on_matter(one, terms, words) for one in found[:MOST]]
-    return [*said, words.say("interests-cut")] if len(found) > MOST else said
+    said = [_on_matter(one, terms, words) for one in found[:MAX_DECLARATIONS]]
+    return [*said, words.say("interests-cut")] if len(found) > MAX_DECLARATIONS else said
 
 
 def _on_matter(one: DeclaredOn, terms: Terms, words: Words) -> str:

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Statement, Step
 
-LONGEST, SHORT = 1000, 200
+MAX_TEXT_LENGTH, SHORT = 1000, 200
 IN_THE_WAY = ("concern", "block")
 IN_VAIN = frozenset({Result.NO_CONSENSUS, Result.LOST, Result.TIED, Result.INQUORATE})
 """Results of which it is said that the matter can be opened again."""
@@ -101,7 +101,7 @@ def all_said(brief: DecisionBrief, words: Words) -> list[str]:
     return [said(one, brief, words) for one in brief.statements]
 
 
-def said(one: Statement, brief: DecisionBrief, words: Words, most: int = LONGEST) -> str:
+def said(one: Statement, brief: DecisionBrief, words: Words, most: int = MAX_TEXT_LENGTH) -> str:
     """One statement, by whoever sits in its seat and in the member's own words."""
     facts = {"seat": speaker(one, brief, words), "words": own(one.words, most)}
     if one.kind == "position":
@@ -147,7 +147,7 @@ def _step(step: Step, brief: DecisionBrief, words: Words) -> str:
     if step.kind == "casting":
         return words.say("card-casting", choice=words.say(f"choice-{step.choice}"), **facts)
     if step.words:
-        return words.say("card-confirmed-noting", noted=own(step.words, LONGEST), **facts)
+        return words.say("card-confirmed-noting", noted=own(step.words, MAX_TEXT_LENGTH), **facts)
     return words.say("card-confirmed", **facts)
 
 

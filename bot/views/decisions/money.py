@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from bot.views.components.blocks import Block
     from storage.facts import MoneyWord
 
-LONGEST = 500
+MAX_REASON_LENGTH = 500
 MONEY = "money"
 """The field's name; what is chosen there is `none` or `some`."""
 _SENT = ("type", "callback_id", "title", "submit", "close", "private_metadata", "external_id")
@@ -42,7 +42,7 @@ def money_said(brief: DecisionBrief, words: Words) -> str:
     if step is None:
         return all_said(_said(brief), brief.terms, brief.opened_as or brief.decision_class, words)
     who = who_with_seat(brief, person(step.person), step.seat, words)
-    said = words.say("money-said", who=who, reason=own(step.words, LONGEST), **classes(brief, words))
+    said = words.say("money-said", who=who, reason=own(step.words, MAX_REASON_LENGTH), **classes(brief, words))
     return f"{said} {how_much(brief, words)}"
 
 
@@ -54,7 +54,7 @@ def all_said(said: Sequence[MoneyWord], terms: Terms, opened_as: str, words: Wor
         key = _as_planned(_telling(said, step), terms, opened_as)
         told = words.say(key, who=who, decision=words.say("money-this"))
         if step.words:
-            found.append(words.say("money-quoted", said=told, reason=own(step.words, LONGEST)))
+            found.append(words.say("money-quoted", said=told, reason=own(step.words, MAX_REASON_LENGTH)))
         else:
             found.append(words.say("full-stop", sentence=told.rstrip(":")))
     return " ".join(found)

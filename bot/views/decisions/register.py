@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from bot.services.record.budgets import BudgetBrief
     from storage.facts.earlier import EarlierDecision
 
-MOST, MOST_BEFORE = 20, 10
+MAX_DECISIONS, MAX_BEFORE = 20, 10
 
 
 def register(
@@ -47,13 +47,13 @@ def register(
     if not lines and not earlier:
         nothing = words.say("register-none-found" if sought else "register-empty")
         return message([title, nothing], [header(title), rich(bullets([nothing]))])
-    shown = list(lines[:MOST])
+    shown = list(lines[:MAX_DECISIONS])
     blocks = [header(title)]
     for at, line in enumerate(shown):
         blocks += [rich(bullets([entry(line, words)])), explain(line, words, f"explain.{at}")]
     said = [entry(line, words) for line in shown]
-    if len(lines) > MOST:
-        said.append(words.say("register-more", count=len(lines) - MOST))
+    if len(lines) > MAX_DECISIONS:
+        said.append(words.say("register-more", count=len(lines) - MAX_DECISIONS))
         blocks.append(rich(bullets([said[-1]])))
     if earlier:
         before = _before(earlier, words)
@@ -72,11 +72,11 @@ def register(
 def _before(earlier: Sequence[EarlierDecision], words: Words) -> list[str]:
     """The newest, as they were written down."""
     said = []
-    for one in earlier[:MOST_BEFORE]:
+    for one in earlier[:MAX_BEFORE]:
         facts = {"title": own(f"{one.ref} {one.title}".strip(), 150), "day": words.day(one.decided_on)}
         result = own(one.result, 100)
         said.append(words.say("register-before-line" if result else "register-before-plain", result=result, **facts))
-    more = len(earlier) - MOST_BEFORE
+    more = len(earlier) - MAX_BEFORE
     return [*said, words.say("register-before-more", count=more)] if more > 0 else said
 
 

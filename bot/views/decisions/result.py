@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding, Outcome
     from bot.services.read_models.decision import DecisionBrief, SeatBrief
 
-TEXT, LONGEST_TITLE = 2900, 90
+TEXT, MAX_TITLE_LENGTH = 2900, 90
 CHOICES = ("for", "against", "abstain")
 SAYS_SO = frozenset({"inquorate", "no-vote-for", "ratification", "signature-declined", "veto", "channel-not-allowed"})
 """Findings whose own sentence says that it failed: "not met" before them would say it twice."""
@@ -68,7 +68,7 @@ def first_line(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
     """Carried: Wound-care clinic, £12,500."""
     alone = brief.terms.channels[brief.channel].alone and outcome.result is Result.CARRIED and not in_dispute(brief)
     short = words.say("result-alone") if alone else short_ending(brief, outcome, words)
-    facts = {"result": short, "title": own(brief.title, LONGEST_TITLE)}
+    facts = {"result": short, "title": own(brief.title, MAX_TITLE_LENGTH)}
     if not brief.amount_pence:
         return words.say("colon", label=facts["result"], said=facts["title"])
     return words.say("result-heading", amount=words.money(brief.amount_pence), **facts)

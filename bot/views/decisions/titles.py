@@ -14,8 +14,8 @@ if TYPE_CHECKING:
 TITLE = 110
 """Of a title that stands in a heading: a longer one gives way, and never the sum after it."""
 NAME = 80
-MOST, FIRST = 12, 10
-MOST_LINES = 60
+MAX_NAMES, FIRST = 12, 10
+MAX_LINES = 60
 
 
 def in_short(brief: DecisionBrief, words: Words) -> str:
@@ -36,7 +36,7 @@ def heading(brief: DecisionBrief, words: Words) -> str:
 
 def some(names: Sequence[str], words: Words) -> str:
     """Several by name; of a great many the first, and how many more there are."""
-    if len(names) <= MOST:
+    if len(names) <= MAX_NAMES:
         return words.listing(names)
     first = ", ".join(map(words.called, names[:FIRST]))
     return words.say("names-and-more", names=first, count=len(names) - FIRST)
@@ -44,9 +44,9 @@ def some(names: Sequence[str], words: Words) -> str:
 
 def listed(lines: Sequence[str], words: Words) -> Sequence[str]:
     """Lines of a list that must fit on a page; of a great many the first, and how many more there are."""
-    if len(lines) <= MOST_LINES:
+    if len(lines) <= MAX_LINES:
         return lines
-    return [*lines[:MOST_LINES], words.say("lines-and-more", count=len(lines) - MOST_LINES)]
+    return [*lines[:MAX_LINES], words.say("lines-and-more", count=len(lines) - MAX_LINES)]
 
 
 def by_names(brief: DecisionBrief, people: Iterable[str], words: Words, *, of_choices: bool = False) -> str:

@@ -30,16 +30,16 @@ if TYPE_CHECKING:
     from bot.services.reminders.calendars import CalendarBrief
     from storage.facts import Body
 
-MOST = 25
+MAX_ENTRIES = 25
 """The entries that are listed; the others stand in the calendar programme."""
-MOST_BODIES = 4
+MAX_BODIES = 4
 ALL = "all"
 """The value of a button that is about all of one's bodies."""
 
 
 def calendar(brief: CalendarBrief, words: Words, *, site: str, first: str = "") -> Message:
     """What comes next, and the address. `site`: where Quorate is reached, if it is; `first`: what was just done."""
-    shown = brief.entries[:MOST]
+    shown = brief.entries[:MAX_ENTRIES]
     title = words.say("calendar-title") if brief.here is None else own(brief.here.name, 100)
     lines = [first, *(_line(entry, brief, words) for entry in shown)]
     blocks = [*([rich(paragraph(first))] if first else []), header(title)]
@@ -118,7 +118,7 @@ def addresses(brief: CalendarBrief, words: Words, site: str) -> list[Block]:
 
 
 def _offered(brief: CalendarBrief, words: Words) -> list[tuple[str, str]]:
-    bodies: Sequence[Body] = (brief.here,) if brief.here is not None else brief.bodies[:MOST_BODIES]
+    bodies: Sequence[Body] = (brief.here,) if brief.here is not None else brief.bodies[:MAX_BODIES]
     return [(ALL, words.say("feed-mine")), *((body.id, own(body.name, 40)) for body in bodies)]
 
 

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
     from bot.services.reminders.digests import DigestBrief, DigestLine, SettledLine
 
-NAME, MOST = 150, 20
+NAME, MAX_LINES = 150, 20
 
 
 def digest(brief: DigestBrief, words: Words) -> Message | None:
@@ -25,7 +25,7 @@ def digest(brief: DigestBrief, words: Words) -> Message | None:
     Nothing where nothing is owed, and nothing was told that could have ended.
     """
     told = _alike(sorted(brief.lines, key=lambda line: _pressing(line, brief.day)))
-    shown = told[:MOST]
+    shown = told[:MAX_LINES]
     if not shown and not brief.settled:
         return None
     mine = [one for one in shown if one[0].yours]
@@ -39,11 +39,11 @@ def digest(brief: DigestBrief, words: Words) -> Message | None:
             blocks.append(rich(paragraph(lines[-1], bold=True)))
         lines += said
         blocks += _listed([line for line, _ in part], said, name, words)
-    if gone := [_ended(line, words) for line in brief.settled[: MOST - len(shown)]]:
+    if gone := [_ended(line, words) for line in brief.settled[: MAX_LINES - len(shown)]]:
         lines += [words.say("digest-settled"), *gone]
         blocks += [rich(paragraph(words.say("digest-settled"), bold=True)), rich(bullets(gone))]
-    if len(told) > MOST:
-        lines.append(words.say("digest-more", count=len(told) - MOST))
+    if len(told) > MAX_LINES:
+        lines.append(words.say("digest-more", count=len(told) - MAX_LINES))
         blocks.append(rich(paragraph(lines[-1])))
     blocks.append(actions("digest", button("home.duties", words.say("button-home-duties"), "digest")))
     return Message(top_text(lines), blocks)

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from bot.services.duties.lists import DutyLine
     from bot.services.read_models.decision import RegisterLine
 
-MOST, DUE, NATURE = 12, 6, 500
+MAX_REQUESTS, DUE, NATURE = 12, 6, 500
 RECENT = 3
 ENDED = frozenset(
     {"sign", "settle-signature", "casting", "confirm", "ratify", "ratify-later", "rule-after-close", "were-you-there"}
@@ -62,12 +62,12 @@ def _waits(brief: HomeBrief, words: Words) -> list[Block]:
     blocks: list[Block] = []
     if asked or not due:
         blocks.append(header(words.say("home-waits")))
-        blocks += _listed("wait", asked[:MOST], words, several=several) or [
+        blocks += _listed("wait", asked[:MAX_REQUESTS], words, several=several) or [
             rich(paragraph(words.say("home-waits-none")))
         ]
     if due:
         blocks += [header(words.say("home-duties")), *_listed("due", due[:DUE], words, several=several)]
-    if more := len(asked[MOST:]) + len(due[DUE:]):
+    if more := len(asked[MAX_REQUESTS:]) + len(due[DUE:]):
         blocks.append(rich(paragraph(words.say("digest-more", count=more))))
     return blocks
 
@@ -116,6 +116,6 @@ def _section(key: str, lines: tuple[RegisterLine, ...], words: Words) -> list[Bl
     if not lines:
         return []
     blocks: list[Block] = [header(words.say(key))]
-    for at, line in enumerate(lines[:MOST]):
+    for at, line in enumerate(lines[:MAX_REQUESTS]):
         blocks += [rich(bullets([entry(line, words)])), explain(line, words, f"{key}.{at}")]
     return blocks

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
     from bot.services.duties.home import HomeBrief, HomePlace, Instructed
 
-MOST = 6
+MAX_BODIES = 6
 """Bodies that the page tells of."""
 PAGES = ("duties", "meetings", "calendar", "acting", "votes", "interests", "members", "decisions", "help")
 """What can be read from the page, in the order of the buttons."""
@@ -25,7 +25,7 @@ def places(found: Sequence[HomePlace], words: Words) -> list[Block]:
     """A line for each body; nothing for somebody who belongs to none."""
     if not found:
         return []
-    lines = bullets([" ".join(_said(place, words)) for place in found[:MOST]])
+    lines = bullets([" ".join(_said(place, words)) for place in found[:MAX_BODIES]])
     return [header(words.say("home-you")), rich(lines)]
 
 

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 WORDS = 900
-MOST = 10
+MAX_LATE_ITEMS = 10
 """Late items in one message."""
 
 
@@ -114,13 +114,15 @@ def _asked_since(brief: MeetingBrief, first: str, words: Words) -> Message:
     waiting = [one for one in came if one.item.state == "proposed"]
     if not waiting:
         states = [item_now(one.item, brief, words) for one in came]
-        return note([f"{item_title(one, words)}. {now}" for one, now in zip(came[:MOST], states, strict=False)])
-    said = [_came(one, brief, words) for one in waiting[:MOST]]
+        return note(
+            [f"{item_title(one, words)}. {now}" for one, now in zip(came[:MAX_LATE_ITEMS], states, strict=False)]
+        )
+    said = [_came(one, brief, words) for one in waiting[:MAX_LATE_ITEMS]]
     blocks = []
     for one, line in zip(waiting, said, strict=False):
         leave_out = button("agenda.leave-out", words.say("button-leave-out"), one.item.id)
         blocks += [rich(paragraph(line)), actions(f"agenda-{one.item.id}", leave_out)]
-    rest = [rich(paragraph(words.say("cut-agenda")))] if len(waiting) > MOST else []
+    rest = [rich(paragraph(words.say("cut-agenda")))] if len(waiting) > MAX_LATE_ITEMS else []
     agree = button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id)
     show = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
     return Message(top_text(said), [*blocks, *rest, actions("agenda", agree, show)])

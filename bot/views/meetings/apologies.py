@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from storage.facts.around_meetings import ViewShared
 
 Data = Mapping[str, object]
-VIEW, MOST_VIEWS = 1500, 10
+VIEW, MAX_VIEWS = 1500, 10
 AHEAD = ("proposed", "accepted")
 
 
@@ -133,7 +133,7 @@ def view_given(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
 
 def views_on(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:
     """What absent members want to be said on the item that is being taken, and on all of them."""
-    shared = [view for view in brief.around.views if view.item in ("", one.item.id)][-MOST_VIEWS:]
+    shared = [view for view in brief.around.views if view.item in ("", one.item.id)][-MAX_VIEWS:]
     blocks = []
     for view in shared:
         lead = words.say("view-line", **_facts(view, brief, words))

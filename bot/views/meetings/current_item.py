@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
 
-MOST = 5
+MAX_LATE_ITEMS = 5
 
 
 def current_item(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:
@@ -75,7 +75,7 @@ def waiting(brief: MeetingBrief, words: Words) -> list[Block]:
     if not late:
         return []
     seats = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits]
-    facts = {"items": words.listing([item_title(one, words) for one in late[:MOST]]), "count": len(late)}
+    facts = {"items": words.listing([item_title(one, words) for one in late[:MAX_LATE_ITEMS]]), "count": len(late)}
     said = words.say("late-waiting", people=words.listing(seats), **facts) if seats else words.say("late-now", **facts)
     blocks = [rich(paragraph(said))]
     reader = brief.reader

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
-TAKEN, MOST = ("proposed", "accepted"), 20
+TAKEN, MAX_ITEMS = ("proposed", "accepted"), 20
 
 
 def declare_asked(brief: MeetingBrief, _data: Data, words: Words) -> Message:
@@ -27,7 +27,7 @@ def declare_asked(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     if not brief.around.mine:
         return note([asked, words.say("declare-answered")], actions("declare", declare_on_item(brief, words), show))
     matters = [item_title(one, words) for one in brief.items if one.item.kind == "matter" and one.item.state in TAKEN]
-    on_it = [words.say("declare-agenda", items=words.listing(matters[:MOST]))] if matters else []
+    on_it = [words.say("declare-agenda", items=words.listing(matters[:MAX_ITEMS]))] if matters else []
     row = actions("declare", nothing_to_declare(brief, words), declare_on_item(brief, words), show)
     return note([asked, *on_it], row)
 

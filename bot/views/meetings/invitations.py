@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 AHEAD = ("proposed", "accepted")
-MOST_INVITED = 20
+MAX_INVITED = 20
 WHOLE, NAME = "whole", 90
 """Stands for the whole meeting where an item is chosen."""
 
@@ -75,7 +75,7 @@ def _invited_now(brief: MeetingBrief, words: Words) -> list[Block]:
     """Who is invited for an item still to be taken, each with the button that takes it back."""
     titles = {one.item.id: item_title(one, words) for one in brief.items if one.item.state.value in AHEAD}
     blocks: list[Block] = []
-    for at, one in enumerate([one for one in brief.around.invitations if one.item in titles][:MOST_INVITED]):
+    for at, one in enumerate([one for one in brief.around.invitations if one.item in titles][:MAX_INVITED]):
         said = words.say("invited-line", who=person(one.person), item=titles[one.item])
         taken = button("meeting.take-back", words.say("button-take-back-invitation"), one.id)
         blocks += [rich(paragraph(said)), actions(f"invited.{at}", taken)]

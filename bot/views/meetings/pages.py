@@ -49,7 +49,7 @@ from bot.views.meetings.who_is_there import presence, quorum_line
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
 
-MOST_MEETINGS = 8
+MAX_MEETINGS = 8
 
 
 def run(brief: MeetingBrief, words: Words, said: str = "") -> Block:
@@ -204,7 +204,7 @@ def meetings(briefs: tuple[MeetingBrief, ...], words: Words, calls: str = "", *,
     if not briefs:
         said.append(words.say("meetings-none"))
         blocks.append(rich(paragraph(said[0])))
-    for at, brief in enumerate(briefs[:MOST_MEETINGS]):
+    for at, brief in enumerate(briefs[:MAX_MEETINGS]):
         facts = {"body": own(brief.body.name, 100), "kind": kind_of(brief, words), "moment": when(brief, words)}
         line = words.say("meetings-line", state=state_of(brief, words), **facts)
         said.append(line)
@@ -232,7 +232,7 @@ def meant(briefs: tuple[MeetingBrief, ...], action: str, words: Words) -> Messag
     """Several meetings could be meant: a button for each, which does what was typed."""
     rows = [
         actions(f"meant.{at}", button(action, heading(brief, words), brief.meeting.id))
-        for at, brief in enumerate(briefs[:MOST_MEETINGS])
+        for at, brief in enumerate(briefs[:MAX_MEETINGS])
     ]
     return note([words.say("which-meeting")], *rows)
 

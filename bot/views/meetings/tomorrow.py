@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
 
 Data = Mapping[str, object]
-AHEAD, ALWAYS_THERE, MOST = ("proposed", "accepted"), ("declarations", "minutes"), 10
+AHEAD, ALWAYS_THERE, MAX_ITEMS = ("proposed", "accepted"), ("declarations", "minutes"), 10
 """Items that stand on every agenda are not what it is about."""
 
 
@@ -47,11 +47,11 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
         return message([lead, said], [*blocks, rich(paragraph(said)), actions("meeting", *row)])
     items = [item_title(one, words) for one in brief.items if _is_matter(one.item.kind.value, one.item.state.value)]
     if items:
-        blocks.append(rich(paragraph(words.say("tomorrow-agenda"), bold=True), bullets(items[:MOST])))
+        blocks.append(rich(paragraph(words.say("tomorrow-agenda"), bold=True), bullets(items[:MAX_ITEMS])))
     if said:
         blocks.append(rich(paragraph(said)))
     blocks += asked_to_declare(brief, words)
-    return message([lead, *place, *items[:MOST]], [*blocks, actions("meeting", *row)])
+    return message([lead, *place, *items[:MAX_ITEMS]], [*blocks, actions("meeting", *row)])
 
 
 def _is_matter(kind: str, state: str) -> bool:

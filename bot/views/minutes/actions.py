@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from storage.facts import ActionPoint
 
 Data = Mapping[str, object]
-ACTION, MOST_ACTIONS = 500, 20
+ACTION, MAX_ACTIONS = 500, 20
 
 
 def point(action: ActionPoint, words: Words) -> str:
@@ -65,14 +65,14 @@ def action_list(lines: tuple[ActionLine, ...], words: Words) -> Message:
         return note([words.say("actions-none")])
     blocks: list[Block] = [header(words.say("actions-label"))]
     said: list[str] = []
-    for at, line in enumerate(lines[:MOST_ACTIONS]):
+    for at, line in enumerate(lines[:MAX_ACTIONS]):
         told = point(line.action, words)
         told = words.say("pair", first=words.say("action-late"), second=told) if line.late else told
         said.append(told)
         blocks.append(rich(paragraph(told)))
         if line.mine:
             blocks.append(actions(f"action.{at}", button("action.done", words.say("button-done"), line.action.id)))
-    if len(lines) > MOST_ACTIONS:
-        said.append(words.say("actions-more", count=len(lines) - MOST_ACTIONS))
+    if len(lines) > MAX_ACTIONS:
+        said.append(words.say("actions-more", count=len(lines) - MAX_ACTIONS))
         blocks.append(rich(paragraph(said[-1])))
     return Message(top_text(said), fitted(blocks, BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, words.say("cut-agenda")))

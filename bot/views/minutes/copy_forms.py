@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 WAYS = ("email", "post", "hand")
-PIECE, MOST_PIECES, NAME = 2900, 12, 100
+PIECE, MAX_PIECES, NAME = 2900, 12, 100
 
 
 def copying(about: NamedMeeting, words: Words, *, mails: bool = False) -> Block:
@@ -42,8 +42,8 @@ def copying(about: NamedMeeting, words: Words, *, mails: bool = False) -> Block:
     ways = [(SEND, words.say("copy-way-send"), ""), *ways] if mails else ways
     blocks.append(form.picked(Field(name="way", label=words.say(f"copy-way{by_mail}")), ways, entered=ways[0][0]))
     blocks.append(rich(paragraph(words.say("copy-text"), bold=True)))
-    blocks += [_preformatted(piece) for piece in cut[:MOST_PIECES]]
-    if len(cut) > MOST_PIECES:
+    blocks += [_preformatted(piece) for piece in cut[:MAX_PIECES]]
+    if len(cut) > MAX_PIECES:
         blocks.append(context(words.say("cut-agenda")))
     name = "copy-by-mail" if mails else "copy-minutes"
     return form.sheet("minutes.copy", name, blocks, words, about=brief.meeting.id)

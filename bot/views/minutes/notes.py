@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
-NOTE, MOST, TITLE = 1500, 90, 100
+NOTE, MAX_ITEMS, TITLE = 1500, 90, 100
 
 
 def notes(brief: MeetingBrief, words: Words) -> Block:
@@ -40,8 +40,8 @@ def notes(brief: MeetingBrief, words: Words) -> Block:
 
 def note_fields(brief: MeetingBrief, words: Words) -> list[Block]:
     """A field for the note under each agenda item; where the body reads both languages, one for each of them."""
-    items = [one for one in brief.items if one.item.state != "proposed"][:MOST]
-    twice = MOST - len(items) if brief.body.language == BOTH else 0
+    items = [one for one in brief.items if one.item.state != "proposed"][:MAX_ITEMS]
+    twice = MAX_ITEMS - len(items) if brief.body.language == BOTH else 0
     fields = []
     for at, one in enumerate(items):
         title = item_title(one, words)

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.asking import Offer
     from bot.text import Words
 
-NAME, MOST = 30, 100
+NAME, MAX_OPTIONS = 30, 100
 OF_DAYS = frozenset({*OF_REGISTERS, Document.LOG})
 """What tells of a time that can be chosen."""
 
@@ -42,7 +42,7 @@ def asking(
     `entered`: what was filled in so far.
     """
     typed, several = entered or {}, len({one.body.id for one in offers}) > 1
-    values = {value_of(one): one for one in offers[:MOST]}
+    values = {value_of(one): one for one in offers[:MAX_OPTIONS]}
     wanted = typed.get("what") or next(
         (one for one in values if f"{one} ".startswith(f"{wanted} ")), next(iter(values))
     )

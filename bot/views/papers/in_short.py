@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from bot.text import Words
     from storage.facts import Decision
 
-TITLE, MOST = 80, 4
+TITLE, MAX_TITLES = 80, 4
 ORDER = ("carried", "waiting", "ratified", "lost", "refused", "undecided", "deferred")
 PUT_OFF = frozenset({Result.DEFERRED, Result.REFERRED, Result.NO_CONSENSUS})
 UNDECIDED = frozenset({Result.INQUORATE, Result.UNDETERMINED, Result.DISPUTED})
@@ -48,7 +48,9 @@ def in_short(brief: MeetingBrief, words: Words) -> list[Part]:
 def _some(titles: list[str], words: Words) -> str:
     """The first few; how many more there are."""
     kept = (
-        titles if len(titles) <= MOST else [*titles[: MOST - 1], words.say("paper-more", count=len(titles) - MOST + 1)]
+        titles
+        if len(titles) <= MAX_TITLES
+        else [*titles[: MAX_TITLES - 1], words.say("paper-more", count=len(titles) - MAX_TITLES + 1)]
     )
     return "; ".join(kept)
 

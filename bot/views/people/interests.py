@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 KINDS = ("financial", "professional", "personal", "indirect")
 NOTHING = "nothing"
 NATURE, ORGANISATION, NAME = 500, 150, 100
-MOST, ROOM = 80, 60_000
+MAX_PEOPLE, ROOM = 80, 60_000
 """People, and characters about them, that one page shows."""
 
 
@@ -89,7 +89,7 @@ def register(brief: InterestsBrief, words: Words) -> Block:
         *(block for one in brief.outstanding for block in _silent(one, words)),
         divider(),
         header(words.say("interests-everybody")),
-        *fitted([_person(one, brief, words) for one in brief.people], MOST, ROOM, words.say("interests-cut")),
+        *fitted([_person(one, brief, words) for one in brief.people], MAX_PEOPLE, ROOM, words.say("interests-cut")),
         as_a_file("interests", brief.body.id, words),
         *(_other(at, body, words) for at, body in enumerate(brief.others)),
     ]

@@ -27,7 +27,7 @@ WHICH = {
     "record.erase": "title-erase",
 }
 """The title of the page that asks which body is meant, by what is to be done in it."""
-MOST = 6
+MAX_BODIES = 6
 """Bodies that one answer shows."""
 
 
@@ -38,7 +38,7 @@ def members(briefs: Sequence[MembersBrief], words: Words) -> Message:
         return message([nobody], [rich(paragraph(nobody))])
     lines: list[str] = []
     blocks: list[Block] = []
-    for at, brief in enumerate(briefs[:MOST]):
+    for at, brief in enumerate(briefs[:MAX_BODIES]):
         title = words.say("members-title", body=own(brief.body.name, 100))
         told = _told(brief, words)
         blocks.append(header(title))

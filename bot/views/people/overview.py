@@ -16,7 +16,7 @@ from bot.views.people.mandates import end_button, end_label, span
 if TYPE_CHECKING:
     from bot.services.alternates.overview import ActingBrief, MandateLine
 
-MOST = 12
+MAX_MANDATES = 12
 
 
 def acting(brief: ActingBrief, words: Words) -> Message:
@@ -30,7 +30,7 @@ def acting(brief: ActingBrief, words: Words) -> Message:
         if mandates:
             blocks.append(rich(paragraph(words.say(key), bold=True)))
             said.append(words.say(key))
-        for at, line in enumerate(mandates[:MOST]):
+        for at, line in enumerate(mandates[:MAX_MANDATES]):
             told = _told(brief, line, key, words)
             side = key.removeprefix("acting-")
             blocks += [rich(bullets([told])), actions(f"{key}.{at}", *_buttons(brief, line, side, words))]

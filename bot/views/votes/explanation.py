@@ -17,14 +17,14 @@ from bot.views.decisions.prospects import lacking, prospects, rulings
 from bot.views.decisions.readers import by_proxy, what_you_can_do
 from bot.views.decisions.result import parts, readings, told_once
 from bot.views.decisions.rule import carries, must
-from bot.views.decisions.titles import MOST, by_names, heading, listed, some
+from bot.views.decisions.titles import MAX_NAMES, by_names, heading, listed, some
 from bot.views.decisions.wording import quorum_so_far, running, when_closed, withdrawn
 from bot.views.votes.further_buttons import acts, acts_after
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief, SeatBrief
 
-MOST_TEXT = 20_000
+MAX_TEXT = 20_000
 SAID_ALREADY = frozenset({"inquorate", "recusals", "quorum-office"})
 """What the page says in a section of its own, and for the time being."""
 
@@ -46,7 +46,7 @@ def needed(brief: DecisionBrief, words: Words) -> Block:
         *_told(words, "needed-you", what_you_can_do(brief, words)),
         *acts(brief, words),
         *_told(words, "needed-rulings", rulings(brief, words)),
-        *(_told(words, "needed-silent", owing) if len(owing) > MOST else []),
+        *(_told(words, "needed-silent", owing) if len(owing) > MAX_NAMES else []),
         *_told(words, "needed-recused", recused),
         *_told(words, "needed-by-proxy", by_others),
         *_told(words, "needed-said", all_said(brief, words)),
@@ -122,7 +122,7 @@ def _recused(brief: DecisionBrief, seat: SeatBrief, words: Words) -> str:
 
 def whole_text(brief: DecisionBrief, words: Words) -> list[Block]:
     """The words to be decided, in full, in pieces that fit."""
-    text = own_lines(brief.text, MOST_TEXT)
+    text = own_lines(brief.text, MAX_TEXT)
     pieces = [text[at : at + PIECE] for at in range(0, len(text), PIECE)]
     return [rich(paragraph(words.say("whole-text"), bold=True)), *(rich(quote(piece)) for piece in pieces)]
 

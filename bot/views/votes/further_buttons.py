@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.readers import ReaderBrief
     from storage.facts import Decision
 
-TITLE, MOST = 50, 10
+TITLE, MAX_DECISIONS = 50, 10
 
 
 def acts(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -130,7 +130,7 @@ def which(why: Finding, verb: str, several: tuple[Decision, ...], words: Words) 
     said = words.say("pair", first=words.finding(why, None), second=words.bare(why, None, "next"))
     if not several:
         return note([said], actions("register", button("home.decisions", words.say("button-home-decisions"), "all")))
-    rows = [actions(f"which.{one.id}", _chosen(why, verb, one, words)) for one in several[:MOST]]
+    rows = [actions(f"which.{one.id}", _chosen(why, verb, one, words)) for one in several[:MAX_DECISIONS]]
     return note([said], *rows)
 
 

@@ -11,14 +11,14 @@ from bot.views.components.blocks import Message, bullets, header, message, rich
 if TYPE_CHECKING:
     from bot.services.votes.my_votes import MyVote
 
-MOST = 20
+MAX_VOTES = 20
 
 
 def my_votes(votes: Sequence[MyVote], words: Words) -> Message:
     """The latest first; shown to nobody else."""
     title = words.say("votes-title")
-    said = [_line(vote, words) for vote in votes[:MOST]] or [words.say("votes-empty")]
-    if len(votes) > MOST:
+    said = [_line(vote, words) for vote in votes[:MAX_VOTES]] or [words.say("votes-empty")]
+    if len(votes) > MAX_VOTES:
         said.append(words.say("votes-more"))
     return message([title, *said], [header(title), rich(bullets(said))])
 

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 
-MOST, TEXT = 500, 2000
+MAX_REASON_LENGTH, TEXT = 500, 2000
 SAID = {"gone": ("agreeing", "nothing")}
 """What can be said by whoever is counted in some way; all three things by everybody else."""
 
@@ -73,7 +73,7 @@ def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
     who, seat = text_of(data, "person"), text_of(data, "seat")
     mine = next((one for one in _denials(brief) if (one.person, one.seat) == (who, seat)), None)
     facts = {"who": speaker(brief, by_name(brief, who), seat, words), "decision": named(brief, words)}
-    why = own(mine.words, MOST) if mine else ""
+    why = own(mine.words, MAX_REASON_LENGTH) if mine else ""
     lines = [
         words.say(f"count-denied-{mine.said if mine else 'nothing'}", **facts),
         words.say("vote-objected-why", words=why) if why else "",
@@ -99,7 +99,7 @@ def objection(brief: DecisionBrief, words: Words) -> Block:
         [
             rich(*(paragraph(line) for line in spaced(intro))),
             form.picked(Field(name="said", label=words.say("not-so-said")), choices),
-            form.typed(why, lines=True, most=MOST),
+            form.typed(why, lines=True, most=MAX_REASON_LENGTH),
         ],
         words,
         about=brief.id,

@@ -23,12 +23,12 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 
-LONGEST = 1000
+MAX_TEXT_LENGTH = 1000
 
 
 def quoting(before: str, text: str, after: str, *rows: Block) -> Message:
     """A message with somebody's own words set apart from ours."""
-    quoted = own_lines(text, LONGEST)
+    quoted = own_lines(text, MAX_TEXT_LENGTH)
     shown = rich(paragraph(f"{before}\n"), quote(quoted), paragraph(after)) if after else None
     return message([before, quoted, after], [shown or rich(paragraph(f"{before}\n"), quote(quoted)), *rows])
 

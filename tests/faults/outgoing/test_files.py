@@ -31,7 +31,7 @@ ASKED = {"document": "agenda", "about": "", "on": "", "since": "", "until": "", 
 @pytest.fixture
 def soon(monkeypatch):
     """Nobody waits long for a second try, or for a look."""
-    monkeypatch.setattr(retries, "MOST_PAUSE_SECONDS", 0.3)
+    monkeypatch.setattr(retries, "MAX_PAUSE_SECONDS", 0.3)
     monkeypatch.setattr(retries, "LINGER_SECONDS", 0.3)
     monkeypatch.setattr(uploading, "SEEN_SECONDS", 0.3)
 

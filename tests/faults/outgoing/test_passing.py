@@ -17,7 +17,7 @@ FOR_NOW = sorted(code for code, meaning in MEANINGS.items() if meaning in {Meani
 
 @pytest.fixture
 def soon(monkeypatch):
-    monkeypatch.setattr(retries, "MOST_PAUSE_SECONDS", 0.3)
+    monkeypatch.setattr(retries, "MAX_PAUSE_SECONDS", 0.3)
     monkeypatch.setattr(retries, "SHUT_SECONDS", 0.1)
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from hypothesis import event
 from hypothesis import strategies as st
 
-from bot.rules.engine.decide import MOST, decide
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from bot.terms.reading import load_terms
@@ -42,7 +42,7 @@ def doubtful(draw, bodies):
     """
     terms = draw(bodies)
     choices = draw(st.sampled_from([(Choice.FOR,), (Choice.FOR, Choice.AGAINST), (*Choice, None)]))
-    many = draw(st.integers(MOST - 2, MANY))
+    many = draw(st.integers(MAX_MISSING_ANSWERS - 2, MANY))
     likely = draw(st.sampled_from(["doubted", "unruled", "both"]))
     seats = draw(st.permutations([seat.id for seat in terms.seats]))
     present, unruled, alternates, ballots, unsure = set(), set(), [], [], []
@@ -113,8 +113,10 @@ def test_a_result_is_told_only_where_each_answer_gives_it(given_facts):
     outcome = decide(terms, record)
     ends = ends_of(terms, record)
     missing = len(record.alternates) + len(record.unruled) + len(record.unsure)
-    event(f"{'many' if missing > MOST else 'few'}: {len(ends) == 1} and {outcome.result is not Result.UNDETERMINED}")
+    event(
+        f"{'many' if missing > MAX_MISSING_ANSWERS else 'few'}: {len(ends) == 1} and {outcome.result is not Result.UNDETERMINED}"
+    )
     if outcome.result is not Result.UNDETERMINED:
         assert ends == {(outcome.result, outcome.waiting_for)}
-    elif missing <= MOST:
+    elif missing <= MAX_MISSING_ANSWERS:
         assert len(ends) > 1

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.engine.decide import MOST, decide
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Weighed
 from bot.terms.reading import load_terms
@@ -56,7 +56,7 @@ def test_each_of_several_is_weighed_alone():
 
 
 def test_of_too_many_nothing_is_claimed():
-    seats = tuple(seat.id for seat in cluster().seats if seat.id != "lead")[: MOST + 1]
+    seats = tuple(seat.id for seat in cluster().seats if seat.id != "lead")[: MAX_MISSING_ANSWERS + 1]
     outcome = decide(cluster(), at_the_meeting(5, *seats))
     assert (outcome.result, outcome.waiting_for) == (Result.UNDETERMINED, {Waiting.MEMBER})
 

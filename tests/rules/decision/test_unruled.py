@@ -11,7 +11,7 @@ from bot.cases.answers import record_of
 from bot.cases.circumstances import facts_of
 from bot.cases.reading import read_case_file
 from bot.cases.run import check
-from bot.rules.engine.decide import MOST, decide
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate, Channel, Record
 from bot.rules.forecast.standing import outlook
@@ -92,14 +92,14 @@ def test_of_several_every_combination_is_tried():
     assert decide(cluster(), remote(ballots=ballots, unruled=three)).result is Result.UNDETERMINED
 
 
-@pytest.mark.parametrize("missing", [MOST, MOST + 1, MOST + 5])
+@pytest.mark.parametrize("missing", [MAX_MISSING_ANSWERS, MAX_MISSING_ANSWERS + 1, MAX_MISSING_ANSWERS + 5])
 def test_many_missing_rulings_leave_a_result_that_none_of_them_changes(missing):
     """Nobody has answered; or all have, and against it: with eleven of them barred there is no quorum."""
     seats = frozenset(seat.id for seat in cluster().seats[1 : missing + 1])
     assert decide(cluster(), remote(unruled=seats)).result is Result.INQUORATE
     against = first(cluster(), 12, AGAINST)
     found = decide(cluster(), remote(unruled=seats, ballots=against)).result
-    assert found is (Result.LOST if missing == MOST else Result.UNDETERMINED)
+    assert found is (Result.LOST if missing == MAX_MISSING_ANSWERS else Result.UNDETERMINED)
 
 
 def test_of_more_ways_than_can_be_tried_nothing_is_claimed():
@@ -159,9 +159,9 @@ def test_whoever_decides_alone_must_be_free_of_it():
 def test_interests_of_others_hold_up_nothing_that_one_person_decides_alone_however_many_they_are():
     seats = [seat.id for seat in cluster().seats if seat.id != "lead"]
     urgent = Record(decision_class="financial", channel=Channel.URGENT, decided_by="lead")
-    others = decide(cluster(), replace(urgent, unruled=frozenset(seats[: MOST + 1])))
+    others = decide(cluster(), replace(urgent, unruled=frozenset(seats[: MAX_MISSING_ANSWERS + 1])))
     assert (others.result, others.waiting_for) == (Result.CARRIED, {Waiting.SIGNATURE})
-    own = decide(cluster(), replace(urgent, unruled=frozenset(["lead", *seats[:MOST]])))
+    own = decide(cluster(), replace(urgent, unruled=frozenset(["lead", *seats[:MAX_MISSING_ANSWERS]])))
     assert own.waiting_for == {Waiting.RULING}
 
 

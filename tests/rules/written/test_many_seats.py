@@ -7,7 +7,7 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Ballot, Choice, Record
-from bot.rules.schema.basics import MOST_SEATS
+from bot.rules.schema.basics import MAX_SEATS
 from bot.rules.terms.reading import TermsError, from_canonical, read_terms
 from tests.rules.proof.small import body
 
@@ -25,7 +25,7 @@ def wrong_with(data):
     return [str(one) for one in found.value.problems]
 
 
-@pytest.mark.parametrize("number", [1, 2, MOST_SEATS - 1])
+@pytest.mark.parametrize("number", [1, 2, MAX_SEATS - 1])
 def test_there_are_so_many_seats(number):
     terms = read_terms(society(number))
     assert len(terms.seats) == number + 1
@@ -39,8 +39,8 @@ def test_there_are_so_many_seats(number):
 
 
 def test_more_than_five_thousand_members_are_too_many():
-    assert wrong_with(society(MOST_SEATS)) == ["seats: has more than 5000 members ('5001')"]
-    assert wrong_with(society(MOST_SEATS + 1)) == ["seats.1.number: must be at most 5000 ('5001')"]
+    assert wrong_with(society(MAX_SEATS)) == ["seats: has more than 5000 members ('5001')"]
+    assert wrong_with(society(MAX_SEATS + 1)) == ["seats.1.number: must be at most 5000 ('5001')"]
 
 
 def test_such_seats_have_no_names_and_no_office():
@@ -56,7 +56,7 @@ def test_such_seats_have_no_names_and_no_office():
 
 @pytest.mark.parametrize(("votes_for", "result"), [(2499, Result.LOST), (2500, Result.LOST), (2501, Result.CARRIED)])
 def test_the_largest_body_decides_by_one_vote(votes_for, result):
-    terms = read_terms(society(MOST_SEATS - 1))
-    choices = [Choice.FOR] * votes_for + [Choice.AGAINST] * (MOST_SEATS - votes_for)
+    terms = read_terms(society(MAX_SEATS - 1))
+    choices = [Choice.FOR] * votes_for + [Choice.AGAINST] * (MAX_SEATS - votes_for)
     ballots = (Ballot(seat=seat.id, choice=choice) for seat, choice in zip(terms.seats, choices, strict=True))
     assert decide(terms, Record(decision_class="ordinary", ballots=tuple(ballots))).result is result

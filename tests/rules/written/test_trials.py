@@ -10,7 +10,7 @@ from bot.cli.lint import run_lint
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.rules.lint.run import lint
-from bot.rules.lint.trials import MOST, Stance, alike, trials
+from bot.rules.lint.trials import MAX_TRIALS, Stance, alike, trials
 from bot.terms.reading import load_terms, parse_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.bodies import cluster, pcpg, pmg
@@ -64,7 +64,7 @@ def test_a_small_body_is_tried_in_every_way():
 def test_a_body_of_many_different_seats_is_tried_at_its_corners():
     trial = trial_of(pcpg())
     assert len(trial.groups) > 9
-    assert 50 < len(trial.states()) < MOST
+    assert 50 < len(trial.states()) < MAX_TRIALS
 
 
 @pytest.mark.parametrize("terms", [cluster(), pcpg(), pmg()], ids=lambda terms: terms.id)

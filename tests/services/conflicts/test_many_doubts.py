@@ -46,7 +46,7 @@ async def test_what_was_announced_when_they_were_weighed_apart_stays(either, mon
         await declare(either, decision, seat)
         await here(either, meeting, seat, PresenceState.LEFT)
     with monkeypatch.context() as before:
-        before.setattr(deciding, "MOST", 7)
+        before.setattr(deciding, "MAX_MISSING_ANSWERS", 7)
         assert (await close(either, decision)).result == "inquorate"
     assert (await either.brief(decision)).outcome.result == "inquorate"
     assert await sound(either)

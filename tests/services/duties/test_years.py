@@ -29,7 +29,7 @@ from tests.services.votes.test_proxies import give
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, START
 from tests.services.years import double_bodies, double_years
 
-MOST = 60
+MAX_STATEMENTS = 60
 """Statements, whatever there is on record."""
 
 
@@ -111,7 +111,7 @@ async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, 
         statements.clear()
         assert await either.ask(query, kind, person, **more)
         again = [f"{count}: {sql}" for sql, count in Counter(statements).most_common(8)]
-        assert len(statements) <= MOST, "\n".join(again)
+        assert len(statements) <= MAX_STATEMENTS, "\n".join(again)
 
 
 @pytest.mark.parametrize(("apart", "fewer"), [(30, True), (90, True), (110, False)])

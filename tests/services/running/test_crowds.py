@@ -9,7 +9,7 @@ import pytest
 
 from bot.rules.facts.findings import Result
 from bot.services.bodies.adoption import Adopted
-from bot.services.common.crowds import MOST_TOLD, is_crowd, told_alone
+from bot.services.common.crowds import MAX_TOLD, is_crowd, told_alone
 from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.text import words
@@ -46,7 +46,7 @@ async def sent(world, *kinds):
     return len([one for one in to if one != CHANNEL]), to.count(CHANNEL)
 
 
-@pytest.mark.parametrize(("people", "alone"), [(MOST_TOLD - 1, True), (MOST_TOLD, True), (MOST_TOLD + 1, False)])
+@pytest.mark.parametrize(("people", "alone"), [(MAX_TOLD - 1, True), (MAX_TOLD, True), (MAX_TOLD + 1, False)])
 def test_up_to_three_hundred_are_each_told(people, alone):
     some = tuple(map(str, range(people)))
     assert told_alone(some) == (some if alone else ())
@@ -105,5 +105,5 @@ async def test_of_a_meeting_a_crowd_hears_in_the_channel(members, tmp_path):
     await world.do(call_meeting, CallMeeting, PEOPLE["lead"], **called)
     people, channel = await sent(world, "meeting-notice")
     assert channel == 1
-    assert people == (members + 13 if members < MOST_TOLD else 1)
+    assert people == (members + 13 if members < MAX_TOLD else 1)
     await world.store.stop()

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from bot.imports.earlier import MOST_LINES, lines_in
+from bot.imports.earlier import MAX_LINES, lines_in
 from bot.services.common.fields import FieldErrors
 from bot.services.imports.earlier import EarlierReader
 from bot.services.imports.known import KnownPeople
@@ -53,7 +53,7 @@ def test_a_row_that_adds_up_the_others_is_left_out_and_a_budget_of_that_name_is_
     assert [one.row for one in found.lines] == [2, 4]
 
 
-@pytest.mark.parametrize(("rows", "codes"), [(MOST_LINES, []), (MOST_LINES + 1, ["earlier-sheet-long"])])
+@pytest.mark.parametrize(("rows", "codes"), [(MAX_LINES, []), (MAX_LINES + 1, ["earlier-sheet-long"])])
 def test_a_sheet_with_more_rows_than_are_taken_in_at_once_is_named(rows, codes):
     reader = EarlierReader(KnownPeople(()), date(2026, 12, 1))
     reader.read(lines_in({"Minutes": [["Date", "Link"], *[["1 May 2026", "here"]] * (rows - 1)]}))

@@ -16,7 +16,7 @@ from tests.databases import sqlite_url
 from tests.stories.theatre import open_theatre, shown
 
 MEMBER = "AHP"
-MOST = {MEMBER: 40, "LEAD": 150, "SECRETARY": 135}
+MAX_MESSAGES = {MEMBER: 40, "LEAD": 150, "SECRETARY": 135}
 """Messages of their own in a year; what the Lead and the secretary leave undone here, they are reminded of."""
 MEETINGS = tuple(date(2027, month, 11) for month in (1, 3, 5, 7, 9, 11))
 VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
@@ -76,7 +76,9 @@ async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     for day in sorted((*MEETINGS, *VOTES)):
         await (meets if day in MEETINGS else votes)(room, day)
     await room.days_go_by(date(2027, 11, 23))
-    heard = {who: firsts(room, who) for who in MOST}
+    heard = {who: firsts(room, who) for who in MAX_MESSAGES}
     assert heard[MEMBER].total() > len(MEETINGS) + len(VOTES), "what the member had to know never came"
-    many = {who: f"{told.total()} {told.most_common(12)}" for who, told in heard.items() if told.total() > MOST[who]}
+    many = {
+        who: f"{told.total()} {told.most_common(12)}" for who, told in heard.items() if told.total() > MAX_MESSAGES[who]
+    }
     assert not many, "\n".join(f"{who}: {told}" for who, told in many.items())
