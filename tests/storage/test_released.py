@@ -1,4 +1,4 @@
-"""The databases of every released version open whole with today's code."""
+"""Today's code opens the databases of every released version without losing or changing a row."""
 
 from __future__ import annotations
 
@@ -12,9 +12,12 @@ from storage.migrations import migrate
 from storage.store import open_store
 from tests.databases import sqlite_url
 from tests.storage.raw import REFUSED, count, execute
-from tests.storage.released.kept import EACH, opened
+from tests.storage.released.kept import EACH, RELEASES, opened
 from tests.storage.released.story import Told, play
 from tests.storage.test_migrations import later
+
+ALWAYS_EMPTY = {"erasing"}
+"""Has a row only inside the transaction that erases text. A committed row would unlock the append-only tables."""
 
 
 @pytest.fixture(params=EACH, ids="-".join)
@@ -23,28 +26,37 @@ def kept(request, tmp_path):
 
 
 def columns_of(database):
-    """By table; the one in which migrations note how far they came is not the product's."""
-    there = inspect(database)
-    tables = sorted(set(there.get_table_names()) - {"alembic_version"})
-    return {table: [f'"{column["name"]}"' for column in there.get_columns(table)] for table in tables}
+    """Return the quoted column names of each table, leaving out Alembic's own."""
+    inspector = inspect(database)
+    tables = sorted(set(inspector.get_table_names()) - {"alembic_version"})
+    return {table: [f'"{column["name"]}"' for column in inspector.get_columns(table)] for table in tables}
 
 
 def contents(database, columns):
-    """Of each table how many rows it has, and a digest of what stands in these columns."""
-    found = {}
+    """Return each table's row count and a digest of the values in these columns."""
+    digests = {}
     with database.connect() as connection:
         for table, names in columns.items():
             rows = connection.execute(text(f"SELECT {', '.join(names)} FROM {table}")).all()  # noqa: S608 - ours
-            found[table] = len(rows), sha256("\n".join(sorted(map(repr, rows))).encode()).hexdigest()
-    return found
+            digests[table] = len(rows), sha256("\n".join(sorted(map(repr, rows))).encode()).hexdigest()
+    return digests
 
 
-def empty(url):
+def empty_tables(url):
     store = open_store(url)
     database = store._engine.database
-    found = contents(database, columns_of(database))
+    digests = contents(database, columns_of(database))
     store.dispose()
-    return [table for table, (rows, _) in found.items() if not rows]
+    return {table for table, (rows, _) in digests.items() if not rows}
+
+
+def test_the_database_of_each_release_is_kept():
+    assert {"0025", "0062"} <= set(RELEASES)
+
+
+@pytest.mark.parametrize(("release", "kind"), EACH)
+def test_a_kept_database_is_at_the_revision_of_its_release(release, kind, tmp_path):
+    assert execute(opened(release, kind, tmp_path), "SELECT version_num FROM alembic_version") == [(release,)]
 
 
 def test_every_row_of_every_table_is_kept_by_todays_revisions_and_by_a_later_one(kept, tmp_path):
@@ -64,10 +76,13 @@ def test_verify_finds_nothing_wrong(kept, capsys):
     assert main(["migrate", "--database", kept]) == 0
     capsys.readouterr()
     assert main(["verify", "--database", kept]) == 0
-    said = capsys.readouterr()
+    output = capsys.readouterr()
     bodies, decisions = count(kept, "bodies"), count(kept, "decisions")
     ((events,),) = execute(kept, "SELECT sum(size) FROM heads WHERE body IS NOT NULL")
-    assert (said.out, said.err) == (f"{bodies} bodies, {events} events, {decisions} decisions checked.\n", "")
+    summary, *notes = output.out.splitlines()
+    assert (summary, output.err) == (f"{bodies} bodies, {events} events, {decisions} decisions checked.", "")
+    imported = count(kept, "earlierdecisions")
+    assert ["recorded before Quorate" in note for note in notes] == ([True] if imported else [])
 
 
 @pytest.mark.parametrize("statement", ["DELETE FROM ballots", "UPDATE events SET type = 'x'"])
@@ -77,7 +92,7 @@ def test_what_was_recorded_cannot_be_changed_past_the_store(kept, statement):
 
 
 def test_every_table_of_theirs_has_rows(kept):
-    assert empty(kept) == []
+    assert empty_tables(kept) - ALWAYS_EMPTY == set()
 
 
 @pytest.mark.long
@@ -85,9 +100,4 @@ async def test_the_story_as_it_is_played_today_fills_every_table(tmp_path):
     world = await Told.start(sqlite_url(tmp_path))
     await play(world)
     await world.store.stop()
-    once = {
-        "erasing": "during an act",
-        "installations": "where many workspaces install it",
-        "installstates": "then, too",
-    }
-    assert empty(f"{world.store._engine.database.url}") == [*once], once
+    assert empty_tables(f"{world.store._engine.database.url}") == ALWAYS_EMPTY

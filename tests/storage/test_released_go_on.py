@@ -1,59 +1,104 @@
-"""What was under way when a released version stopped is brought to its end by today's services."""
+"""Today's services finish the business that was open when a released version stopped, and read what it stored."""
 
 from __future__ import annotations
 
 import asyncio
+import io
+import json
+from dataclasses import fields, is_dataclass
 from datetime import UTC, datetime, timedelta
+from functools import cache
 from itertools import count
 
+import docx
 import pytest
+from pydantic import TypeAdapter
 from sqlalchemy import select
 from structlog.testing import capture_logs
 
 from bot.cli.command import main
+from bot.delivery.facts import facts_of
+from bot.delivery.files import make_file
+from bot.delivery.guests import DOORS
+from bot.oauth.accounts import AbsentError
+from bot.oauth.sdk_stores import KeptStates
+from bot.oauth.vault import Tokens
+from bot.papers import Paper
+from bot.papers.kept import unpacked
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
+from bot.services.common.files import FILE
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.joining import Join, join
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.minutes.corrections import AnswerCorrection, answer_correction
+from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.services.read_models.asking import owed_file
+from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.setup.activation import AnswerDraft, answer_draft
+from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
+from bot.text import tongues
+from bot.views.messages import render
+from bot.writers import written
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
 from storage.queries.inbox import recall
-from storage.store import open_store
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, look
 from tests.services.meetings.test_following import ratifies, state
 from tests.services.planning import CHAIR, PCPG
 from tests.services.reminded import jumps_to
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, SIGNATORY
-from tests.storage.released.kept import EACH, opened
+from tests.services.residents import RESIDENTS
+from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, World, refused
+from tests.storage.released import workspaces
+from tests.storage.released.kept import EACH, since, upgraded
 from tests.storage.released.meeting import GROUP_SITS, PLAN
 from tests.storage.released.story import Told
+from tests.storage.released.valley import AMENDED, PUT_AGAIN, TIED
 from tests.storage.released.voting import CLINIC, FREEZER, LIFTS, TALKS
 
-_inbox = t.table_of(t.Inbox)
+_inbox, _outbox, _issued, _states = (t.METADATA.tables[name] for name in ("inbox", "outbox", "issued", "installstates"))
 DEADLINE = datetime(2026, 12, 18, 17, 0, tzinfo=UTC)
 
 
 @pytest.fixture(params=EACH, ids="-".join)
 async def world(request, tmp_path):
-    """An hour later, with today's tables; what was done then is held against the record."""
-    url = opened(*request.param, tmp_path)
-    store = open_store(url)
-    store.migrate()
-    store.dispose()
-    made = await Told.start(url)
-    made.now, made.requests = GROUP_SITS + timedelta(hours=1), count(10_000)
-    made.body = await body(made, "cluster")
-    yield made
-    await made.store.stop()
+    """A world in which a test finishes some business. `verify` must pass afterwards."""
+    url = upgraded(*request.param, tmp_path)
+    resumed = await resume(url)
+    yield resumed
+    await resumed.store.stop()
     assert await asyncio.to_thread(main, ["verify", "--database", url]) == 0
+
+
+@pytest.fixture(params=EACH, ids="-".join)
+async def reader(request, tmp_path):
+    """A world for a test that adds nothing to the audit log, so there is nothing new to verify."""
+    resumed = await resume(upgraded(*request.param, tmp_path))
+    yield resumed
+    await resumed.store.stop()
+
+
+def since_0062(fixture):
+    return pytest.mark.parametrize(fixture, since("0062"), indirect=True, ids="-".join)
+
+
+async def resume(url):
+    """Start in the cluster, an hour after the story ended."""
+    world = await Told.start(url)
+    world.now, world.requests = GROUP_SITS + timedelta(hours=1), count(10_000)
+    world.body = await body(world, "cluster")
+    return world
+
+
+async def select_rows(world, *columns):
+    query = Prepared(select(*columns))
+    return await world.store._read(lambda link: link.rows(query))
 
 
 async def body(world, key):
@@ -62,6 +107,11 @@ async def body(world, key):
 
 async def decision(world, title):
     return next(one.id for one in await world.store.open_decisions() if one.title == title)
+
+
+async def any_decision(world, title):
+    decisions = await world.look(lambda tx: tx.decisions(body=world.body))
+    return next(candidate.id for candidate in decisions if candidate.title == title)
 
 
 async def test_offers_on_an_open_decision_are_answered_its_conflict_is_ruled_on_and_it_is_closed(world):
@@ -89,7 +139,7 @@ async def test_the_vote_that_was_opened_on_a_concern_is_finished(world):
 
 
 async def test_the_signatory_signs_what_the_chair_decided_alone(world):
-    freezer = next(one.id for one in await world.look(lambda tx: tx.decisions(body=world.body)) if one.title == FREEZER)
+    freezer = await any_decision(world, FREEZER)
     assert await state(world, freezer) == ("carried", {"signature"})
     await world.do(sign, Sign, SIGNATORY, decision=freezer, signed=True)
     assert await state(world, freezer) == ("carried", frozenset())
@@ -134,7 +184,7 @@ async def test_the_next_meeting_approves_the_minutes_ratifies_and_is_closed(worl
     await attended(world, ahead)
     await world.do(approve_minutes, ApproveMinutes, LEAD, meeting=held)
     assert (await look(world, held)).sitting.minutes is MinutesState.APPROVED
-    clinic = next(one.id for one in await world.look(lambda tx: tx.decisions(body=world.body)) if one.title == CLINIC)
+    clinic = await any_decision(world, CLINIC)
     assert await state(world, clinic) == ("carried", {"ratification"})
     await ratifies(world, clinic)
     assert await state(world, clinic) == ("carried", frozenset())
@@ -152,11 +202,128 @@ async def test_time_closes_what_nobody_finishes_and_every_message_that_was_owed_
     assert await world.store.backlog(world.now) == (0, None)
 
 
-async def test_a_request_that_was_answered_then_gets_the_same_answer_now(world):
-    asked = Prepared(select(_inbox.c.request, _inbox.c.answer_type).where(_inbox.c.request != ""))
-    rows = await world.store._read(lambda link: link.rows(asked))
+@since_0062("world")
+async def test_decisions_that_were_put_again_after_a_ruling_are_finished(world):
+    world.body = await body(world, "valley")
+    again, amended = await decision(world, PUT_AGAIN), await decision(world, AMENDED)
+    first_attempt = (await world.look(lambda tx: tx.decision(again))).again_of
+    (declared,) = await world.look(lambda tx: tx.conflicts(first_attempt))
+    assert (declared.seat, declared.ruling, declared.nature) == ("pharmacy", Ruling.WITHDRAW, "I deliver to [erased]")
+    barred = await World.do(world, cast_ballot, CastBallot, PEOPLE["pharmacy"], decision=amended, choice=Choice.FOR)
+    refused(barred, "recused")
+    for open_decision in (again, amended):
+        await world.votes(open_decision, ("dental", "optometry", "nursing", "ahp", "medicines"))
+    results = [await world.close(open_decision, DEADLINE) for open_decision in (again, amended)]
+    assert [(closed.result, closed.votes_for) for closed in results] == [("carried", 7), ("carried", 6)]
+
+
+@since_0062("world")
+async def test_the_chair_breaks_a_tie(world):
+    world.body = await body(world, "valley")
+    tie = await any_decision(world, TIED)
+    assert await state(world, tie) == ("tied", {"casting-vote"})
+    await world.do(give_casting_vote, GiveCastingVote, LEAD, decision=tie, choice=Choice.FOR)
+    assert await state(world, tie) == ("carried", {"signature", "ratification"})
+
+
+@since_0062("world")
+async def test_approved_minutes_stay_approved_and_cannot_be_corrected(world):
+    world.body = await body(world, "valley")
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
+    assert (await look(world, meeting)).sitting.minutes is MinutesState.APPROVED
+    refused(await World.do(world, correct, Correct, PEOPLE["gp"], meeting=meeting, words="Wrong"), "minutes-not-due")
+
+
+@since_0062("world")
+async def test_a_third_member_completes_a_request_for_a_meeting(world):
+    world.body = await body(world, "residents")
+    petitions = await world.look(lambda tx: tx.petitions_open(world.body))
+    (petition,) = [petition for petition in petitions if petition.title == "The car park"]
+    await world.do(join, Join, RESIDENTS["east"], petition=petition.id)
+    (notice,) = await world.parcels("petition-due")
+    assert notice["to"] == RESIDENTS["chair"]
+    assert notice["data"]["people"] == [RESIDENTS[seat] for seat in ("north", "south", "east")]
+
+
+def holds(today, stored):
+    """Whether a JSON value holds everything that was stored. It may have new fields, and sets have no order."""
+    if isinstance(stored, dict):
+        return all(name in today and holds(today[name], value) for name, value in stored.items())
+    if isinstance(stored, list):
+        return len(today) == len(stored) and all(any(holds(new, old) for new in today) for old in stored)
+    return today == stored
+
+
+async def test_a_request_that_was_answered_then_gets_the_same_answer_now(reader):
+    rows = await select_rows(reader, _inbox.c.request, _inbox.c.answer_type, _inbox.c.answer)
     assert len(rows) > 100
-    for request, kind in rows:
-        act = world.act("", request)
-        found = await world.store._read(lambda link, act=act: recall(link, act))
-        assert type(found.value).__name__ == kind
+    adapter_for = cache(TypeAdapter)
+    answers = await reader.store._read(lambda link: [recall(link, reader.act("", row[0])).value for row in rows])
+    for (_, class_name, stored), answer in zip(rows, answers, strict=True):
+        assert type(answer).__name__ == class_name
+        assert holds(adapter_for(type(answer)).dump_python(answer, mode="json"), json.loads(stored)), class_name
+
+
+async def test_every_queued_message_and_one_sent_message_of_each_kind_can_be_rendered(reader):
+    rows = await select_rows(reader, _outbox.c.key, _outbox.c.kind, _outbox.c.state)
+    queued = {key for key, _, status in rows if status == "pending"}
+    sent = {kind: key for key, kind, status in sorted(rows) if status == "sent"}
+    assert queued
+    assert len(sent) > 40
+    for key in sorted({*queued, *sent.values()}):
+        stored = await reader.look(lambda tx, key=key: tx.parcel(key))
+        if stored.kind == FILE:
+            query = owed_file(stored.body, stored.data, reader.act(stored.to, ""))
+            assert (await reader.store.read(document, query)).document == stored.data["document"]
+        elif stored.kind not in DOORS:
+            facts, language = await facts_of(reader.store, stored)
+            message = render(stored.kind, facts, stored.data, tongues(language), again=bool(stored.sent_ts))
+            if key in queued and message is None:
+                assert stored.kind in ("reminder", "conflict-ruling"), "only a request can be out of date"
+            elif key in queued:
+                assert message.text, key
+
+
+def classes_in(node):
+    if is_dataclass(node):
+        return {type(node).__name__} | classes_in(tuple(getattr(node, field.name) for field in fields(node)))
+    return set().union(*map(classes_in, node)) if isinstance(node, tuple) else set()
+
+
+@since_0062("reader")
+async def test_every_issued_document_can_be_read_and_written_again(reader):
+    marks = await select_rows(reader, _issued.c.tree)
+    trees = tuple(map(unpacked, await reader.look(lambda tx: [tx.text_of(mark) for (mark,) in marks])))
+    assert classes_in(trees) >= {
+        "Paper",
+        "Heading",
+        "Para",
+        "Bullets",
+        "Table",
+        "Run",
+        "Book",
+        "Sheet",
+        "Column",
+        "Chart",
+    }
+    for tree in trees:
+        assert tree.title in written(tree, "page" if isinstance(tree, Paper) else "json").decode()
+
+
+@since_0062("reader")
+async def test_new_papers_are_written_into_the_stored_letterhead(reader):
+    meeting = (await reader.look(lambda tx: tx.meetings(reader.body)))[0].id
+    brief = await reader.ask(document, DocumentQuery, SECRETARY, document=Document.MINUTES, about=meeting)
+    file = await make_file(reader.store, reader.act(SECRETARY, ""), brief, "en", "word")
+    assert docx.Document(io.BytesIO(file.data)).paragraphs[0].text == "Sample letterhead"
+
+
+@since_0062("reader")
+async def test_stored_tokens_are_decrypted_and_an_installation_that_was_started_is_accepted(reader):
+    accounts = workspaces.open_accounts(reader)
+    assert (await accounts.of(TEAM)).tokens == Tokens(workspaces.TOKEN, workspaces.REFRESH_TOKEN)
+    with pytest.raises(AbsentError):
+        await accounts.of(workspaces.UNINSTALLED_TEAM)
+    ((oauth_state,),) = await select_rows(reader, _states.c.state)
+    reader.now = GROUP_SITS + timedelta(minutes=5)
+    assert await KeptStates(accounts).async_consume(oauth_state)

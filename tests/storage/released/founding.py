@@ -1,4 +1,4 @@
-"""The bodies of the story, their people, and what changes in them."""
+"""Sets up the story's bodies and their people, and changes their terms."""
 
 from __future__ import annotations
 
@@ -30,6 +30,8 @@ from bot.services.duties.settled import SayDutyDone, say_duty_done
 from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from bot.services.interests.declarations import ChangeInterest, DeclareInterest, change_interest, declare_interest
+from bot.services.meetings.joining import Join, join
+from bot.services.meetings.on_request import AskForMeeting, ask_for_meeting
 from bot.services.reminders.calendars import MakeFeed, make_feed
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks
@@ -42,7 +44,7 @@ from tests.services.residents import RESIDENTS, residents
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SECRETARY, START, TEAM, terms_data
 
 EARLIER = datetime(2025, 12, 10, 9, 0, tzinfo=UTC)
-"""A year before the other dates, less some days: what is asked every year is being asked when the story ends."""
+"""Just under a year before the other dates, so that the yearly confirmations are open when the story ends."""
 GROUP, NORTH = "Grŵp Cynllunio’r Sir", "Clwstwr Glan‑y‑môr"
 NAMES = {
     PEOPLE["lead"]: "Cadeirydd Glan‑y‑môr",
@@ -52,11 +54,11 @@ NAMES = {
     PEOPLE["nursing"]: "Nyrs O’Bont “Ŵyl”",
     **{f"U6{number}": f"Cydweithiwr {number} o Gaer‑ŵyl" for number in range(1, 6)},
 }
-"""Nobody's: each is a place and a calling."""
+"""Sample names, each made of a place and a profession."""
 
 
 async def found(world):
-    """A planning group that has its terms for a year, residents of whom one wants a vote, and a cluster."""
+    """Adopt a year-old planning group, a residents' association with two open requests, and the cluster."""
     world.now = EARLIER
     group = {"terms": terms_data("pcpg"), "fill": GROUP_FILL, "seats": PCPG, "attendees": {}, "meetings": ()}
     await world.adopt(key="pcpg", name=GROUP, channel="C0PCPG", officers={"secretariat": (SECRETARY,)}, **group)
@@ -65,6 +67,8 @@ async def found(world):
     roof = {"title": "Trwsio’r to", "text": "Ein bod yn trwsio’r to.", "decision_class": "ordinary"}
     until = {"date": "2026-12-18", "time": "17:00"}
     await world.do(open_decision, OpenDecision, RESIDENTS["north"], body=world.body, **roof, **until)
+    petition = await world.do(ask_for_meeting, AskForMeeting, RESIDENTS["north"], body=world.body, title="The car park")
+    await world.do(join, Join, RESIDENTS["south"], petition=petition.petition)
     world.body = ""
     await world.people()
     for ident, name in NAMES.items():
@@ -83,7 +87,7 @@ async def found(world):
 
 
 async def settle_in(world):
-    """People come, declare what they own, and publish their calendar."""
+    """Make appointments, declare an interest and fill the cluster's other records."""
     here = {"body": world.body}
     await world.do(
         appoint, Appoint, SECRETARY, **here, place="seat:optometry", person="U65", agreed="Cofnod 3", since="2027-01-04"
@@ -110,13 +114,13 @@ async def settle_in(world):
 
 
 async def confirm(world):
-    """One member of the planning group answers what all of them are asked every year."""
+    """One member of the planning group gives the yearly confirmation."""
     group = next(one.id for one in await world.store.bodies() if one.key == "pcpg")
     await world.do(confirm_yearly, ConfirmYearly, CHAIR, body=group, confirms=Confirms.MEMBERSHIP)
 
 
 async def change_terms(world):
-    """Terms that hold from tomorrow on, and a new body that waits for somebody else to activate it."""
+    """Change the terms from tomorrow, and submit a new body that a second person must activate."""
     draft = (await world.do(start_draft, StartDraft, SECRETARY, body=world.body)).draft
     kept = {"source": "kept", "terms": {}, "holds_from": "2026-11-25", "agreed": "Cyfarfod 10 Tachwedd, cofnod 4"}
     await world.do(choose_terms, ChooseTerms, SECRETARY, draft=draft, **kept)

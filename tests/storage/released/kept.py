@@ -1,4 +1,4 @@
-"""The databases of released versions, each opened as a copy of its own."""
+"""Restores the databases of released versions, and gives each test its own copy."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from pathlib import Path
 
 import psycopg
 
+from storage.store import open_store
 from tests.databases import copy_of, postgres_url, run_folder
 
 HERE = Path(__file__).parent
@@ -16,9 +17,30 @@ RELEASES = tuple(sorted(path.parent.name for path in HERE.glob(f"*/{SQLITE}")))
 EACH = tuple((release, kind) for release in RELEASES for kind in ("sqlite", "postgresql"))
 
 
+def since(first_release):
+    """Return the kept databases of this release and later ones, for business that earlier ones do not hold."""
+    return tuple((release, kind) for release, kind in EACH if release >= first_release)
+
+
 def opened(release, kind, tmp_path):
-    """The address of a database that holds what that release left; a test may do with it what it likes."""
+    """Return the URL of a fresh copy of the database as that release left it."""
     return copy_of(_restored(release, kind), tmp_path)
+
+
+def upgraded(release, kind, tmp_path):
+    """Return the URL of a fresh copy with today's tables. The migrations run once for all copies."""
+    return copy_of(_migrated(release, kind), tmp_path)
+
+
+@cache
+def _migrated(release, kind):
+    folder = run_folder() / f"upgraded-{release}-{kind}"
+    folder.mkdir()
+    url = opened(release, kind, folder)
+    store = open_store(url)
+    store.migrate()
+    store.dispose()
+    return url
 
 
 @cache

@@ -1,4 +1,4 @@
-"""Keeps what the code of this working copy makes of the story: `python -m tests.storage.released.make`."""
+"""Plays the story with the code of this working copy and keeps the databases: `python -m tests.storage.released.make`."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from tests.storage.released.story import Told, play
 
 DUMP = ("--no-owner", "--no-privileges", "--inserts", "--rows-per-insert=50")
 NOT_SQL = ("\\", "SET transaction_timeout")
-"""Lines that only psql reads, or only the newest servers."""
+"""Lines that only psql or the newest servers understand."""
 
 
 async def played(kind):
-    """The address of a database in which the story has been played, its own clock being the story's too."""
+    """Play the story in a new database, on the story's clock, and return its URL."""
     url = new_database(kind, run_folder())
     world = await Told.start(url)
     world.store._engine.clock = lambda _link: world.now
@@ -40,14 +40,14 @@ def sqlite_file(url):
 
 
 def postgres_dump(url):
-    said = subprocess.run([programs() / "pg_dump", *DUMP, url], capture_output=True, check=True, text=True).stdout
-    return "".join(line for line in said.splitlines(keepends=True) if not line.startswith(NOT_SQL)).encode()
+    dump = subprocess.run([programs() / "pg_dump", *DUMP, url], capture_output=True, check=True, text=True).stdout
+    return "".join(line for line in dump.splitlines(keepends=True) if not line.startswith(NOT_SQL)).encode()
 
 
 def main():
     """Write a folder named after the newest revision of the tables.
 
-    FileExistsError: it is there already, and what was released stays as it was.
+    Raises FileExistsError if the folder exists: a released database is never replaced.
     """
     folder = HERE / str(ScriptDirectory.from_config(config()).get_current_head())
     made = {

@@ -1,4 +1,4 @@
-"""Meetings: one is held and minuted, one of partners is copied, one is sitting and one is ahead when the story ends."""
+"""The story's meetings: one is minuted, one has its minutes copied, one is still sitting and one is yet to come."""
 
 from __future__ import annotations
 
@@ -20,8 +20,6 @@ from bot.services.minutes.copies import CopyMinutes, copy_minutes
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
-from bot.services.read_models.issuing import IssueFile, issue_file
-from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from storage.facts import ItemState, PresenceState
 from storage.facts.around_meetings import Denies
 from tests.services.meeting_world import LEAD, agree, attended, called, close, here, look, matters, put
@@ -33,7 +31,7 @@ from tests.services.world import OTHER, PEOPLE, SECRETARY, terms_data
 PARTNERS_MET = datetime(2026, 12, 1, 9, 30, tzinfo=UTC)
 GROUP_SITS = datetime(2026, 12, 4, 10, 0, tzinfo=UTC)
 JABS, BUS, PLAN = "Clinigau ffliw ar fore Sadwrn", "Bws mini’r hyb", "Cynllun y gaeaf"
-"""Put to the meeting by a vote; agreed by all; and being voted on when the story ends."""
+"""Decided by a vote, agreed by consensus, and still open when the story ends."""
 MINUTE = {"text": "Bod hynny’n cael ei wneud.", "declared": "Gofynnwyd i bawb ar y dechrau."}
 
 
@@ -58,7 +56,7 @@ async def call(world):
 
 
 async def sit(world, meeting):
-    """The members come, and somebody for one who has not said so yet; the first item has a guest."""
+    """Record attendance, with two alternates of whom one is unconfirmed, and take an item that has a guest."""
     await world.do(begin, Begin, LEAD, meeting=meeting)
     await attended(world, meeting, ("gp", "pharmacy", "dental", "optometry", "nursing", "third-sector", "medicines"))
     for seat, person in (("mental-health", "U61"), ("senior-manager", "U62")):
@@ -69,7 +67,7 @@ async def sit(world, meeting):
 
 
 async def decide(world, meeting, ratified):
-    """One vote, one decision that all are said to agree on, which one of them denies, and one from before."""
+    """Hold a vote, record a consensus that one member disputes, and ratify an earlier decision."""
     jabs, bus = [one.id for one in await matters(world, meeting)]
     voted = (await put(world, meeting, item=jabs, title=JABS, **MINUTE)).decision
     await world.votes(voted, ("lead", "gp", "pharmacy", "dental", "optometry", "nursing", "medicines"))
@@ -81,16 +79,13 @@ async def decide(world, meeting, ratified):
 
 
 async def minute(world, meeting):
-    """Draft minutes with one correction that was taken and one that waits; of two actions one is done."""
+    """Send draft minutes with one accepted and one open correction, and two actions of which one is done."""
     for owner, words in ((LEAD, "Ffonio’r neuadd"), (PEOPLE["gp"], "Ysgrifennu at yr hyb")):
         facts = {"meeting": meeting, "words": words, "owner": owner, "due": "2026-12-09"}
         added = await world.do(add_action, AddAction, LEAD, **facts)
     await world.do(finish_action, FinishAction, PEOPLE["gp"], action=added.action)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     await world.do(witness_record, WitnessRecord, SECRETARY, meeting=meeting)
-    await world.do(keep_letterhead, KeepLetterhead, SECRETARY, body=world.body, name="papur.docx", data=b"PK")
-    facts = {"document": "minutes", "about": "2026-12-03", "language": "cy", "form": "pdf", "person": SECRETARY}
-    await world.do(issue_file, IssueFile, SECRETARY, body=world.body, tree="Cofnodion", sha256="0" * 64, **facts)
     await world.do(send_minutes, SendMinutes, SECRETARY, meeting=meeting)
     await world.do(correct, Correct, PEOPLE["gp"], meeting=meeting, words="Roeddwn i yno o’r dechrau.")
     (asked,) = (await look(world, meeting)).corrections
@@ -99,7 +94,7 @@ async def minute(world, meeting):
 
 
 async def partners(world):
-    """Their meeting; its minutes are to be copied to two people besides them."""
+    """Adopt a partnership group whose minutes go to two outsiders, and return its meeting."""
     home, world.body = world.body, ""
     await world.adopt(
         key="pmg", name="Grŵp Rheoli’r Bartneriaeth", channel="C0PMG", terms=terms_data("pmg"),
@@ -115,7 +110,7 @@ async def partners(world):
 
 
 async def copy(world, meeting):
-    """It is held, and one of the two has the minutes."""
+    """Hold the partners' meeting and copy its minutes to one of the two outsiders."""
     await world.do(begin, Begin, "U63", meeting=meeting)
     await world.do(close_meeting, CloseMeeting, "U63", meeting=meeting)
     first, _ = (await copying(world, meeting)).missing
@@ -123,7 +118,7 @@ async def copy(world, meeting):
 
 
 async def call_group(world):
-    """The planning group's next meeting."""
+    """Call the planning group's next meeting."""
     group = next(one.id for one in await world.store.bodies() if one.key == "pcpg")
     with world.within(group):
         return await called(world, by=CHAIR, kind="ordinary", date="2026-12-04", time="10:00", matters=PLAN)

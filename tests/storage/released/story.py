@@ -1,10 +1,10 @@
-"""Ten days of five bodies, in which every table gets rows, and which end in the middle of everything."""
+"""Ten days of six bodies. The story fills every table and ends with unfinished business."""
 
 from __future__ import annotations
 
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from itertools import count
 from typing import Any
 
@@ -17,14 +17,14 @@ from tests.services.agenda.test_guests import Slack
 from tests.services.meeting_world import HELD
 from tests.services.reminded import goes_to
 from tests.services.world import CHANNEL, DEADLINE, PEOPLE, SIGNATORY, World
-from tests.storage.released import founding, meeting, voting
+from tests.storage.released import founding, meeting, papers, valley, voting, workspaces
 
 TOMORROW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 
 
 @dataclass
 class Told(World):
-    """A world in which nobody is refused anything, and whose messages arrive."""
+    """A world that delivers its messages, and fails if a command is refused."""
 
     slack: Slack = field(default_factory=lambda: Slack("bot"))
     sent: Any = field(default_factory=lambda: count(1))
@@ -36,13 +36,13 @@ class Told(World):
 
     @contextmanager
     def within(self, body):
-        """What is done meanwhile is done in another body."""
+        """Switch to another body for the length of the block."""
         home, self.body = self.body, body
         yield
         self.body = home
 
     async def goes_to(self, moment):
-        """Time passes: deadlines and reminders come, and with them their messages."""
+        """Advance the clock, running the periodic jobs and delivering messages."""
         await self.carry()
         await goes_to(self, moment)
         await self.carry()
@@ -58,8 +58,9 @@ class Told(World):
 
 
 async def play(world):
-    """All of it, on a database with nothing in it but its tables."""
+    """Play the whole story on a migrated, empty database."""
     await founding.found(world)
+    await workspaces.install(world)
     await founding.settle_in(world)
     await founding.change_terms(world)
     await voting.name_others(world)
@@ -67,6 +68,12 @@ async def play(world):
     partners = await meeting.partners(world)
     group = await meeting.call_group(world)
     held = await meeting.call(world)
+    valley_body = await valley.adopt(world)
+    with world.within(valley_body):
+        await valley.administer(world)
+        valley_votes = await valley.start_votes(world)
+        first, second = await valley.prepare_meetings(world)
+
     await world.goes_to(TOMORROW)
     await founding.confirm(world)
     await voting.hurry(world)
@@ -74,20 +81,37 @@ async def play(world):
     await voting.talk(world)
     await world.goes_to(meeting.PARTNERS_MET)
     await meeting.copy(world, partners)
+
     await world.goes_to(DEADLINE)
     await world.do(sign, Sign, SIGNATORY, decision=clinic, signed=True)
+    with world.within(valley_body):
+        put_again = await valley.follow_up_votes(world, *valley_votes)
+        await world.goes_to(valley.FIRST_MEETING)
+        await valley.hold_first_meeting(world, first)
+
     await world.goes_to(HELD)
     await meeting.sit(world, held)
     await world.goes_to(world.now)
     await meeting.decide(world, held, room)
     await meeting.minute(world, held)
-    await world.goes_to(meeting.GROUP_SITS)
+    await papers.issue_documents(world, held, clinic)
+
+    with world.within(valley_body):
+        await world.goes_to(valley.SECOND_MEETING)
+        await valley.hold_second_meeting(world, second, first)
+        await world.goes_to(meeting.GROUP_SITS)
+        # No message is delivered from here on.
+        await valley.amend_vote(world)
+        await valley.remind_voters(world, put_again)
     await meeting.group_sits(world, group)
     await stop(world)
 
 
 async def stop(world):
-    """The program ends with some messages owed and one on its way, and while a practice vote is held."""
+    """End during a practice vote and an installation, with messages queued, in flight, postponed and dead."""
     await world.do(begin_practice, BeginPractice, PEOPLE["lead"], channel=CHANNEL)
-    (taken,) = await world.store.claim(1, world.now, 30)
-    assert taken.key
+    await papers.request_file(world)
+    await workspaces.start_installing(world)
+    _in_flight, postponed, undeliverable = await world.store.claim(3, world.now, 30)
+    assert await world.store.postpone(postponed, world.now + timedelta(minutes=1), "ratelimited", unsent=True)
+    assert await world.store.bury(undeliverable, "user_not_found")

@@ -30,7 +30,7 @@ TALKS = "Oriau’r ŵyl: nos Iau ’ta bore Sadwrn?"
 
 
 async def name_others(world):
-    """For some time somebody acts for one member; another, and a proxy, were asked and have not answered."""
+    """Name a standing alternate who accepts, and an alternate and a proxy who do not answer."""
     standing = {"body": world.body, "scope": "standing"}
     named = await world.do(name_alternate, NameAlternate, PEOPLE["dental"], person=COLLEAGUE, **standing)
     await world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=named.mandate, accept=True)
@@ -40,7 +40,7 @@ async def name_others(world):
 
 
 async def decide(world):
-    """Two decisions with all that happens around a vote; their deadline comes within the story."""
+    """Start two votes that close within the story, with changed ballots, a ruling and a proxy."""
     clinic = await world.opened(title=CLINIC, text="Bod £12,500 yn cael ei wario ar glinig – “am flwyddyn”.")
     await world.votes(clinic, ("lead", "gp", "optometry", "nursing", "third-sector", "mental-health", "medicines"))
     await world.vote(clinic, "gp", Choice.AGAINST)
@@ -70,7 +70,7 @@ async def hurry(world):
 
 
 async def leave_open(world):
-    """A decision that a few have answered, with offers that nobody has answered and a conflict without a ruling."""
+    """Leave a vote open with some ballots, unanswered offers and a declared interest that awaits a ruling."""
     english = {"elsewhere": "en", "title_there": "Sharing cars", "text_there": "That everybody offers a seat."}
     lifts = await world.opened(title=LIFTS, text="Bod pob un yn cynnig sedd.", **english, **ORDINARY, **LATER)
     await world.votes(lifts, ("lead", "gp", "optometry"))
@@ -85,7 +85,7 @@ async def leave_open(world):
 
 
 async def talk(world):
-    """A body that seeks agreement first: one has a concern, and the chair has opened the vote."""
+    """In a body that seeks consensus first, a member raises a concern and the chair starts the vote."""
     home = world.body
     await seeking_agreement(world)
     hours = await world.opened(title=TALKS, text="Bore Sadwrn.", **ORDINARY, **LATER)
@@ -99,7 +99,7 @@ async def talk(world):
 
 
 async def proxy(world, decision, seat, instruction):
-    """Given to the general practitioner, who accepts."""
+    """Give a proxy to the GP, who accepts it."""
     facts = {"decision": decision, "holder_person": PEOPLE["gp"], "instruction": instruction}
     given = await world.do(give_proxy, GiveProxy, PEOPLE[seat], **facts)
     await world.do(answer_proxy, AnswerProxy, PEOPLE["gp"], proxy=given.proxy, accept=True)
