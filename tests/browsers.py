@@ -13,9 +13,9 @@ NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chro
 FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-sync", "--no-first-run"]
 WIDE = {"width": 1400, "height": 900}
 NARROW = {"width": 390, "height": 844}
-PATIENCE = 40
+TIMEOUT_SECONDS = 40
 """Seconds in which what is waited for must be seen: as long as a busy machine may take."""
-expect.set_options(timeout=PATIENCE * 1000)
+expect.set_options(timeout=TIMEOUT_SECONDS * 1000)
 
 
 def chromium() -> str | None:

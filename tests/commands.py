@@ -14,8 +14,8 @@ import pytest
 
 from bot.cli.command import main
 from tests.bench.servers import stand_in
-from tests.faults.living import CONTEXT, free_port
-from tests.patience import PATIENCE
+from tests.faults.bot_process import CONTEXT, free_port
+from tests.waiting import TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parent.parent
 SECRET = "c4nary-signing-secret"
@@ -45,7 +45,7 @@ def run(tmp_path, *words, **settings):
     said = [tmp_path / "out", tmp_path / "err"]
     process = CONTEXT.Process(target=_command, args=(words, environment_of(tmp_path, **settings), said))
     process.start()
-    process.join(PATIENCE)
+    process.join(TIMEOUT_SECONDS)
     process.kill()
     out, err = (file.read_text() for file in said)
     assert "c4nary" not in out + err, "a secret was printed"
@@ -68,7 +68,7 @@ async def slack():
 
 async def until_status(url, status):
     async with aiohttp.ClientSession() as session:
-        end = time.monotonic() + PATIENCE
+        end = time.monotonic() + TIMEOUT_SECONDS
         got = None
         while time.monotonic() < end:
             try:

@@ -17,8 +17,8 @@ from bot.settings import Settings
 from bot.web.demo_clock import PATH as CLOCK
 from tests.commands import SECRET, run, slack, start, until_status
 from tests.databases import postgres_url
-from tests.faults.living import free_port
-from tests.patience import PATIENCE, until
+from tests.faults.bot_process import free_port
+from tests.waiting import TIMEOUT_SECONDS, until
 
 __all__ = ["slack"]
 
@@ -38,7 +38,7 @@ async def test_serve_is_alive_and_ready_and_ends_with_0_when_told(tmp_path, slac
         assert "port" in second[2]
         assert "Traceback" not in second[2]
         process.send_signal(signal.SIGTERM)
-        out, err = await asyncio.to_thread(process.communicate, timeout=PATIENCE)
+        out, err = await asyncio.to_thread(process.communicate, timeout=TIMEOUT_SECONDS)
     finally:
         process.kill()
     assert process.returncode == 0
@@ -95,7 +95,7 @@ def test_the_demo_prints_its_address_and_how_to_read_its_record_and_ends_cleanly
         assert (status, err) == (0, "")
         assert "Wound-care clinic" in out
         process.send_signal(signal.SIGINT)
-        out, err = process.communicate(timeout=PATIENCE)
+        out, err = process.communicate(timeout=TIMEOUT_SECONDS)
     finally:
         process.kill()
     assert process.returncode == 0
@@ -112,7 +112,7 @@ def test_the_demo_begins_anew_where_it_was_with_nothing_of_before(tmp_path):
     def ask(path, order=None):
         data = json.dumps(order).encode() if order else None
         request = urllib.request.Request(first + path, data, {"Content-Type": "application/json"})  # noqa: S310  ours
-        with urllib.request.urlopen(request, timeout=PATIENCE) as answer:  # noqa: S310
+        with urllib.request.urlopen(request, timeout=TIMEOUT_SECONDS) as answer:  # noqa: S310
             return json.load(answer)
 
     try:
@@ -124,7 +124,7 @@ def test_the_demo_begins_anew_where_it_was_with_nothing_of_before(tmp_path):
         assert address() == first
         assert "Good morning" not in str(ask("/desk/messages?as=U0GP&channel=C0CLUSTER"))
         process.send_signal(signal.SIGINT)
-        assert "over" in process.communicate(timeout=PATIENCE)[0]
+        assert "over" in process.communicate(timeout=TIMEOUT_SECONDS)[0]
     finally:
         process.kill()
 

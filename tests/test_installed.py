@@ -14,7 +14,7 @@ from urllib.request import urlopen
 import pytest
 
 from tests.commands import ROOT
-from tests.patience import PATIENCE
+from tests.waiting import TIMEOUT_SECONDS
 
 SOURCE = ("pyproject.toml", "README.md", "MANIFEST.in", "manifest.yml", "bot", "storage")
 
@@ -70,10 +70,10 @@ def works(quorate, folder):
     try:
         line = next((line for line in demo.stdout if "http://" in line), "")
         assert line, demo.stderr.read()
-        with urlopen(f"http://{line.partition('http://')[2].split()[0]}", timeout=PATIENCE) as page:
+        with urlopen(f"http://{line.partition('http://')[2].split()[0]}", timeout=TIMEOUT_SECONDS) as page:
             assert b"The rehearsal workspace" in page.read()
         demo.send_signal(signal.SIGINT)
-        _, err = demo.communicate(timeout=PATIENCE)
+        _, err = demo.communicate(timeout=TIMEOUT_SECONDS)
     finally:
         demo.kill()
     assert (demo.returncode, "Traceback" in err) == (0, False), err

@@ -7,7 +7,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from bot.slack_simulator.errors import DeskError
-from tests.stories.theatre import Theatre, shown
+from tests.stories.workspace import Workspace, shown
 from tests.views.reading import read
 
 LONDON = ZoneInfo("Europe/London")
@@ -22,8 +22,8 @@ def fields(block: dict[str, Any]) -> list[dict[str, Any]]:
 class Room:
     """Who acts is named by the end of their id: LEAD is U0LEAD. What an act gives back is what they then see."""
 
-    def __init__(self, theatre: Theatre, channel: str, now: datetime) -> None:
-        self.theatre, self.slack, self.channel, self.now = theatre, theatre.slack, channel, now
+    def __init__(self, workspace: Workspace, channel: str, now: datetime) -> None:
+        self.workspace, self.slack, self.channel, self.now = workspace, workspace.slack, channel, now
 
     def day(self, ahead: int) -> date:
         return self.now.astimezone(LONDON).date() + timedelta(days=ahead)
@@ -78,7 +78,7 @@ class Room:
 
     async def told(self, who: str, words: str) -> str:
         """The newest direct message to them that says so."""
-        return shown(await self.theatre.told(f"U0{who}", words))
+        return shown(await self.workspace.told(f"U0{who}", words))
 
     def heard(self, who: str) -> str:
         """Everything that they were told alone."""
@@ -86,7 +86,7 @@ class Room:
 
     async def said(self, words: str) -> str:
         """The newest message in the channel that says so."""
-        return shown(await self.theatre.until(lambda: self._in_channel(words), f"{words!r} in the channel"))
+        return shown(await self.workspace.until(lambda: self._in_channel(words), f"{words!r} in the channel"))
 
     async def explains(self, who: str, words: str) -> str:
         """What stands behind “Explain” on the newest result that says so."""
@@ -108,7 +108,7 @@ class Room:
                         return place, message
             return None
 
-        return await self.theatre.until(found, f"{action} on {words!r} for {who}")
+        return await self.workspace.until(found, f"{action} on {words!r} for {who}")
 
     async def leaves(self, *who: str) -> None:
         """Close every window that they have open."""
@@ -121,7 +121,7 @@ class Room:
 
     async def goes_to(self, moment: datetime) -> None:
         """At once: what lies between is done then."""
-        state = await self.theatre.move(to=moment.isoformat(), settle=True)
+        state = await self.workspace.move(to=moment.isoformat(), settle=True)
         self.now = datetime.fromisoformat(state["now"])
 
     async def wakes_on(self, day: date) -> None:

@@ -16,7 +16,7 @@ from bot.delivery import rate_limit
 from tests.clauses.room import Room
 from tests.clauses.rows import Row, rows_of
 from tests.databases import sqlite_url
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 
 CHAPTERS = {
     "cluster": ("called", "held", "between", "over_the_year", "money", "proposed", "seats", "yearly"),
@@ -62,9 +62,9 @@ def outcomes(body: str, shared: Path) -> dict[str, str]:
 
 async def _play(body: str, folder: Path) -> dict[str, str]:
     found = {}
-    async with open_theatre(sqlite_url(folder)) as theatre:
-        now = datetime.fromisoformat((await theatre.move(seconds=1))["now"])
-        room = Room(theatre, CHANNELS[body], now)
+    async with open_workspace(sqlite_url(folder)) as workspace:
+        now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
+        room = Room(workspace, CHANNELS[body], now)
         for row in rows(body):
             try:
                 await row.act(room)

@@ -18,9 +18,9 @@ from storage.store import open_store
 from tests.bench import SECRET
 from tests.cluster import open_cluster
 from tests.databases import sqlite_url
-from tests.faults.knocking import pending, rows
-from tests.faults.living import Living
-from tests.patience import until
+from tests.faults.bot_process import BotProcess
+from tests.faults.slack_requests import pending, rows
+from tests.waiting import until
 
 
 def posts(slack, since=0.0):
@@ -85,7 +85,9 @@ class Crashing:
         return await self.store.run(cast_ballot, CastBallot(act=act, decision=self.decision, choice=choice))
 
     async def bot(self, offset=timedelta(), *, history=True):
-        living = Living(self.url, self.api_url, offset=offset, token=self.slack.world.app.bot_token, history=history)
+        living = BotProcess(
+            self.url, self.api_url, offset=offset, token=self.slack.world.app.bot_token, history=history
+        )
         await asyncio.to_thread(living.start)
         return living
 

@@ -17,7 +17,7 @@ from storage.store import open_store
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import Line, click
 from tests.cluster import open_cluster
-from tests.faults.knocking import rows
+from tests.faults.slack_requests import rows
 
 HANDS = 8
 

@@ -13,7 +13,7 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from storage import tables as t
 from storage.facts import DecisionState
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.knocking import rows
+from tests.faults.slack_requests import rows
 from tests.services.reminded import give
 from tests.services.world import PEOPLE, SEATS, SECRETARY, World
 

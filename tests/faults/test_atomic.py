@@ -22,7 +22,7 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from storage import tables as t
 from storage.database import postgres
 from storage.database.failures import NotStoredError
-from tests.faults.knocking import rows
+from tests.faults.slack_requests import rows
 from tests.services.settled import settled
 from tests.services.world import COLLEAGUE, PEOPLE
 

@@ -15,8 +15,8 @@ from tests.bench.crowd import crowd, gaps, seat
 from tests.bench.load import click, lines
 from tests.bench.servers import stand_in
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.knocking import pending, rows
-from tests.patience import until
+from tests.faults.slack_requests import pending, rows
+from tests.waiting import until
 
 A_SECOND = 0.98
 """Slack's own clock and ours are two."""

@@ -14,11 +14,11 @@ from storage.facts import DecisionState
 from tests.bench import TEAM
 from tests.bench.servers import stand_in
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.living import Living
+from tests.faults.bot_process import BotProcess
 from tests.faults.storm import set_up
-from tests.patience import until
 from tests.services.settled import settled
 from tests.services.world import SEATS, Query, World
+from tests.waiting import until
 
 LAST = "2026-12-01", "2026-12-02", "2026-12-03"
 
@@ -80,7 +80,7 @@ async def test_a_deadline_that_cannot_be_dealt_with_holds_up_no_other_and_is_tri
 async def test_started_after_the_deadline_the_bot_closes_it_once_and_nobody_has_to_ask(tmp_path, kind):
     database = where(kind, tmp_path)
     decision = await set_up(database)
-    bot = Living(database, await stand_in(0), offset=timedelta(days=400))
+    bot = BotProcess(database, await stand_in(0), offset=timedelta(days=400))
     await asyncio.to_thread(bot.start)
     world = await World.start(database)
     act = world.act("", team=TEAM)

@@ -15,7 +15,7 @@ from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.post_office import CHANNEL, PEOPLE, post_office
+from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 
 STORM = (
     {"kind": "answer_lost", "probability": 0.1},

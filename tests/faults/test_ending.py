@@ -20,10 +20,10 @@ from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import Line, click
 from tests.bench.servers import stand_in
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.knocking import rows
-from tests.faults.living import Living
+from tests.faults.bot_process import BotProcess
+from tests.faults.slack_requests import rows
 from tests.faults.storm import set_up
-from tests.patience import PATIENCE
+from tests.waiting import TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parent.parent.parent
 
@@ -68,10 +68,10 @@ async def test_a_slack_that_never_answers_keeps_it_no_longer(tmp_path):
     decision = await set_up(database)
     asked = asyncio.Event()
     runner, slack = await _silent_slack(asked)
-    bot = Living(database, slack)
+    bot = BotProcess(database, slack)
     await asyncio.to_thread(bot.start)
     assert await (await _line(bot)).ask(_click(decision, 1)) == 200
-    await asyncio.wait_for(asked.wait(), PATIENCE)
+    await asyncio.wait_for(asked.wait(), TIMEOUT_SECONDS)
     await asyncio.to_thread(bot.stop)
     assert bot.process.exitcode == 0
     assert await _stored(database) == {PEOPLE[1]}
@@ -106,7 +106,7 @@ async def test_a_database_that_somebody_holds_keeps_it_no_longer_and_the_waiting
 ):
     database = sqlite_url(tmp_path) if kind == "sqlite" else postgres_url()
     decision = await set_up(database)
-    bot = Living(database, await stand_in(0))
+    bot = BotProcess(database, await stand_in(0))
     await asyncio.to_thread(bot.start)
     assert await (await _line(bot)).ask(_click(decision, 1)) == 200
     with _held(database):

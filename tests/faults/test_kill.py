@@ -11,7 +11,7 @@ import pytest
 
 from tests.bench.votes import server
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.living import Living
+from tests.faults.bot_process import BotProcess
 from tests.faults.storm import Storm, check, set_up
 from tests.proofs import parts, prove
 
@@ -27,7 +27,7 @@ def _live_and_die(storm: Storm, database: str, slack: str, kills: int, seed: int
     """Start, storm, kill, and again, on one database; how many clicks were acknowledged, and how many are stored."""
     chance = random.Random(seed)
     for _ in range(kills):
-        bot = Living(database, slack)
+        bot = BotProcess(database, slack)
         bot.start()
         storm.rage(bot.port, chance.uniform(0, 0.05), bot.kill)
     return len(storm.acknowledged), asyncio.run(check(database, storm))
@@ -61,7 +61,7 @@ def test_told_to_end_in_a_storm_it_ends_within_ten_seconds_and_loses_nothing(tmp
     database = sqlite_url(tmp_path) if kind == "sqlite" else postgres_url()
     storm = Storm(asyncio.run(set_up(database)))
     for seconds in (0.02, 0.05, 0.1):
-        bot = Living(database, slack)
+        bot = BotProcess(database, slack)
         bot.start()
         storm.rage(bot.port, seconds, bot.stop)
         assert bot.process.exitcode == 0, "it did not end by itself within ten seconds"

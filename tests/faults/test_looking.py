@@ -12,7 +12,7 @@ from bot.delivery import sending
 from bot.delivery.sending import Lease, Sender, TooLateError
 from bot.views.components.blocks import Message
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.post_office import PEOPLE, post_office
+from tests.faults.outbox_harness import PEOPLE, post_office
 
 SAID = Message(text="You have been moved.", blocks=())
 LOST = {"kind": "answer_lost", "count": 1}

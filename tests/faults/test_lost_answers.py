@@ -13,9 +13,9 @@ from bot.delivery import retries
 from storage import tables as t
 from tests.databases import sqlite_url
 from tests.faults.crashing import Crashing, posts
-from tests.faults.knocking import rows
-from tests.patience import until
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.faults.slack_requests import rows
+from tests.stories.workspace import CHANNEL, open_workspace
+from tests.waiting import until
 
 SPOILT = [
     {"kind": "answer_lost"},
@@ -27,24 +27,24 @@ SPOILT = [
 
 @pytest.mark.parametrize("weather", SPOILT, ids=lambda w: w["kind"])
 async def test_the_result_and_the_signature_request_come_once_though_every_answer_is_lost(tmp_path, weather):
-    async with open_theatre(sqlite_url(tmp_path)) as theatre:
-        await theatre.card_says("5 of 12 have voted")
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        await workspace.card_says("5 of 12 have voted")
         for voter in ("U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR"):
-            await theatre.tap(voter, "vote.for")
-        await theatre.card_says("10 of 12 have voted")
-        since = theatre.slack.world.clock()
-        rule = theatre.slack.weather.add(method="chat.postMessage", count=3, **weather)
-        close = next(one for one in await theatre.moments() if one.endswith(":close"))
-        await theatre.move(moment=close)
-        await theatre.said("Carried, not yet final")
-        signatory = next(iter(await rows(theatre.demo.bot.store, t.Outbox, "to", kind="signature-request")))["to"]
-        await theatre.until(lambda: theatre.slack.dms(signatory), "a signature request")
-        await _idle(theatre.demo.bot.store)
-        accepted = posts(theatre.slack, since)
+            await workspace.tap(voter, "vote.for")
+        await workspace.card_says("10 of 12 have voted")
+        since = workspace.slack.world.clock()
+        rule = workspace.slack.weather.add(method="chat.postMessage", count=3, **weather)
+        close = next(one for one in await workspace.moments() if one.endswith(":close"))
+        await workspace.move(moment=close)
+        await workspace.said("Carried, not yet final")
+        signatory = next(iter(await rows(workspace.demo.bot.store, t.Outbox, "to", kind="signature-request")))["to"]
+        await workspace.until(lambda: workspace.slack.dms(signatory), "a signature request")
+        await _idle(workspace.demo.bot.store)
+        accepted = posts(workspace.slack, since)
         assert rule.happened >= 2, "nothing was lost: nothing is proved"
         assert set(accepted.values()) == {1}
         owed = {
-            row["id"]: row["kind"] for row in await rows(theatre.demo.bot.store, t.Outbox, "id", "kind", state="sent")
+            row["id"]: row["kind"] for row in await rows(workspace.demo.bot.store, t.Outbox, "id", "kind", state="sent")
         }
         assert Counter(owed[one] for one in accepted)["result"] == 1
         assert Counter(owed[one] for one in accepted)["signature-request"] == 1
@@ -53,25 +53,25 @@ async def test_the_result_and_the_signature_request_come_once_though_every_answe
 async def test_what_slack_takes_long_after_we_gave_up_waiting_is_one_message(tmp_path, monkeypatch):
     monkeypatch.setattr(app, "CALL_SECONDS", 1.5)
     monkeypatch.setattr(retries, "LINGER_SECONDS", 5.0)
-    async with open_theatre(sqlite_url(tmp_path)) as theatre:
-        await _idle(theatre.demo.bot.store)
-        since = theatre.slack.world.clock()
-        theatre.slack.weather.add(method="chat.postMessage", kind="latency", seconds=5.0, count=1)
-        await theatre.tap("U0DENTAL", "vote.for")
-        await theatre.told("U0DENTAL", "is recorded.")
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        await _idle(workspace.demo.bot.store)
+        since = workspace.slack.world.clock()
+        workspace.slack.weather.add(method="chat.postMessage", kind="latency", seconds=5.0, count=1)
+        await workspace.tap("U0DENTAL", "vote.for")
+        await workspace.told("U0DENTAL", "is recorded.")
         await asyncio.sleep(2)  # had it been sent anew too early, the first would only now be taken
-        assert set(posts(theatre.slack, since).values()) == {1}
+        assert set(posts(workspace.slack, since).values()) == {1}
 
 
 async def test_where_the_history_may_not_be_read_a_message_still_comes(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as theatre:
-        await theatre.card_says("5 of 12 have voted")
-        await theatre.said("Try this first")
-        await _idle(theatre.demo.bot.store)
-        theatre.slack.weather.add(method="conversations.history", kind="error", code="missing_scope")
-        theatre.slack.weather.add(method="chat.postMessage", kind="dropped", count=1)
-        await theatre.tap("U0DENTAL", "vote.for")
-        await theatre.told("U0DENTAL", "is recorded.")
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        await workspace.card_says("5 of 12 have voted")
+        await workspace.said("Try this first")
+        await _idle(workspace.demo.bot.store)
+        workspace.slack.weather.add(method="conversations.history", kind="error", code="missing_scope")
+        workspace.slack.weather.add(method="chat.postMessage", kind="dropped", count=1)
+        await workspace.tap("U0DENTAL", "vote.for")
+        await workspace.told("U0DENTAL", "is recorded.")
 
 
 async def _idle(store):
@@ -133,38 +133,38 @@ async def test_a_reminder_comes_at_most_once_across_crashes_and_never_to_somebod
 
 async def test_a_reminder_whose_answer_is_lost_is_never_sent_again(tmp_path):
     """Where history may not be read nobody can tell whether it came; twice would be worse than not at all."""
-    async with open_theatre(sqlite_url(tmp_path)) as theatre:
-        store = theatre.demo.bot.store
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        store = workspace.demo.bot.store
         await _idle(store)
-        theatre.demo.bot.delivery._sender.history = False
-        since = theatre.slack.world.clock()
-        lost = theatre.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=20)
-        await theatre.move(moment=next(one for one in await theatre.moments() if one.endswith("1d")))
-        await theatre.until(lambda: lost.happened >= 7, "seven reminders")
+        workspace.demo.bot.delivery._sender.history = False
+        since = workspace.slack.world.clock()
+        lost = workspace.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=20)
+        await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith("1d")))
+        await workspace.until(lambda: lost.happened >= 7, "seven reminders")
         await asyncio.sleep(3)  # had one been tried again, it would have come by now
         reminders = {row["id"] for row in await rows(store, t.Outbox, "id", kind="reminder")}
-        came = {one: times for one, times in posts(theatre.slack, since).items() if one in reminders}
+        came = {one: times for one, times in posts(workspace.slack, since).items() if one in reminders}
         assert len(came) == 7
         assert set(came.values()) == {1}
 
 
 async def test_a_reminder_on_its_way_is_dropped_when_its_reader_votes_first(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as theatre:
-        await theatre.card_says("5 of 12 have voted")
-        before = next(one for one in await theatre.moments() if one.endswith("1d"))
-        theatre.slack.weather.add(method="chat.postMessage", kind="rate_limited", seconds=2, count=12)
-        await theatre.move(moment=before)
-        await theatre.tap("U0DENTAL", "vote.for")
-        await theatre.told("U0PHARMACY", "ou have not answered yet")
-        await theatre.told("U0DENTAL", "is recorded.")
-        await _idle_reminders(theatre)
-        assert not [m for m in theatre.slack.dms("U0DENTAL") if "ou have not answered yet" in m["text"]]
-        assert theatre.slack.messages(CHANNEL, "U0LEAD")
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        await workspace.card_says("5 of 12 have voted")
+        before = next(one for one in await workspace.moments() if one.endswith("1d"))
+        workspace.slack.weather.add(method="chat.postMessage", kind="rate_limited", seconds=2, count=12)
+        await workspace.move(moment=before)
+        await workspace.tap("U0DENTAL", "vote.for")
+        await workspace.told("U0PHARMACY", "ou have not answered yet")
+        await workspace.told("U0DENTAL", "is recorded.")
+        await _idle_reminders(workspace)
+        assert not [m for m in workspace.slack.dms("U0DENTAL") if "ou have not answered yet" in m["text"]]
+        assert workspace.slack.messages(CHANNEL, "U0LEAD")
 
 
-async def _idle_reminders(theatre):
+async def _idle_reminders(workspace):
     async def idle():
-        states = Counter(r["state"] for r in await rows(theatre.demo.bot.store, t.Outbox, "state", kind="reminder"))
+        states = Counter(r["state"] for r in await rows(workspace.demo.bot.store, t.Outbox, "state", kind="reminder"))
         return not states["pending"] and not states["taken"]
 
     await until(idle, "the end of all reminders")

@@ -19,8 +19,8 @@ from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from storage.facts import Act
 from storage.store import Store, open_store
 from tests.databases import postgres_url, sqlite_url
-from tests.patience import patient
 from tests.services.world import DEADLINE, PEOPLE, START, TEAM, World
+from tests.waiting import patient
 
 __all__ = ["patient"]
 VOTES = [(person, choice) for choice in (Choice.AGAINST, Choice.FOR) for person in PEOPLE.values()][:20]

@@ -18,7 +18,7 @@ from tests.bench import SECRET, TEAM
 from tests.bench.servers import stand_in
 from tests.cluster import open_cluster
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.knocking import form, open_another, rows, signed, tap
+from tests.faults.slack_requests import form, open_another, rows, signed, tap
 
 Make = Callable[["Stage"], Any]
 """An act's payload; what it answers to (an offer, a declaration) is looked up when it is first sent."""
@@ -127,7 +127,7 @@ def orders(copies: int, chain: tuple[str, ...]) -> Iterator[str]:
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
-async def house(request, tmp_path):
+async def demo(request, tmp_path):
     url = sqlite_url(tmp_path) if request.param == "sqlite" else postgres_url()
     settings = Settings(
         slack_bot_token="xoxb-faults", slack_signing_secret=SECRET, slack_api_url=await stand_in(0), quorate_port=0,
@@ -148,8 +148,8 @@ async def house(request, tmp_path):
 
 @pytest.mark.parametrize("name", SETS)
 @pytest.mark.parametrize("every", [False, pytest.param(True, marks=pytest.mark.long)])
-async def test_whatever_the_order_and_number_of_deliveries_it_ends_as_each_once_in_its_time(house, name, every):
-    bot, session, kind = house
+async def test_whatever_the_order_and_number_of_deliveries_it_ends_as_each_once_in_its_time(demo, name, every):
+    bot, session, kind = demo
     acts, chain = SETS[name]
     chance = random.Random(name)
     tried = list(orders(2, chain)) if every and kind == "sqlite" else []

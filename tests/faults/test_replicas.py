@@ -18,11 +18,11 @@ from storage.store import open_store
 from tests.bench import SECRET
 from tests.cluster import open_cluster
 from tests.databases import postgres_url
-from tests.faults.knocking import open_another, pending, rows
-from tests.faults.living import Living
-from tests.patience import patient
+from tests.faults.bot_process import BotProcess
+from tests.faults.slack_requests import open_another, pending, rows
 from tests.proofs import tries
 from tests.services.world import DEADLINE, PEOPLE, SEATS, World
+from tests.waiting import patient
 
 __all__ = ["patient"]
 pytestmark = pytest.mark.usefixtures("patient")
@@ -82,7 +82,7 @@ class Street:
         self.url = postgres_url()
         self.slack = SlackSimulator(signing_secret=SECRET)
         self.store = open_store(self.url)
-        self.bots: list[Living] = []
+        self.bots: list[BotProcess] = []
         self.decisions: list[str] = []
 
     async def __aenter__(self):
@@ -110,7 +110,7 @@ class Street:
         """Start so many bots whose clock stands at a moment."""
         offset = at - datetime.now(UTC)
         fresh = [
-            Living(self.url, self.slack.api_url, offset=offset, token=self.slack.world.app.bot_token, hurried=True)
+            BotProcess(self.url, self.slack.api_url, offset=offset, token=self.slack.world.app.bot_token, hurried=True)
             for _ in range(number)
         ]
         self.bots += fresh

@@ -19,9 +19,9 @@ from tests.bench import TEAM
 from tests.cluster import open_cluster
 from tests.commands import environment_of, until_status
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.knocking import form, signed, tap
-from tests.faults.living import free_port
-from tests.patience import PATIENCE
+from tests.faults.bot_process import free_port
+from tests.faults.slack_requests import form, signed, tap
+from tests.waiting import TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parent.parent.parent
 CANARY = "c4nary"
@@ -103,7 +103,7 @@ async def test_no_secret_is_found_anywhere_after_a_bad_day(tmp_path, kind):
         await until_status(f"http://127.0.0.1:{port}/readyz", 200)
         statuses = await _play(port, decision)
         process.send_signal(signal.SIGTERM)
-        out, err = await asyncio.to_thread(process.communicate, timeout=PATIENCE)
+        out, err = await asyncio.to_thread(process.communicate, timeout=TIMEOUT_SECONDS)
     finally:
         process.kill()
     assert {200, 401} <= set(statuses)

@@ -6,41 +6,41 @@ import pytest
 
 from storage import tables as t
 from tests.databases import sqlite_url
-from tests.faults.knocking import rows
+from tests.faults.slack_requests import rows
 from tests.stories.sent_forms import each_sent_twice
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.stories.workspace import CHANNEL, open_workspace
 from tests.stories.years import YEAR
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as made:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as made:
         with each_sent_twice(made.slack):
             yield made
 
 
-def option(theatre, field, value):
-    blocks = theatre.slack.view("U0LEAD")["blocks"]
+def option(workspace, field, value):
+    blocks = workspace.slack.view("U0LEAD")["blocks"]
     offered = next(b["element"]["options"] for b in blocks if b.get("block_id", "").startswith(field))
     return next(one for one in offered if one["value"] == value)
 
 
-async def test_a_decision_is_opened_once(theatre):
-    moments = await theatre.moments()
+async def test_a_decision_is_opened_once(workspace):
+    moments = await workspace.moments()
     day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
-    await theatre.slack.command("U0LEAD", CHANNEL, "/quorate open")
+    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
     about = {"title": "A second clinic", "text": "Why", "amount": "12500", "date": day, "time": "17:00"}
-    entered = {**about, "class": option(theatre, "class", "financial")}
-    assert (await theatre.slack.submit("U0LEAD", entered)).errors == {}
-    await theatre.said("A second clinic")
-    await theatre.slack.command("U0GP", CHANNEL, "/quorate decisions")
-    register = theatre.slack.messages(CHANNEL, "U0GP")[-1]["text"]
+    entered = {**about, "class": option(workspace, "class", "financial")}
+    assert (await workspace.slack.submit("U0LEAD", entered)).errors == {}
+    await workspace.said("A second clinic")
+    await workspace.slack.command("U0GP", CHANNEL, "/quorate decisions")
+    register = workspace.slack.messages(CHANNEL, "U0GP")[-1]["text"]
     assert f"cluster-{YEAR}-2" in register
     assert f"cluster-{YEAR}-3" not in register
 
 
-async def test_a_conflict_is_declared_once(theatre):
-    await theatre.tap("U0DENTAL", "conflict.declare")
+async def test_a_conflict_is_declared_once(workspace):
+    await workspace.tap("U0DENTAL", "conflict.declare")
     words = {"kind": "financial", "nature": "My practice would rent the room out."}
-    assert (await theatre.slack.submit("U0DENTAL", words)).errors == {}
-    assert len(await rows(theatre.demo.bot.store, t.Conflicts, "id")) == 1
+    assert (await workspace.slack.submit("U0DENTAL", words)).errors == {}
+    assert len(await rows(workspace.demo.bot.store, t.Conflicts, "id")) == 1

@@ -9,16 +9,16 @@ import structlog
 
 from bot.logs import set_up_logs
 from tests.databases import sqlite_url
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.stories.workspace import CHANNEL, open_workspace
 
 LIMIT = 3.9
 """Two and a half, and what a busy machine takes."""
 
 
 @pytest.fixture
-async def theatre(tmp_path):
+async def workspace(tmp_path):
     set_up_logs()  # as the program does: the pictures of faults that tests get take seconds to draw
-    async with open_theatre(sqlite_url(tmp_path)) as made:
+    async with open_workspace(sqlite_url(tmp_path)) as made:
         await made.slack.home("U0DENTAL")
         await made.tap("U0OPTOMETRY", "alternate.send")
         made.slack.weather.add(kind="latency", seconds=5)
@@ -33,10 +33,10 @@ async def took(act) -> float:
     return time.perf_counter() - began
 
 
-async def test_each_way_to_the_bot_is_answered_in_time(theatre):
-    slack = theatre.slack
+async def test_each_way_to_the_bot_is_answered_in_time(workspace):
+    slack = workspace.slack
     acts = {
-        "a vote": slack.press("U0DENTAL", CHANNEL, theatre.card("U0DENTAL")["ts"], "vote.for"),
+        "a vote": slack.press("U0DENTAL", CHANNEL, workspace.card("U0DENTAL")["ts"], "vote.for"),
         "a vote on one's own page": slack.press_view("U0DENTAL", "vote.against", home=True),
         "a language on one's own page": slack.press_view("U0DENTAL", "language.cy", home=True),
         "a command": slack.command("U0DENTAL", CHANNEL, "/quorate help"),

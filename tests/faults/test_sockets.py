@@ -14,7 +14,7 @@ from bot.logs import _grave_or_ours
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.sockets import Sockets
 from bot.web.slack_socket import SocketConnection
-from tests.patience import until
+from tests.waiting import until
 
 EVENT = {"type": "event_callback", "team_id": "T1", "event_id": "Ev1", "event": {"type": "user_change", "user": {}}}
 

@@ -11,8 +11,8 @@ from bot.delivery import outbox as delivery
 from bot.delivery import retries
 from storage import tables as t
 from tests.databases import sqlite_url
-from tests.faults.knocking import rows
-from tests.faults.post_office import CHANNEL, PEOPLE, post_office
+from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
+from tests.faults.slack_requests import rows
 
 
 @pytest.mark.parametrize(

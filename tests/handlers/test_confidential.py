@@ -12,7 +12,7 @@ from tests.clauses.cluster.held import NINE, there
 from tests.clauses.room import Room
 from tests.databases import sqlite_url
 from tests.handlers.test_private_answers import RECORDS
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 
 ZEBRA = "Zebra"
 """Stands in every word that is not for everybody."""
@@ -29,9 +29,9 @@ HERE = ("NURSING", *(who for who in NINE if who != "PHARMACY"))
 
 @pytest.fixture
 async def room(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as theatre:
-        now = datetime.fromisoformat((await theatre.move(seconds=1))["now"])
-        yield Room(theatre, "C0CLUSTER", now)
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
+        yield Room(workspace, "C0CLUSTER", now)
 
 
 def _said(room, who):
@@ -148,7 +148,7 @@ async def test_who_marks_it_by_mistake_takes_it_back_and_everybody_reads_it(room
     await room.taps("GP", "agenda.confidential")
     await room.sends("GP", item=room.choice("GP", ZEBRA), reason=WHY)
     for who in OUTSIDERS:
-        await room.theatre.until(lambda who=who: ZEBRA not in _said(room, who), f"no {ZEBRA} before {who}")
+        await room.workspace.until(lambda who=who: ZEBRA not in _said(room, who), f"no {ZEBRA} before {who}")
     assert await leaks(room) == {}
     await room.types("FINANCE", "/quorate agenda")
     assert "agenda.confidential" not in str(room.slack.view("U0FINANCE"))

@@ -20,7 +20,7 @@ from bot.slack_simulator.errors import DeskError
 from bot.web.server import listen, numbered
 from storage.facts import Act
 from tests.databases import sqlite_url
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.stories.workspace import CHANNEL, open_workspace
 
 DENTAL = "U0DENTAL"
 NUMBER = re.compile(r"number: ([0-9a-f]{8})")
@@ -35,8 +35,8 @@ async def stumble(_desk, _tap):
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as made:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as made:
         yield made
 
 
@@ -47,27 +47,27 @@ def _numbers(capfd):
     return re.findall(r"incident=([0-9a-f]{8})", written)
 
 
-async def test_each_way_in_leads_to_the_number_that_the_log_has(theatre, monkeypatch, capfd):
+async def test_each_way_in_leads_to_the_number_that_the_log_has(workspace, monkeypatch, capfd):
     told = {}
     for name, action in (("button", "vote.for"), ("home", "home.help")):
         monkeypatch.setitem(handlers.ACTIONS, action, stumble)
         if name == "home":
-            await theatre.slack.home(DENTAL)
+            await workspace.slack.home(DENTAL)
             with pytest.raises(DeskError):  # Slack shows that it did not go through
-                await theatre.slack.press_view(DENTAL, action, home=True)
-            told[name] = str(theatre.slack.view(DENTAL)["blocks"])
+                await workspace.slack.press_view(DENTAL, action, home=True)
+            told[name] = str(workspace.slack.view(DENTAL)["blocks"])
         else:
             with pytest.raises(DeskError):
-                await theatre.tap(DENTAL, action)
-            told[name] = theatre.slack.messages(CHANNEL, DENTAL)[-1]["text"]
+                await workspace.tap(DENTAL, action)
+            told[name] = workspace.slack.messages(CHANNEL, DENTAL)[-1]["text"]
     monkeypatch.setitem(handlers.VERBS, "decisions", stumble)
-    said = await theatre.slack.command(DENTAL, CHANNEL, "/quorate decisions")
+    said = await workspace.slack.command(DENTAL, CHANNEL, "/quorate decisions")
     told["command"] = json.loads(said.body)["text"] if said.body.startswith("{") else said.body
     monkeypatch.setitem(handlers.EVENTS, "app_home_opened", stumble)
-    told["event"] = str((await theatre.slack.home(DENTAL))["blocks"])
+    told["event"] = str((await workspace.slack.home(DENTAL))["blocks"])
     monkeypatch.setitem(handlers.VIEWS, "conflict.declare", stumble)
-    await theatre.tap(DENTAL, "conflict.declare")
-    outcome = await theatre.slack.submit(
+    await workspace.tap(DENTAL, "conflict.declare")
+    outcome = await workspace.slack.submit(
         DENTAL, {"kind": "financial", "nature": "My practice would rent the room out."}
     )
     told["form"] = str(outcome.errors)
@@ -94,7 +94,7 @@ def test_a_row_that_the_database_did_not_take_is_left_out_of_the_log(capfd):
     assert "against" not in written
 
 
-async def test_a_form_without_a_field_is_answered_with_a_page(theatre, monkeypatch, capfd):
+async def test_a_form_without_a_field_is_answered_with_a_page(workspace, monkeypatch, capfd):
     tap = type("T", (), {"act": type("A", (), {"via": "form", "team": "T", "person": "U"}), "name": "x", "view": {}})
 
     class Desk:
@@ -110,7 +110,7 @@ async def test_a_form_without_a_field_is_answered_with_a_page(theatre, monkeypat
 
 
 async def test_where_the_act_is_stored_and_the_answer_fails_nobody_is_told_that_nothing_was_recorded(
-    theatre, monkeypatch, capfd
+    workspace, monkeypatch, capfd
 ):
     real = handlers.ACTIONS["vote.for"]
 
@@ -119,46 +119,46 @@ async def test_where_the_act_is_stored_and_the_answer_fails_nobody_is_told_that_
         raise StumbleError
 
     monkeypatch.setitem(handlers.ACTIONS, "vote.for", after)
-    answer = await theatre.slack.press(DENTAL, CHANNEL, theatre.card(DENTAL)["ts"], "vote.for")
+    answer = await workspace.slack.press(DENTAL, CHANNEL, workspace.card(DENTAL)["ts"], "vote.for")
     assert answer.good
-    said = next(m["text"] for m in reversed(theatre.slack.messages(CHANNEL, DENTAL)) if NUMBER.search(m["text"]))
+    said = next(m["text"] for m in reversed(workspace.slack.messages(CHANNEL, DENTAL)) if NUMBER.search(m["text"]))
     assert "is recorded" in said
     assert "Nothing was recorded" not in said
     assert _numbers(capfd) == [NUMBER.search(said)[1]]
-    await theatre.told(DENTAL, "is recorded.")
+    await workspace.told(DENTAL, "is recorded.")
 
 
 async def test_where_the_act_is_stored_and_ones_own_page_cannot_be_drawn_the_person_learns_both(
-    theatre, monkeypatch, capfd
+    workspace, monkeypatch, capfd
 ):
     async def bare(desk, tap):
         await desk.run(cast_ballot, CastBallot(act=tap.act, decision=tap.value, choice=Choice.FOR))
 
     monkeypatch.setitem(handlers.ACTIONS, "vote.for", bare)
     monkeypatch.setattr(handlers.looking_up, "redraw_home", stumble)
-    await theatre.slack.home(DENTAL)
-    answer = await theatre.slack.press_view(DENTAL, "vote.for", home=True)
+    await workspace.slack.home(DENTAL)
+    answer = await workspace.slack.press_view(DENTAL, "vote.for", home=True)
     assert answer.good
-    shown = await theatre.until(lambda: theatre.slack.view(DENTAL), "a page over one's own")
+    shown = await workspace.until(lambda: workspace.slack.view(DENTAL), "a page over one's own")
     said = str(shown["blocks"])
     assert "is recorded" in said
     assert _numbers(capfd) == [NUMBER.search(said)[1]]
 
 
 async def test_when_slack_will_not_show_it_where_it_was_tapped_it_comes_as_a_direct_message(
-    theatre, monkeypatch, capfd
+    workspace, monkeypatch, capfd
 ):
     monkeypatch.setitem(handlers.ACTIONS, "vote.for", stumble)
-    theatre.slack.weather.add(method="chat.postEphemeral", kind="error", code="internal_error")
+    workspace.slack.weather.add(method="chat.postEphemeral", kind="error", code="internal_error")
     with pytest.raises(DeskError):
-        await theatre.tap(DENTAL, "vote.for")
-    said = await theatre.told(DENTAL, "Nothing was recorded")
+        await workspace.tap(DENTAL, "vote.for")
+    said = await workspace.told(DENTAL, "Nothing was recorded")
     assert _numbers(capfd) == [NUMBER.search(said["text"])[1]]
 
 
-async def test_what_no_handler_could_read_is_logged_under_a_number_too(theatre, capfd):
+async def test_what_no_handler_could_read_is_logged_under_a_number_too(workspace, capfd):
     payload = {"type": "block_actions", "team": {"id": "T1"}, "actions": [{"action_id": "vote.for"}]}
-    answer = await theatre.slack.deliver("interactive", payload)
+    answer = await workspace.slack.deliver("interactive", payload)
     assert not answer.good
     assert len(_numbers(capfd)) == 1
 

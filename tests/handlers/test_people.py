@@ -17,7 +17,7 @@ from bot.services.bodies.known_people import PersonQuery, is_known
 from storage.facts import Act, PersonKind
 from storage.store import open_store
 from tests.databases import sqlite_url
-from tests.patience import PATIENCE
+from tests.waiting import TIMEOUT_SECONDS
 
 TEAM = "T1"
 TAP = SimpleNamespace(act=Act(team=TEAM, person="U1"))
@@ -93,7 +93,7 @@ async def test_all_pages_are_read_and_what_slack_refuses_is_asked_again(store, m
     first = {"members": [profile("U1"), profile("U2")], "response_metadata": {"next_cursor": "two"}}
     last = {"members": [profile("U3", is_restricted=True)], "response_metadata": {"next_cursor": ""}}
     slack = Slack(first, refused(429, **{"Retry-After": "7"}), aiohttp.ClientConnectionError(), last)
-    await asyncio.wait_for(get_to_know_everybody(HandlerContext(store, slack), TEAM), PATIENCE)
+    await asyncio.wait_for(get_to_know_everybody(HandlerContext(store, slack), TEAM), TIMEOUT_SECONDS)
     assert [asked["cursor"] for asked in slack.asked] == ["", "two", "two", "two"]
     assert pauses == [people.PAGE_PAUSE, 7.0, people.AGAIN_SECONDS]
     assert all([await _known(store, one) for one in ("U1", "U2", "U3")])
@@ -108,7 +108,7 @@ async def test_a_list_whose_place_slack_has_forgotten_is_read_again_from_its_fir
     last = {"members": [profile("U2")], "response_metadata": {"next_cursor": ""}}
     cut_off = SlackApiError("half an answer", SimpleNamespace(status=200, headers={}))
     slack = Slack(first, cut_off, refused(200, "invalid_cursor"), first, last)
-    await asyncio.wait_for(get_to_know_everybody(HandlerContext(store, slack), TEAM), PATIENCE)
+    await asyncio.wait_for(get_to_know_everybody(HandlerContext(store, slack), TEAM), TIMEOUT_SECONDS)
     assert [asked["cursor"] for asked in slack.asked] == ["", "two", "two", "", "two"]
 
 

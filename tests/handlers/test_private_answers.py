@@ -8,7 +8,7 @@ from bot.handlers import ACTIONS, VERBS
 from bot.views.components.help import IN_WELSH
 from tests.databases import sqlite_url
 from tests.stories.test_acting import card_of, opens_another
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.stories.workspace import CHANNEL, open_workspace
 
 DENTAL, GP, LEAD = "U0DENTAL", "U0GP", "U0LEAD"
 RECORDS = frozenset(
@@ -29,8 +29,8 @@ LATER = frozenset(
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as made:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as made:
         moments = await made.moments()
         made.day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
         yield made
@@ -86,14 +86,14 @@ class Asking:
             await self._looks_on("home", None)
 
 
-async def test_no_answer_to_one_member_is_read_by_another(theatre):
+async def test_no_answer_to_one_member_is_read_by_another(workspace):
     """While two decisions are open, on one of which the member has voted."""
-    await theatre.tap(DENTAL, "vote.against")
-    await theatre.told(DENTAL, "is recorded.")
-    await opens_another(theatre)
-    await card_of(theatre, "A second clinic")
-    await theatre.slack.settled()
-    asking = Asking(theatre.slack, DENTAL, GP, LEAD)
+    await workspace.tap(DENTAL, "vote.against")
+    await workspace.told(DENTAL, "is recorded.")
+    await opens_another(workspace)
+    await card_of(workspace, "A second clinic")
+    await workspace.slack.settled()
+    asking = Asking(workspace.slack, DENTAL, GP, LEAD)
     for typed in (*(verb for verb in VERBS if verb not in RECORDS), *BESIDES):
         await asking.types(typed)
     await asking.looks_at_home()
@@ -101,26 +101,26 @@ async def test_no_answer_to_one_member_is_read_by_another(theatre):
     assert asking.pressed == LOOKS - LATER
 
 
-async def test_nor_is_what_is_asked_of_a_meeting_and_a_decision_that_are_over(theatre):
-    await theatre.move(to=(await theatre.moments("label"))["To the next meeting (cluster)"])
-    await theatre.slack.command(LEAD, CHANNEL, "/quorate run")
-    await theatre.slack.press_view(LEAD, "meeting.begin")
-    await theatre.slack.press_view(LEAD, "meeting.close")
-    assert (await theatre.slack.submit(LEAD, {"confirmed": "yes"})).errors == {}
-    await theatre.slack.settled()
-    await theatre.slack.command(LEAD, CHANNEL, "/quorate budgets")
-    last = theatre.slack.messages(CHANNEL, LEAD)[-1]
-    await theatre.slack.press(LEAD, CHANNEL, last["ts"], "budget.enter")
+async def test_nor_is_what_is_asked_of_a_meeting_and_a_decision_that_are_over(workspace):
+    await workspace.move(to=(await workspace.moments("label"))["To the next meeting (cluster)"])
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
+    await workspace.slack.press_view(LEAD, "meeting.begin")
+    await workspace.slack.press_view(LEAD, "meeting.close")
+    assert (await workspace.slack.submit(LEAD, {"confirmed": "yes"})).errors == {}
+    await workspace.slack.settled()
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate budgets")
+    last = workspace.slack.messages(CHANNEL, LEAD)[-1]
+    await workspace.slack.press(LEAD, CHANNEL, last["ts"], "budget.enter")
     year = {"begins": "2026-04-01", "ends": "2027-03-31"}
     assert (
-        await theatre.slack.submit(LEAD, {"name": "Money", "source": "The PCPG", "amount": "9", **year})
+        await workspace.slack.submit(LEAD, {"name": "Money", "source": "The PCPG", "amount": "9", **year})
     ).errors == {}
-    await theatre.slack.command(LEAD, CHANNEL, "/quorate risks")
-    await theatre.slack.press_view(LEAD, "matter.mark")
-    assert (await theatre.slack.submit(LEAD, {"title": "Flood", "calls": "risk"})).errors == {}
-    asking = Asking(theatre.slack, LEAD, GP, DENTAL)
-    while theatre.slack.view(LEAD):
-        await theatre.slack.close(LEAD)
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate risks")
+    await workspace.slack.press_view(LEAD, "matter.mark")
+    assert (await workspace.slack.submit(LEAD, {"title": "Flood", "calls": "risk"})).errors == {}
+    asking = Asking(workspace.slack, LEAD, GP, DENTAL)
+    while workspace.slack.view(LEAD):
+        await workspace.slack.close(LEAD)
     for typed in ("decisions", "explain", "meeting", "minutes", "calendar", "interests", "duties", "agenda", "members"):
         await asking.types(typed)
     assert asking.wrong == []

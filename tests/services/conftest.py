@@ -4,9 +4,9 @@ import pytest
 
 from bot.services.duties import owed
 from bot.services.duties.names import SETTLED_BY
-from tests.patience import patient
 from tests.services.logged import hold_to_the_log
 from tests.services.settled import settled
+from tests.waiting import patient
 
 __all__ = ["patient"]
 

@@ -27,10 +27,10 @@ from bot.cli import adopt
 from bot.delivery import outbox, rate_limit
 from bot.web.demo_clock import PATH
 from tests.databases import new_database
-from tests.simulation.beginnings import sit_down, terms_drawn
-from tests.simulation.hands import Hands
-from tests.simulation.truths import SECRET, broken, recorded
-from tests.stories.theatre import Theatre, open_theatre
+from tests.simulation.initial_states import sit_down, terms_drawn
+from tests.simulation.invariants import SECRET, broken, recorded
+from tests.simulation.random_users import RandomUsers
+from tests.stories.workspace import Workspace, open_workspace
 
 ACTS = 60
 MINUTE = timedelta(minutes=1)
@@ -85,24 +85,24 @@ async def live(seed: int, database: str, folder: Path) -> Told:
     )
     own_terms = patch.object(adopt, "read_terms_data", terms_drawn(dice, told.did))
     with capture_logs() as logs, unsaid, unpaced, own_terms, patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0):
-        async with open_theatre(database, socket=seed % SOCKETS == 0) as theatre, AsyncExitStack() as later:
-            theatre.slack.weather.seed = seed
-            theatre.slack.deliveries.retry_scale = 0.001  # Slack waits for minutes before it repeats an event
-            if theatre.demo.socket:
-                theatre.slack.deliveries.deadline_seconds = 3  # as Slack waits on a line that has gone silent
-            hands = Hands(theatre.slack, dice, theatre.demo.clock.now)
+        async with open_workspace(database, socket=seed % SOCKETS == 0) as workspace, AsyncExitStack() as later:
+            workspace.slack.weather.seed = seed
+            workspace.slack.deliveries.retry_scale = 0.001  # Slack waits for minutes before it repeats an event
+            if workspace.demo.socket:
+                workspace.slack.deliveries.deadline_seconds = 3  # as Slack waits on a line that has gone silent
+            hands = RandomUsers(workspace.slack, dice, workspace.demo.clock.now)
             hands.did, hands.sitting = told.did, seed % MEETINGS == 0
             if hands.sitting:
-                await sit_down(theatre, dice)
+                await sit_down(workspace, dice)
             try:
                 for _ in range(ACTS):
                     async with asyncio.timeout(TIMEOUT_SECONDS):
-                        told.counts[await _something(theatre, hands, dice, later)] += 1
-                theatre.slack.weather.clear()
+                        told.counts[await _something(workspace, hands, dice, later)] += 1
+                workspace.slack.weather.clear()
                 async with asyncio.timeout(TIMEOUT_SECONDS):
-                    await _quiet(theatre)
-                told.wrong += await broken(theatre, folder)
-                told.counts += await recorded(theatre)
+                    await _quiet(workspace)
+                told.wrong += await broken(workspace, folder)
+                told.counts += await recorded(workspace)
             except TimeoutError:
                 told.wrong.append(f"hangs after: {hands.did[-1]}")
     told.wrong += [
@@ -118,54 +118,54 @@ def _with_cause(line: dict) -> str:
     return f"log: {line}" + ("".join(traceback.format_exception(error)) if isinstance(error, Exception) else "")
 
 
-async def _something(theatre: Theatre, hands: Hands, dice: Random, later: AsyncExitStack) -> str:
+async def _something(workspace: Workspace, hands: RandomUsers, dice: Random, later: AsyncExitStack) -> str:
     drawn = dice.random()
     if drawn < 0.08:
-        theatre.slack.weather.clear()
-        for rule in dice.sample(WEATHER + ON_A_SOCKET * 3 * theatre.demo.socket, dice.randrange(4)):
-            theatre.slack.weather.add(**rule)
+        workspace.slack.weather.clear()
+        for rule in dice.sample(WEATHER + ON_A_SOCKET * 3 * workspace.demo.socket, dice.randrange(4)):
+            workspace.slack.weather.add(**rule)
             hands.did.append(f"weather: {rule}")
         return "weathers"
     if drawn < 0.15 and hands.sitting:  # a meeting lasts for a while
         hands.sitting = dice.random() < 0.7
         drawn = 0.17
-    if drawn < 0.10 and (moments := await theatre.moments("label")):
+    if drawn < 0.10 and (moments := await workspace.moments("label")):
         label = dice.choice(sorted(moments))
         hands.did.append(f"time passes until: {label}")
-        await theatre.advance(max(datetime.fromisoformat(moments[label]) - hands.now(), timedelta()) + MINUTE)
+        await workspace.advance(max(datetime.fromisoformat(moments[label]) - hands.now(), timedelta()) + MINUTE)
         return "leaps in time"
     if drawn < 0.15:
         ahead = timedelta(hours=dice.choice((1, 5, 24, 24, 72, 200)))
         hands.did.append(f"{ahead} pass")
-        await theatre.advance(ahead)
+        await workspace.advance(ahead)
         return "leaps in time"
     if drawn < 0.17:
         hands.did.append("the program ends, and starts again")
-        await _again(theatre, later)
+        await _again(workspace, later)
         return "restarts"
-    if theatre.demo.socket:
-        await theatre.until(lambda: theatre.slack.deliveries.stage.sockets.open, "a line to Slack")
+    if workspace.demo.socket:
+        await workspace.until(lambda: workspace.slack.deliveries.stage.sockets.open, "a line to Slack")
     await (hands.all_at_once() if drawn < 0.21 else hands.act())
     return "acts"
 
 
-async def _again(theatre: Theatre, later: AsyncExitStack) -> None:
+async def _again(workspace: Workspace, later: AsyncExitStack) -> None:
     """Another program on the same database, at the same address. It would not begin while Slack does not answer."""
-    theatre.slack.weather.clear()
-    old = theatre.demo.bot
+    workspace.slack.weather.clear()
+    old = workspace.demo.bot
     await old.stop()
-    theatre.demo.bot = Quorate(old.settings, clock=theatre.demo.clock, rehearsal=True)
-    await theatre.demo.bot.start()
-    later.push_async_callback(theatre.demo.bot.stop)
-    if not theatre.demo.socket:
-        theatre.slack.events_url = theatre.demo.bot.url + "/slack/events"
-    theatre.slack.clock_url = theatre.demo.bot.url + PATH
+    workspace.demo.bot = Quorate(old.settings, clock=workspace.demo.clock, rehearsal=True)
+    await workspace.demo.bot.start()
+    later.push_async_callback(workspace.demo.bot.stop)
+    if not workspace.demo.socket:
+        workspace.slack.events_url = workspace.demo.bot.url + "/slack/events"
+    workspace.slack.clock_url = workspace.demo.bot.url + PATH
 
 
-async def _quiet(theatre: Theatre) -> None:
+async def _quiet(workspace: Workspace) -> None:
     """Nobody does anything any more, and Slack is well: all that was open closes, and all that was owed goes out."""
-    await theatre.advance(timedelta(days=45))
-    await theatre.slack.settled()
+    await workspace.advance(timedelta(days=45))
+    await workspace.slack.settled()
 
 
 async def many(first: int, last: int) -> None:

@@ -13,52 +13,52 @@ from bot.slack_simulator.blocks.elements import options_of
 from tests.databases import sqlite_url
 from tests.services.running.own_terms import stored, verified, where
 from tests.services.world import PEOPLE
-from tests.simulation.truths import broken
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.simulation.invariants import broken
+from tests.stories.workspace import CHANNEL, open_workspace
 
 world = pytest.fixture(verified, params=["sqlite", "postgres"], name="world")
 LEAD = "U0LEAD"
 
 
 @pytest.fixture
-async def house(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as theatre:
-        yield theatre
+async def demo(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        yield workspace
 
 
-async def test_a_register_comes_as_a_workbook_though_the_form_still_offered_word(house):
-    await house.slack.command(LEAD, CHANNEL, "/quorate file agenda")
-    (what,) = (one for one in house.slack.view(LEAD)["blocks"] if one["block_id"] == "what")
+async def test_a_register_comes_as_a_workbook_though_the_form_still_offered_word(demo):
+    await demo.slack.command(LEAD, CHANNEL, "/quorate file agenda")
+    (what,) = (one for one in demo.slack.view(LEAD)["blocks"] if one["block_id"] == "what")
     register = next(one["value"] for one in options_of(what["element"]) if one["value"].startswith("decisions"))
-    await house.slack.submit(LEAD, {"what": {"file.what": register}})
-    await house.until(lambda: ".xlsx" in str(house.slack.dms(LEAD)), "the workbook")
+    await demo.slack.submit(LEAD, {"what": {"file.what": register}})
+    await demo.until(lambda: ".xlsx" in str(demo.slack.dms(LEAD)), "the workbook")
 
 
-async def test_the_notice_of_no_decision_is_refused_in_whole_sentences(house, caplog):
-    await house.slack.command(LEAD, CHANNEL, "/quorate file cluster-2026-99")
-    assert "is not a decision here" in str(house.slack.view(LEAD))
+async def test_the_notice_of_no_decision_is_refused_in_whole_sentences(demo, caplog):
+    await demo.slack.command(LEAD, CHANNEL, "/quorate file cluster-2026-99")
+    assert "is not a decision here" in str(demo.slack.view(LEAD))
     assert "lacks a fact" not in caplog.text
 
 
-async def test_a_message_that_is_on_its_way_while_the_clock_leaps_comes_once(house, tmp_path):
-    await house.move(seconds=1, settle=True)
-    house.slack.weather.add(kind="latency", method="chat.postMessage", seconds=2)
-    carried = house.demo.bot.delivery.carried
-    await house.tap(LEAD, "vote.for")
-    await house.until(lambda: house.demo.bot.delivery.carried > carried, "the receipt on its way")
+async def test_a_message_that_is_on_its_way_while_the_clock_leaps_comes_once(demo, tmp_path):
+    await demo.move(seconds=1, settle=True)
+    demo.slack.weather.add(kind="latency", method="chat.postMessage", seconds=2)
+    carried = demo.demo.bot.delivery.carried
+    await demo.tap(LEAD, "vote.for")
+    await demo.until(lambda: demo.demo.bot.delivery.carried > carried, "the receipt on its way")
     for _ in range(3):
         await asyncio.sleep(0.5)
-        await house.advance(timedelta(minutes=5))
-    await house.move(seconds=1, settle=True)
-    assert await broken(house, tmp_path) == []
+        await demo.advance(timedelta(minutes=5))
+    await demo.move(seconds=1, settle=True)
+    assert await broken(demo, tmp_path) == []
 
 
-async def test_nobody_waits_for_an_event_that_has_just_arrived(house):
+async def test_nobody_waits_for_an_event_that_has_just_arrived(demo):
     """From Python 3.12 on, to wait for what is done lets nothing else run: not even what would strike it off."""
     arrived = asyncio.create_task(asyncio.sleep(0))
-    await asyncio.gather(arrived, house.slack.settled())
-    house.slack.deliveries._tasks.add(arrived)
-    await asyncio.wait_for(house.slack.settled(), 10)
+    await asyncio.gather(arrived, demo.slack.settled())
+    demo.slack.deliveries._tasks.add(arrived)
+    await asyncio.wait_for(demo.slack.settled(), 10)
 
 
 @pytest.mark.parametrize("then", ["not-counted", "no-vote"])
@@ -82,8 +82,8 @@ async def test_a_form_that_comes_three_times_at_once_has_one_answer(world):
         assert len({one.interest for one in answers}) == 1
 
 
-async def test_a_body_that_runs_answers_the_ten_questions_for_new_terms(house):
-    await house.slack.command(LEAD, CHANNEL, "/quorate terms")
-    await house.slack.submit(LEAD, {"source": "questions", "holds_from": "2027-02-23", "agreed": "Minute 4"})
-    await house.slack.submit(LEAD, {"asked.tie": "lost"})
-    assert house.slack.view(LEAD)["callback_id"] == "setup.review"
+async def test_a_body_that_runs_answers_the_ten_questions_for_new_terms(demo):
+    await demo.slack.command(LEAD, CHANNEL, "/quorate terms")
+    await demo.slack.submit(LEAD, {"source": "questions", "holds_from": "2027-02-23", "agreed": "Minute 4"})
+    await demo.slack.submit(LEAD, {"asked.tie": "lost"})
+    assert demo.slack.view(LEAD)["callback_id"] == "setup.review"

@@ -11,10 +11,10 @@ import pytest
 
 from tests.databases import new_database
 from tests.proofs import prove, tries
+from tests.simulation.invariants import broken
 from tests.simulation.play import live
-from tests.simulation.truths import broken
 from tests.storage.raw import execute
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 
 pytestmark = pytest.mark.long
 A_PART = 4
@@ -43,13 +43,13 @@ def test_whatever_people_do_and_whatever_fails_the_record_is_whole(tmp_path, par
 async def test_a_record_that_is_not_whole_is_told(tmp_path):
     """Somebody with the database's file changes a vote, and what the log says."""
     url = new_database("sqlite", tmp_path)
-    async with open_theatre(url) as theatre:
-        await theatre.advance(timedelta(days=10))
-        assert await broken(theatre, tmp_path) == []
+    async with open_workspace(url) as workspace:
+        await workspace.advance(timedelta(days=10))
+        assert await broken(workspace, tmp_path) == []
         for trigger in execute(url, "SELECT name FROM sqlite_master WHERE type = 'trigger'"):
             execute(url, f"DROP TRIGGER {trigger[0]}")
         execute(url, "UPDATE ballots SET choice = 'against' WHERE seat = 'gp'")
         execute(url, "UPDATE events SET bytes = CAST(replace(CAST(bytes AS TEXT), 'nursing', 'dental') AS BLOB)")
-        found = await broken(theatre, tmp_path)
+        found = await broken(workspace, tmp_path)
     assert any(one.startswith("verify: ") for one in found)
     assert any(one.startswith("evidence of cluster") for one in found)

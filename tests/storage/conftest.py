@@ -5,8 +5,8 @@ import pytest_asyncio
 
 from storage.store import open_store
 from tests.databases import postgres_url, sqlite_url
-from tests.patience import patient
 from tests.storage.acting import Do, act, found_body, open_decision
+from tests.waiting import patient
 
 __all__ = ["patient"]
 

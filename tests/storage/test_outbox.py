@@ -9,10 +9,10 @@ import pytest
 
 from storage.queries import claiming, outbox
 from storage.store import open_store
-from tests.patience import PATIENCE
 from tests.storage.acting import BODY, Do, act
 from tests.storage.posting import claim, post, posting
 from tests.storage.raw import execute
+from tests.waiting import TIMEOUT_SECONDS
 
 __all__ = ["posting"]
 
@@ -148,10 +148,10 @@ async def test_the_backlog_tells_how_long_the_oldest_waits(posting):
 
 async def test_a_post_wakes_whoever_waits_for_one(posting):
     await posting.wait_for_post(0)
-    waiting = asyncio.create_task(posting.wait_for_post(2 * PATIENCE))
+    waiting = asyncio.create_task(posting.wait_for_post(2 * TIMEOUT_SECONDS))
     await asyncio.sleep(0)
     await post(posting, "k")
-    await asyncio.wait_for(waiting, PATIENCE)
+    await asyncio.wait_for(waiting, TIMEOUT_SECONDS)
     await posting.wait_for_post(0.01)
 
 

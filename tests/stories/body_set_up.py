@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.databases import sqlite_url
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 
 GENERAL = "C0GENERAL"
 OWN = Path(__file__).parent.parent / "rules" / "example" / "allotments.yaml"
@@ -24,37 +24,37 @@ ROSTER = "place,person\nlead,Carys Llewellyn,2026-04-01\nGeneral Practice Collab
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         yield open_one
 
 
-def shown(theatre, user):
-    view = theatre.slack.view(user)
+def shown(workspace, user):
+    view = workspace.slack.view(user)
     return view["callback_id"], str(view["blocks"])
 
 
-async def send_for_activation(theatre, user):
+async def send_for_activation(workspace, user):
     """Send the review off, once its terms have been looked through."""
-    while "still being checked" in shown(theatre, user)[1]:
-        await theatre.slack.submit(user, {})
-    assert (await theatre.slack.submit(user, {})).result == "update"
-    assert "Sent." in shown(theatre, user)[1]
+    while "still being checked" in shown(workspace, user)[1]:
+        await workspace.slack.submit(user, {})
+    assert (await workspace.slack.submit(user, {})).result == "update"
+    assert "Sent." in shown(workspace, user)[1]
 
 
-async def set_up(theatre, user="U0SECRETARY"):
+async def set_up(workspace, user="U0SECRETARY"):
     """Every step of the form, left once and taken up again."""
-    slack = theatre.slack
+    slack = workspace.slack
     slack.stage.world.join(slack.stage.world.channels[GENERAL], slack.stage.world.app.bot_user)
     await slack.command(user, GENERAL, "/quorate setup")
     first = {"source": "cluster", "name": "Blaenau Cluster", "key": "blaenau", "channel": GENERAL, "language": "both"}
     assert (await slack.submit(user, first)).result == "update"
     await slack.close(user)
     await slack.command(user, GENERAL, "/quorate setup")
-    assert "Go on with Blaenau Cluster" in shown(theatre, user)[1]
+    assert "Go on with Blaenau Cluster" in shown(workspace, user)[1]
     await slack.press_view(user, "setup.resume")
     assert (await slack.submit(user, {})).result == "update"
     wrong = await slack.submit(user, {**BLANKS, "fill.majority": "13"})
     assert wrong.errors == {"fill.majority": "This must be from 1 to 12, as the terms say."}
     assert (await slack.submit(user, BLANKS)).result == "update"
-    assert shown(theatre, user)[0] == "setup.people"
+    assert shown(workspace, user)[0] == "setup.people"

@@ -8,16 +8,16 @@ import pytest
 from playwright.async_api import expect
 
 from bot.delivery import outbox as delivery
-from tests.browsers import PATIENCE, WIDE, browser
+from tests.browsers import TIMEOUT_SECONDS, WIDE, browser
 from tests.databases import sqlite_url
-from tests.stories.heard import listening
+from tests.stories.coverage_map import TOLD
+from tests.stories.received import listening
 from tests.stories.sent_forms import each_sent_twice
-from tests.stories.theatre import CHANNEL, open_theatre
-from tests.stories.told import TOLD
 from tests.stories.window import Window
+from tests.stories.workspace import CHANNEL, open_workspace
 
 if TYPE_CHECKING:
-    from tests.stories.theatre import Theatre
+    from tests.stories.workspace import Workspace
 
 __all__ = ["browser"]
 PASSED = pytest.StashKey[bool]()
@@ -33,14 +33,14 @@ def pytest_runtest_makereport(item, call):
 
 
 @pytest.fixture
-async def house(tmp_path) -> Theatre:
+async def demo(tmp_path) -> Workspace:
     """The rehearsal as `make demo` opens it, once its card and its greeting are in the channel.
 
     Each form that is sent off in a story is sent again, as by somebody whose first answer came too late.
     """
-    async with open_theatre(sqlite_url(tmp_path)) as theatre:
-        with each_sent_twice(theatre.slack):
-            yield theatre
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        with each_sent_twice(workspace.slack):
+            yield workspace
 
 
 @pytest.fixture
@@ -50,7 +50,7 @@ def swift(monkeypatch):
 
 
 @pytest.fixture
-async def visit(browser, house, request):
+async def visit(browser, demo, request):
     """Opens a window as somebody, in which nothing moves by itself (to draw that is half of a browser's work).
 
     Any error in its console fails the test.
@@ -62,12 +62,12 @@ async def visit(browser, house, request):
             **{"viewport": WIDE, "locale": "en-GB", "timezone_id": "Europe/London", "reduced_motion": "reduce"}
             | settings
         )
-        context.set_default_timeout(PATIENCE * 1000)
+        context.set_default_timeout(TIMEOUT_SECONDS * 1000)
         contexts.append(context)
         page = await context.new_page()
         page.on("pageerror", lambda error: troubles.append(str(error)))
         page.on("console", lambda said: troubles.append(said.text) if said.type in {"error", "warning"} else None)
-        await page.goto(f"{house.slack.url}/?as={who}#{place}")
+        await page.goto(f"{demo.slack.url}/?as={who}#{place}")
         await expect(page.locator("html[data-ready]")).to_be_attached()
         return Window(page)
 

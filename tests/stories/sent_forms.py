@@ -9,7 +9,7 @@ from unittest.mock import patch
 
 from bot.handlers.core import context
 from bot.slack_simulator.deliveries import Deliveries
-from tests.patience import PATIENCE
+from tests.waiting import TIMEOUT_SECONDS
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -34,7 +34,9 @@ def each_sent_twice(slack: SlackSimulator) -> Iterator[dict[str, list[str]]]:
     Deliveries.send = listening  # type: ignore[method-assign]
     slack.weather.add(on="form", kind="sent_again")
     try:
-        with patch.object(context, "ANSWER_SECONDS", PATIENCE):  # short of time, a form ends in a plain receipt instead
+        with patch.object(
+            context, "ANSWER_SECONDS", TIMEOUT_SECONDS
+        ):  # short of time, a form ends in a plain receipt instead
             yield answers
     finally:
         Deliveries.send = send  # type: ignore[method-assign]

@@ -5,77 +5,79 @@ from __future__ import annotations
 import pytest
 
 from tests.databases import sqlite_url
-from tests.stories.theatre import CHANNEL, open_theatre
-from tests.stories.theatre import shown as as_shown
+from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import shown as as_shown
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         moments = await open_one.moments()
         open_one.day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
         yield open_one
 
 
-async def opens_another(theatre):
+async def opens_another(workspace):
     """The Lead opens a second decision; what is owed about it is on its way."""
-    await theatre.slack.command("U0LEAD", CHANNEL, "/quorate open")
-    values = {"title": "A second clinic", "text": "Why", "class": "ordinary", "amount": "", "date": theatre.day}
-    outcome = await theatre.fill_in("U0LEAD", **values, time="17:00")
+    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
+    values = {"title": "A second clinic", "text": "Why", "class": "ordinary", "amount": "", "date": workspace.day}
+    outcome = await workspace.fill_in("U0LEAD", **values, time="17:00")
     assert outcome.errors == {}, outcome
 
 
-async def card_of(theatre, words):
-    return await theatre.until(
-        lambda: next((m for m in reversed(theatre.cards()) if words in m["text"]), None), f"a card about {words!r}"
+async def card_of(workspace, words):
+    return await workspace.until(
+        lambda: next((m for m in reversed(workspace.cards()) if words in m["text"]), None), f"a card about {words!r}"
     )
 
 
-async def shown_in_channel(theatre, words):
-    await theatre.until(lambda: words in str(theatre.slack.messages(CHANNEL, "U0LEAD")), f"{words!r} in the channel")
+async def shown_in_channel(workspace, words):
+    await workspace.until(
+        lambda: words in str(workspace.slack.messages(CHANNEL, "U0LEAD")), f"{words!r} in the channel"
+    )
 
 
-async def test_a_deputy_for_some_days_is_named_accepts_and_votes_on_what_is_open_and_what_is_opened_then(theatre):
-    slack = theatre.slack
+async def test_a_deputy_for_some_days_is_named_accepts_and_votes_on_what_is_open_and_what_is_opened_then(workspace):
+    slack = workspace.slack
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate alternate")
     await slack.press_view("U0OPTOMETRY", "acting.scope", "period")
-    await theatre.until(lambda: "Last day" in str(slack.view("U0OPTOMETRY")), "the days")
-    wrong = await theatre.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", scope="period", last="2020-01-01")
+    await workspace.until(lambda: "Last day" in str(slack.view("U0OPTOMETRY")), "the days")
+    wrong = await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", scope="period", last="2020-01-01")
     assert set(wrong.errors) == {"last"}
-    await theatre.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", scope="period", last=theatre.day)
+    await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", scope="period", last=workspace.day)
     assert "You will be told when they answer" in str(slack.view("U0OPTOMETRY"))
-    await theatre.answer("U0ALTERNATE1", "asks you to act as their deputy", "mandate.accept")
-    await theatre.told("U0OPTOMETRY", "will act as your deputy")
-    await opens_another(theatre)
-    await theatre.answer("U0ALTERNATE1", "A second clinic", "vote.for")
-    assert "in place of @U0OPTOMETRY" in as_shown(await theatre.told("U0ALTERNATE1", "is recorded."))
+    await workspace.answer("U0ALTERNATE1", "asks you to act as their deputy", "mandate.accept")
+    await workspace.told("U0OPTOMETRY", "will act as your deputy")
+    await opens_another(workspace)
+    await workspace.answer("U0ALTERNATE1", "A second clinic", "vote.for")
+    assert "in place of @U0OPTOMETRY" in as_shown(await workspace.told("U0ALTERNATE1", "is recorded."))
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate acting")
     shown = slack.messages(CHANNEL, "U0OPTOMETRY")[-1]
     assert "Who acts for whom" in shown["text"]
     assert "<@U0ALTERNATE1>, from" in shown["text"]
     await slack.press("U0OPTOMETRY", CHANNEL, shown["ts"], "mandate.end")
-    await theatre.told("U0ALTERNATE1", "You no longer act for")
+    await workspace.told("U0ALTERNATE1", "You no longer act for")
 
 
-async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_of_its_own(theatre):
-    slack = theatre.slack
+async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_of_its_own(workspace):
+    slack = workspace.slack
     await slack.command("U0PHARMACY", CHANNEL, "/quorate proxy")
-    values = {"holder": "U0DEVELOPMENTMANAGER", "last": theatre.day, "instruction": "free"}
-    await theatre.fill_in("U0PHARMACY", **values)
-    await theatre.answer("U0DEVELOPMENTMANAGER", "asks you to carry their vote", "mandate.accept")
-    await theatre.told("U0PHARMACY", "will carry your vote")
-    await opens_another(theatre)
-    await theatre.answer("U0DEVELOPMENTMANAGER", "How should it be cast?", "proxyvote.against")
-    await theatre.told("U0DEVELOPMENTMANAGER", "You have chosen: Against")
-    assert "Pharmacy" in (await theatre.told("U0DEVELOPMENTMANAGER", "by proxy ("))["text"]
-    card = await card_of(theatre, "A second clinic")
+    values = {"holder": "U0DEVELOPMENTMANAGER", "last": workspace.day, "instruction": "free"}
+    await workspace.fill_in("U0PHARMACY", **values)
+    await workspace.answer("U0DEVELOPMENTMANAGER", "asks you to carry their vote", "mandate.accept")
+    await workspace.told("U0PHARMACY", "will carry your vote")
+    await opens_another(workspace)
+    await workspace.answer("U0DEVELOPMENTMANAGER", "How should it be cast?", "proxyvote.against")
+    await workspace.told("U0DEVELOPMENTMANAGER", "You have chosen: Against")
+    assert "Pharmacy" in (await workspace.told("U0DEVELOPMENTMANAGER", "by proxy ("))["text"]
+    card = await card_of(workspace, "A second clinic")
     assert "gainst" not in card["text"]
     await slack.press("U0PHARMACY", CHANNEL, card["ts"], "vote.for")
-    await theatre.told("U0PHARMACY", "is recorded.")
-    await theatre.move(moment=[one for one in await theatre.moments() if one.endswith(":close")][-1])
-    closed = await theatre.until(
+    await workspace.told("U0PHARMACY", "is recorded.")
+    await workspace.move(moment=[one for one in await workspace.moments() if one.endswith(":close")][-1])
+    closed = await workspace.until(
         lambda: next(
-            (m for m in theatre.cards() if "decision.explain" in slack.actions(m) and "second" in m["text"]), None
+            (m for m in workspace.cards() if "decision.explain" in slack.actions(m) and "second" in m["text"]), None
         ),
         "the closed card",
     )
@@ -83,33 +85,33 @@ async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_
     assert "Anita Desai (Community Pharmacy Collaborative Lead): For" in str(slack.view("U0PHARMACY"))
 
 
-async def test_an_outsider_names_nobody_and_learns_the_clause(theatre):
-    await theatre.slack.command("U0FINANCE", CHANNEL, "/quorate alternate")
-    view = str(theatre.slack.view("U0FINANCE"))
+async def test_an_outsider_names_nobody_and_learns_the_clause(workspace):
+    await workspace.slack.command("U0FINANCE", CHANNEL, "/quorate alternate")
+    view = str(workspace.slack.view("U0FINANCE"))
     assert "2.2" in view
     assert "Nothing was recorded" in view
 
 
-async def test_after_the_close_old_receipts_and_offers_have_no_buttons(theatre):
-    slack = theatre.slack
-    await theatre.tap("U0DENTAL", "vote.for")
-    await theatre.told("U0DENTAL", "is recorded.")
-    await theatre.tap("U0OPTOMETRY", "alternate.send")
-    await theatre.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
-    offer = await theatre.told("U0ALTERNATE1", "asks you to vote in their place")
+async def test_after_the_close_old_receipts_and_offers_have_no_buttons(workspace):
+    slack = workspace.slack
+    await workspace.tap("U0DENTAL", "vote.for")
+    await workspace.told("U0DENTAL", "is recorded.")
+    await workspace.tap("U0OPTOMETRY", "alternate.send")
+    await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
+    offer = await workspace.told("U0ALTERNATE1", "asks you to vote in their place")
     assert "alternate.accept" in slack.actions(offer)
-    await theatre.move(moment=next(one for one in await theatre.moments() if one.endswith(":close")))
-    await shown_in_channel(theatre, "Not carried: ")
+    await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith(":close")))
+    await shown_in_channel(workspace, "Not carried: ")
 
     def bare():
         sent = [*slack.dms("U0DENTAL"), *slack.dms("U0ALTERNATE1")]
         return not any(action.startswith(("vote.", "alternate.")) for m in sent for action in slack.actions(m))
 
-    await theatre.until(bare, "messages without their buttons")
+    await workspace.until(bare, "messages without their buttons")
 
 
-async def test_a_deputy_is_named_by_the_word_that_the_body_has_for_one(theatre):
-    slack = theatre.slack
+async def test_a_deputy_is_named_by_the_word_that_the_body_has_for_one(workspace):
+    slack = workspace.slack
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate Deputy")
     assert "alternate" in slack.view("U0OPTOMETRY")["callback_id"]
     await slack.close("U0OPTOMETRY")
@@ -120,13 +122,13 @@ async def test_a_deputy_is_named_by_the_word_that_the_body_has_for_one(theatre):
     assert "alternate" in slack.view("U0OPTOMETRY")["callback_id"]
 
 
-async def test_the_lead_who_cannot_come_names_another_member_to_take_the_chair(theatre):
-    slack = theatre.slack
+async def test_the_lead_who_cannot_come_names_another_member_to_take_the_chair(workspace):
+    slack = workspace.slack
     await slack.command("U0LEAD", CHANNEL, "/quorate apologies")
-    asked = await theatre.told("U0LEAD", "or a member, who keeps their own vote")
+    asked = await workspace.told("U0LEAD", "or a member, who keeps their own vote")
     await slack.press("U0LEAD", slack.dm_channel("U0LEAD"), asked["ts"], "acting.name")
-    outcome = await theatre.fill_in("U0LEAD", person="U0GP")
+    outcome = await workspace.fill_in("U0LEAD", person="U0GP")
     assert outcome.errors == {}, outcome
     assert "takes the chair at that meeting" in str(slack.view("U0LEAD"))
-    await theatre.told("U0GP", "has named you (clause 3.1.1)")
-    await theatre.told("U0LEAD", "Named to take the chair for you: <@U0GP>")
+    await workspace.told("U0GP", "has named you (clause 3.1.1)")
+    await workspace.told("U0LEAD", "Named to take the chair for you: <@U0GP>")

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from tests.stories.body_set_up import GENERAL, send_for_activation, shown, theatre
+from tests.stories.body_set_up import GENERAL, send_for_activation, shown, workspace
 
-__all__ = ["theatre"]
+__all__ = ["workspace"]
 
 ROSTER = "Chair,Carys Llewellyn\nTreasurer,Huw Bevan\nTrustee 1,Anita Desai\nTrustee 2,Siân Maddocks\nsecretariat,U0SECRETARY"
 
 
-async def test_a_body_without_a_file_answers_ten_questions_and_decides_by_them(theatre):
-    slack, user = theatre.slack, "U0SECRETARY"
+async def test_a_body_without_a_file_answers_ten_questions_and_decides_by_them(workspace):
+    slack, user = workspace.slack, "U0SECRETARY"
     slack.stage.world.join(slack.stage.world.channels[GENERAL], slack.stage.world.app.bot_user)
     await slack.command(user, GENERAL, "/quorate setup")
     first = {"source": "questions", "name": "Village Hall", "key": "hall", "channel": GENERAL, "language": "en"}
     assert (await slack.submit(user, first)).result == "update"
-    name, seen = shown(theatre, user)
+    name, seen = shown(workspace, user)
     assert name == "setup.questions"
     assert "How many must be there for a quorum?" in seen
     assert "Village Hall" in seen
@@ -28,16 +28,16 @@ async def test_a_body_without_a_file_answers_ten_questions_and_decides_by_them(t
         "asked.quorum": "A quorum is from 1 to 4: so many members have a vote.",
     }
     assert (await slack.submit(user, {**answers, "asked.chair": "Chair, Treasurer"})).result == "update"
-    assert shown(theatre, user)[0] == "setup.people"
-    assert "Trustee 2" in shown(theatre, user)[1]
+    assert shown(workspace, user)[0] == "setup.people"
+    assert "Trustee 2" in shown(workspace, user)[1]
 
     await slack.submit(user, {"roster": ROSTER})
-    while shown(theatre, user)[0] != "setup.review":
+    while shown(workspace, user)[0] != "setup.review":
         assert (await slack.submit(user, {})).result == "update"
-    await send_for_activation(theatre, user)
-    await theatre.answer("U0LEAD", "asks you to check and approve it", "setup.activate")
-    await theatre.told(user, "has approved what you sent: Village Hall")
+    await send_for_activation(workspace, user)
+    await workspace.answer("U0LEAD", "asks you to check and approve it", "setup.activate")
+    await workspace.told(user, "has approved what you sent: Village Hall")
     await slack.command("U0DENTAL", GENERAL, "/quorate clauses")
-    read = shown(theatre, "U0DENTAL")[1]
+    read = shown(workspace, "U0DENTAL")[1]
     assert "3 members are a quorum." in read
     assert "Spending of £500 or more" in read

@@ -4,48 +4,48 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from tests.stories.body_set_up import GENERAL, OWN, ROSTER, send_for_activation, set_up, shown, theatre
-from tests.stories.theatre import CHANNEL
+from tests.stories.body_set_up import GENERAL, OWN, ROSTER, send_for_activation, set_up, shown, workspace
+from tests.stories.workspace import CHANNEL
 
-__all__ = ["theatre"]
+__all__ = ["workspace"]
 
 
-async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(theatre):
-    slack, user = theatre.slack, "U0SECRETARY"
-    await set_up(theatre)
+async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(workspace):
+    slack, user = workspace.slack, "U0SECRETARY"
+    await set_up(workspace)
     listed = ROSTER + "\ndentl,Huw Bevan\noptometry,Rhodri Pughe\nnursing,Siân Maddocks / Margaret Osei"
     assert (await slack.submit(user, {"roster": listed})).result == "update"
-    name, seen = shown(theatre, user)
+    name, seen = shown(workspace, user)
     assert name == "setup.list"
     assert "3 rows of your list are not clear to me" in seen
     assert "Row 6: there is no place “dentl”; perhaps “Dental Collaborative Lead” is meant." in seen
     assert "Carys Llewellyn, since Wednesday 1 April 2026" in seen
     said = {"place.6": "nobody", "person.7": "nobody", "person.8": "U0NURSING"}
     assert (await slack.submit(user, said)).result == "update"
-    assert shown(theatre, user)[0] == "setup.officers"
+    assert shown(workspace, user)[0] == "setup.officers"
     outside = {"outside.signatory": "Ann Lee <ann@example.org>\nno address"}
     assert "no address" in (await slack.submit(user, outside)).errors["outside.signatory"]
     above = {"parent": "outside", "above_name": "Regional Board", "above_email": "board@example.org"}
     assert "above_email" in (await slack.submit(user, {**above, "above_email": "no address"})).errors
     assert (await slack.submit(user, {"outside.signatory": "Ann Lee <ann@example.org>", **above})).result == "update"
-    assert shown(theatre, user)[0] == "setup.days"
-    late = (await theatre.demo.bot.store.now()).date() + timedelta(days=2)
+    assert shown(workspace, user)[0] == "setup.days"
+    late = (await workspace.demo.bot.store.now()).date() + timedelta(days=2)
     assert "is still to come" in (await slack.submit(user, {"since.all": late.isoformat()})).errors["since.all"]
     assert (await slack.submit(user, {"since.all": "2026-05-05"})).result == "update"
-    assert shown(theatre, user)[0] == "setup.review"
-    assert "Written in the channel: Welsh and English" in shown(theatre, user)[1]
-    assert "Regional Board" in shown(theatre, user)[1]
-    await send_for_activation(theatre, user)
-    asked = await theatre.told("U0LEAD", "asks you to check and approve it")
+    assert shown(workspace, user)[0] == "setup.review"
+    assert "Written in the channel: Welsh and English" in shown(workspace, user)[1]
+    assert "Regional Board" in shown(workspace, user)[1]
+    await send_for_activation(workspace, user)
+    asked = await workspace.told("U0LEAD", "asks you to check and approve it")
     home = await slack.home("U0LEAD")
     assert "Check the new body Blaenau Cluster, and start it" in str(home["blocks"])
     assert "setup.activate" in str(home["blocks"])
     assert "Dental Collaborative Lead: " in asked["text"]
     assert "since Wednesday 1 April 2026" in asked["text"]
     assert "Everybody else: since Tuesday 5 May 2026" in asked["text"]
-    await theatre.answer("U0LEAD", "asks you to check and approve it", "setup.activate")
-    await theatre.told(user, "has approved what you sent: Blaenau Cluster")
-    await theatre.until(
+    await workspace.answer("U0LEAD", "asks you to check and approve it", "setup.activate")
+    await workspace.told(user, "has approved what you sent: Blaenau Cluster")
+    await workspace.until(
         lambda: any("Blaenau Cluster now decides" in m["text"] for m in slack.messages(GENERAL, user)), "the channel"
     )
     assert any("nawr yn penderfynu" in m["text"] for m in slack.messages(GENERAL, user)), "the channel reads both"
@@ -54,78 +54,78 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(theatr
     assert "9 seats are vacant" in members
     assert "Ann Lee (ann@example.org), outside this workspace" in members
     await slack.command("U0LEAD", GENERAL, "/quorate report")
-    assert "This goes to Regional Board, which is not in this Slack" in shown(theatre, "U0LEAD")[1]
+    assert "This goes to Regional Board, which is not in this Slack" in shown(workspace, "U0LEAD")[1]
 
 
-async def test_whoever_submitted_cannot_activate_and_the_second_person_can_send_it_back(theatre):
-    slack, user = theatre.slack, "U0SECRETARY"
-    await set_up(theatre)
+async def test_whoever_submitted_cannot_activate_and_the_second_person_can_send_it_back(workspace):
+    slack, user = workspace.slack, "U0SECRETARY"
+    await set_up(workspace)
     await slack.submit(user, {"roster": "lead,Carys Llewellyn\nsecretariat,U0SECRETARY\ndental,U0DENTAL"})
     await slack.submit(user, {})
     await slack.submit(user, {})
     await slack.submit(user, {})
-    await send_for_activation(theatre, user)
+    await send_for_activation(workspace, user)
     await slack.home("U0LEAD")
     await slack.press_view("U0LEAD", "setup.return", home=True)
     assert "Blaenau Cluster: please look" not in str((await slack.home("U0LEAD"))["blocks"])
     assert "Go on with it" in str((await slack.home(user))["blocks"])
-    await theatre.told(user, "has sent Blaenau Cluster back to you")
-    await theatre.told("U0LEAD", "has sent it back")
+    await workspace.told(user, "has sent Blaenau Cluster back to you")
+    await workspace.told("U0LEAD", "has sent it back")
 
 
-async def test_a_new_version_of_the_terms_holds_from_its_day_and_open_decisions_keep_theirs(theatre):
-    slack = theatre.slack
-    before = await theatre.demo.bot.store.bodies()
+async def test_a_new_version_of_the_terms_holds_from_its_day_and_open_decisions_keep_theirs(workspace):
+    slack = workspace.slack
+    before = await workspace.demo.bot.store.bodies()
     await slack.command("U0SECRETARY", "C0PCPG", "/quorate terms")
-    assert "The terms as they are" in shown(theatre, "U0SECRETARY")[1]
-    day = (await theatre.demo.bot.store.now()).date() + timedelta(days=2)
+    assert "The terms as they are" in shown(workspace, "U0SECRETARY")[1]
+    day = (await workspace.demo.bot.store.now()).date() + timedelta(days=2)
     agreed = {"source": "kept", "holds_from": day.isoformat(), "agreed": "The meeting of 10 December, minute 4"}
     assert (await slack.submit("U0SECRETARY", agreed)).result == "update"
     assert (
         await slack.submit("U0SECRETARY", {"fill.chair": "county-director", "fill.vice_chair": "director-of-planning"})
     ).errors == {}
-    await send_for_activation(theatre, "U0SECRETARY")
-    await theatre.answer("U0DIRECTOROFPUBLICHEALTH", "new terms of reference", "setup.activate")
-    await theatre.told("U0SECRETARY", "has approved")
-    assert [one.terms for one in await theatre.demo.bot.store.bodies()] == [one.terms for one in before]
-    await theatre.move(seconds=3 * 86400)
-    changed = {one.key: one.terms for one in await theatre.demo.bot.store.bodies()}
+    await send_for_activation(workspace, "U0SECRETARY")
+    await workspace.answer("U0DIRECTOROFPUBLICHEALTH", "new terms of reference", "setup.activate")
+    await workspace.told("U0SECRETARY", "has approved")
+    assert [one.terms for one in await workspace.demo.bot.store.bodies()] == [one.terms for one in before]
+    await workspace.move(seconds=3 * 86400)
+    changed = {one.key: one.terms for one in await workspace.demo.bot.store.bodies()}
     assert changed["pcpg"] != next(one.terms for one in before if one.key == "pcpg")
-    await theatre.until(
+    await workspace.until(
         lambda: any("apply from now on" in m["text"] for m in slack.messages("C0PCPG", "U0LEAD")), "the channel is told"
     )
 
 
-async def appoint(theatre, user="U0SECRETARY", **values):
-    await theatre.slack.command(user, CHANNEL, "/quorate appoint")
-    return await theatre.slack.submit(user, values)
+async def appoint(workspace, user="U0SECRETARY", **values):
+    await workspace.slack.command(user, CHANNEL, "/quorate appoint")
+    return await workspace.slack.submit(user, values)
 
 
-async def test_somebody_is_appointed_and_somebody_leaves(theatre):
-    done = await appoint(theatre, place="seat:dental", person="U0ALTERNATE1", agreed="The meeting of 10 December")
+async def test_somebody_is_appointed_and_somebody_leaves(workspace):
+    done = await appoint(workspace, place="seat:dental", person="U0ALTERNATE1", agreed="The meeting of 10 December")
     assert done.result == "update", done.errors
-    assert "is in post from" in shown(theatre, "U0SECRETARY")[1]
-    await theatre.told("U0ALTERNATE1", "Dental Collaborative Lead")
-    await theatre.told("U0DENTAL", "Your appointment")
-    await theatre.said("is appointed: Dental Collaborative Lead")
-    await theatre.slack.close("U0SECRETARY")
-    left = await appoint(theatre, what="leaves", place="seat:gp", agreed="Letter of 1 November")
+    assert "is in post from" in shown(workspace, "U0SECRETARY")[1]
+    await workspace.told("U0ALTERNATE1", "Dental Collaborative Lead")
+    await workspace.told("U0DENTAL", "Your appointment")
+    await workspace.said("is appointed: Dental Collaborative Lead")
+    await workspace.slack.close("U0SECRETARY")
+    left = await appoint(workspace, what="leaves", place="seat:gp", agreed="Letter of 1 November")
     assert left.result == "update", left.errors
-    await theatre.said("leaves: General Practice Collaborative Lead")
-    members = (await theatre.slack.command("U0LEAD", CHANNEL, "/quorate members")).as_json()["text"]
+    await workspace.said("leaves: General Practice Collaborative Lead")
+    members = (await workspace.slack.command("U0LEAD", CHANNEL, "/quorate members")).as_json()["text"]
     assert "One seat is vacant" in members
-    await theatre.slack.command("U0GP", CHANNEL, "/quorate appoint")
-    assert "You look after no body here" in str(theatre.slack.view("U0GP"))
+    await workspace.slack.command("U0GP", CHANNEL, "/quorate appoint")
+    assert "You look after no body here" in str(workspace.slack.view("U0GP"))
 
 
-async def test_a_deactivated_member_is_told_to_the_secretariat(theatre):
-    theatre.slack.stage.world.change_person("U0DENTAL", kind="deactivated")
-    told = await theatre.told("U0SECRETARY", "cannot be reached any more")
+async def test_a_deactivated_member_is_told_to_the_secretariat(workspace):
+    workspace.slack.stage.world.change_person("U0DENTAL", kind="deactivated")
+    told = await workspace.told("U0SECRETARY", "cannot be reached any more")
     assert "Dental Collaborative Lead" in told["text"]
 
 
-async def test_somebody_outside_slack_is_entered_changed_and_ended(theatre):
-    slack, user = theatre.slack, "U0SECRETARY"
+async def test_somebody_outside_slack_is_entered_changed_and_ended(workspace):
+    slack, user = workspace.slack, "U0SECRETARY"
 
     async def outside(**values):
         await slack.command(user, CHANNEL, "/quorate outside")
@@ -135,12 +135,12 @@ async def test_somebody_outside_slack_is_entered_changed_and_ended(theatre):
     assert "has no e-mail address" in (await outside(**entered, email="ann")).errors["email"]
     await slack.close(user)
     await outside(**entered, email="ann@example.org")
-    assert "Recorded. Authorised signatory: Ann Lee (ann@example.org)." in shown(theatre, user)[1]
+    assert "Recorded. Authorised signatory: Ann Lee (ann@example.org)." in shown(workspace, user)[1]
     await slack.command(user, CHANNEL, "/quorate outside")
     (who,) = (one for one in slack.view(user)["blocks"] if one.get("block_id") == "contact")
     ident = who["element"]["options"][-1]["value"]
     await slack.submit(user, {"agreed": "Minute 4", "contact": ident, "email": "a.lee@example.org"})
-    assert "From now on: Authorised signatory: Ann Lee (a.lee@example.org)" in shown(theatre, user)[1]
+    assert "From now on: Authorised signatory: Ann Lee (a.lee@example.org)" in shown(workspace, user)[1]
     members = (await slack.command(user, CHANNEL, "/quorate members")).as_json()["text"]
     assert "a.lee@example.org" in members
     assert "ann@example.org" not in members
@@ -151,8 +151,8 @@ async def test_somebody_outside_slack_is_entered_changed_and_ended(theatre):
     assert "@example.org" not in members
 
 
-async def test_terms_of_ones_own_are_pasted_in_parts_and_what_is_wrong_is_said_with_its_line(theatre):
-    slack, user = theatre.slack, "U0SECRETARY"
+async def test_terms_of_ones_own_are_pasted_in_parts_and_what_is_wrong_is_said_with_its_line(workspace):
+    slack, user = workspace.slack, "U0SECRETARY"
     world = slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     await slack.command(user, GENERAL, "/quorate setup")
@@ -170,6 +170,6 @@ async def test_terms_of_ones_own_are_pasted_in_parts_and_what_is_wrong_is_said_w
     parts.append("\n".join(part))
     done = await slack.submit(user, {f"own.{n}": text for n, text in enumerate(parts, start=1)})
     assert done.errors == {}
-    assert shown(theatre, user)[0] == "setup.blanks"
+    assert shown(workspace, user)[0] == "setup.blanks"
     await slack.submit(user, {})
-    assert "Chair" in shown(theatre, user)[1]
+    assert "Chair" in shown(workspace, user)[1]

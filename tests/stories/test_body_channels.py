@@ -4,46 +4,48 @@ from __future__ import annotations
 
 import pytest
 
-from tests.stories.body_set_up import GENERAL, theatre
-from tests.stories.theatre import CHANNEL, shown
+from tests.stories.body_set_up import GENERAL, workspace
+from tests.stories.workspace import CHANNEL, shown
 from tests.stories.years import YEAR
 
-__all__ = ["theatre"]
+__all__ = ["workspace"]
 
 
-async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(theatre):
-    world = theatre.slack.stage.world
+async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(workspace):
+    world = workspace.slack.stage.world
     world.archive(world.channels[CHANNEL], "U0SECRETARY")
-    await theatre.told("U0SECRETARY", "has been archived")
-    await theatre.answer("U0DENTAL", "It comes to you directly", "vote.for")
-    await theatre.told("U0DENTAL", "is recorded.")
+    await workspace.told("U0SECRETARY", "has been archived")
+    await workspace.answer("U0DENTAL", "It comes to you directly", "vote.for")
+    await workspace.told("U0DENTAL", "is recorded.")
     world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
-    await theatre.told("U0SECRETARY", "has been restored, but Quorate is not in it yet")
-    assert not [m for m in theatre.slack.dms("U0SECRETARY") if "can be reached again" in m["text"]]
+    await workspace.told("U0SECRETARY", "has been restored, but Quorate is not in it yet")
+    assert not [m for m in workspace.slack.dms("U0SECRETARY") if "can be reached again" in m["text"]]
     world.join(world.channels[CHANNEL], world.app.bot_user)
-    await theatre.told("U0SECRETARY", "can be reached again")
-    await theatre.card_says("6 of 12 have voted")
-    assert not [m for m in theatre.slack.dms("U0SECRETARY") if "no longer in the channel" in m["text"]]
+    await workspace.told("U0SECRETARY", "can be reached again")
+    await workspace.card_says("6 of 12 have voted")
+    assert not [m for m in workspace.slack.dms("U0SECRETARY") if "no longer in the channel" in m["text"]]
 
 
-async def test_a_channel_that_is_archived_twice_in_a_day_is_told_twice(theatre):
-    world = theatre.slack.stage.world
+async def test_a_channel_that_is_archived_twice_in_a_day_is_told_twice(workspace):
+    world = workspace.slack.stage.world
     for times in (1, 2):
         world.archive(world.channels[CHANNEL], "U0SECRETARY")
-        await theatre.until(lambda times=times: len(_told(theatre, "has been archived")) == times, "the news")
+        await workspace.until(lambda times=times: len(_told(workspace, "has been archived")) == times, "the news")
         world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
         world.join(world.channels[CHANNEL], world.app.bot_user)
-        await theatre.until(lambda times=times: len(_told(theatre, "can be reached again")) == times, "the good news")
+        await workspace.until(
+            lambda times=times: len(_told(workspace, "can be reached again")) == times, "the good news"
+        )
 
 
-def _told(theatre, words):
-    return [one for one in theatre.slack.dms("U0SECRETARY") if words in one["text"]]
+def _told(workspace, words):
+    return [one for one in workspace.slack.dms("U0SECRETARY") if words in one["text"]]
 
 
 @pytest.mark.parametrize("missed", [False, True])
-async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its_new_id(theatre, missed):
-    await theatre.card_says("5 of 12 have voted")
-    slack, world = theatre.slack, theatre.slack.stage.world
+async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its_new_id(workspace, missed):
+    await workspace.card_says("5 of 12 have voted")
+    slack, world = workspace.slack, workspace.slack.stage.world
     place = world.channels[CHANNEL]
     place.private = True
     if missed:  # the card was to be drawn anew before anybody heard of the new id
@@ -51,43 +53,45 @@ async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its
     world.share(place)
     (before,) = [one for one in slack.messages(place.id, "U0LEAD") if "have voted" in one["text"]]
     await slack.press("U0DENTAL", place.id, before["ts"], "vote.for")
-    await theatre.told("U0SECRETARY", "is now shared with another Slack workspace")
-    await theatre.until(
+    await workspace.told("U0SECRETARY", "is now shared with another Slack workspace")
+    await workspace.until(
         lambda: ["6 of 12" in one["text"] for one in slack.messages(place.id, "U0LEAD") if "have voted" in one["text"]] == [True],
         "the one card, drawn anew",
     )  # fmt: skip
-    assert bool(_told(theatre, "can be reached again")) is bool(_told(theatre, "cannot be found any more")) is missed
+    assert (
+        bool(_told(workspace, "can be reached again")) is bool(_told(workspace, "cannot be found any more")) is missed
+    )
     done = await slack.command("U0SECRETARY", place.id, "/quorate decisions")
     assert "cluster-" in done.body
 
 
-async def test_when_the_bot_is_removed_officers_learn_and_the_card_comes_back_with_it(theatre):
-    world = theatre.slack.stage.world
+async def test_when_the_bot_is_removed_officers_learn_and_the_card_comes_back_with_it(workspace):
+    world = workspace.slack.stage.world
     bot = world.app.bot_user
     world.leave(world.channels[CHANNEL], bot)
-    await theatre.told("U0SECRETARY", "Quorate is no longer in the channel")
-    await theatre.answer("U0DENTAL", "It comes to you directly", "vote.for")
+    await workspace.told("U0SECRETARY", "Quorate is no longer in the channel")
+    await workspace.answer("U0DENTAL", "It comes to you directly", "vote.for")
     world.join(world.channels[CHANNEL], bot)
-    await theatre.card_says("6 of 12 have voted")
+    await workspace.card_says("6 of 12 have voted")
 
 
-async def test_a_body_moves_to_another_channel_with_its_cards(theatre):
-    slack = theatre.slack
+async def test_a_body_moves_to_another_channel_with_its_cards(workspace):
+    slack = workspace.slack
     refused = await slack.command("U0SECRETARY", GENERAL, "/quorate move cluster")
     assert "/invite @Quorate" in refused.body
     world = slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     done = await slack.command("U0SECRETARY", GENERAL, "/quorate move cluster")
     assert "meets in this channel from now on" in done.body
-    await theatre.until(
+    await workspace.until(
         lambda: any(f"cluster-{YEAR}-1. " in shown(m) for m in slack.messages(GENERAL, "U0LEAD")), "the card"
     )
 
 
-async def test_a_deleted_card_comes_back(theatre):
-    card = await theatre.card_says("5 of 12 have voted")
-    theatre.slack.remove_message(CHANNEL, card["ts"])
-    again = await theatre.until(lambda: next(iter(theatre.cards()), None), "the card again")
+async def test_a_deleted_card_comes_back(workspace):
+    card = await workspace.card_says("5 of 12 have voted")
+    workspace.slack.remove_message(CHANNEL, card["ts"])
+    again = await workspace.until(lambda: next(iter(workspace.cards()), None), "the card again")
     assert again["ts"] != card["ts"]
-    await theatre.slack.press("U0DENTAL", CHANNEL, again["ts"], "vote.for")
-    await theatre.card_says("6 of 12 have voted")
+    await workspace.slack.press("U0DENTAL", CHANNEL, again["ts"], "vote.for")
+    await workspace.card_says("6 of 12 have voted")

@@ -7,7 +7,7 @@ import pytest
 from bot.slack_simulator.errors import DeskError
 from tests.databases import sqlite_url
 from tests.examples import each
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.stories.workspace import CHANNEL, open_workspace
 
 GOOD = {
     "title": "A second clinic",
@@ -20,32 +20,32 @@ GOOD = {
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         moments = await open_one.moments()
         open_one.day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
         await open_one.slack.command("U0LEAD", CHANNEL, "/quorate open")
         yield open_one
 
 
-async def _send(theatre, **changes):
-    values = GOOD | {"date": theatre.day} | changes
+async def _send(workspace, **changes):
+    values = GOOD | {"date": workspace.day} | changes
     options = {
         block["block_id"]: block["element"].get("options")
-        for block in theatre.slack.view("U0LEAD")["blocks"]
+        for block in workspace.slack.view("U0LEAD")["blocks"]
         if block["type"] == "input"
     }
     values = {
         name: next((o for o in options[name] if o["value"] == value), value) if options.get(name) else value
         for name, value in values.items()
     }
-    return await theatre.slack.submit("U0LEAD", values)
+    return await workspace.slack.submit("U0LEAD", values)
 
 
-async def test_a_form_filled_in_well_opens_a_decision(theatre):
-    outcome = await _send(theatre)
+async def test_a_form_filled_in_well_opens_a_decision(workspace):
+    outcome = await _send(workspace)
     assert outcome.errors == {}
-    assert "£1,250.50" in (await theatre.said("A second clinic"))["text"]
+    assert "£1,250.50" in (await workspace.said("A second clinic"))["text"]
 
 
 @each(
@@ -62,28 +62,28 @@ async def test_a_form_filled_in_well_opens_a_decision(theatre):
         ("time", "25:00"),
     ],
 )
-async def test_what_was_entered_wrongly_is_said_at_its_field_and_nothing_is_opened(theatre, field, entered):
-    outcome = await _send(theatre, **{field: entered})
+async def test_what_was_entered_wrongly_is_said_at_its_field_and_nothing_is_opened(workspace, field, entered):
+    outcome = await _send(workspace, **{field: entered})
     deadline = {"date", "time"}
     assert outcome.errors, "it was taken"
     assert set(outcome.errors) <= (deadline if field in deadline else {field})
-    assert theatre.slack.view("U0LEAD") is not None
-    assert not [m for m in theatre.slack.messages(CHANNEL, "U0GP") if "A second clinic" in m["text"]]
+    assert workspace.slack.view("U0LEAD") is not None
+    assert not [m for m in workspace.slack.messages(CHANNEL, "U0GP") if "A second clinic" in m["text"]]
 
 
-async def test_a_deadline_within_the_notice_that_the_terms_ask_is_refused_with_the_earliest_one(theatre):
-    state = await theatre.move(seconds=1)
-    outcome = await _send(theatre, date=state["now"][:10], time="23:59")
+async def test_a_deadline_within_the_notice_that_the_terms_ask_is_refused_with_the_earliest_one(workspace):
+    state = await workspace.move(seconds=1)
+    outcome = await _send(workspace, date=state["now"][:10], time="23:59")
     assert set(outcome.errors) <= {"date", "time"}
     assert outcome.errors
 
 
-async def test_a_deadline_too_soon_is_said_while_the_form_is_open(theatre):
-    state = await theatre.move(seconds=1)
-    await theatre.slack.press_view("U0LEAD", "open.date", state["now"][:10])
-    await theatre.slack.press_view("U0LEAD", "open.time", "23:59")
-    view = await theatre.until(
-        lambda: "arliest" in str(theatre.slack.view("U0LEAD")) and theatre.slack.view("U0LEAD"),
+async def test_a_deadline_too_soon_is_said_while_the_form_is_open(workspace):
+    state = await workspace.move(seconds=1)
+    await workspace.slack.press_view("U0LEAD", "open.date", state["now"][:10])
+    await workspace.slack.press_view("U0LEAD", "open.time", "23:59")
+    view = await workspace.until(
+        lambda: "arliest" in str(workspace.slack.view("U0LEAD")) and workspace.slack.view("U0LEAD"),
         "a word on the deadline",
     )
     assert any(block["type"] == "context" for block in view["blocks"])
@@ -97,63 +97,63 @@ async def test_a_deadline_too_soon_is_said_while_the_form_is_open(theatre):
         "*bold* `code` & < >",
     ],
 )
-async def test_marks_in_a_title_stay_words(theatre, title):
-    outcome = await _send(theatre, title=title)
+async def test_marks_in_a_title_stay_words(workspace, title):
+    outcome = await _send(workspace, title=title)
     assert outcome.errors == {}
-    await theatre.until(
-        lambda: len([m for m in theatre.slack.messages(CHANNEL, "U0LEAD") if m["bot"]]) >= 3, "the card"
+    await workspace.until(
+        lambda: len([m for m in workspace.slack.messages(CHANNEL, "U0LEAD") if m["bot"]]) >= 3, "the card"
     )
-    posted = theatre.slack.ledger.find("chat.*")
+    posted = workspace.slack.ledger.find("chat.*")
     assert not [entry for entry in posted if entry.pages], "somebody was paged"
     assert "\u202e" not in str([entry.text for entry in posted])
 
 
 @pytest.mark.parametrize("title", ["<!channel> everybody", "Now @here: pay", "<!subteam^S1|board>"])
-async def test_whoever_calls_everybody_in_a_title_is_answered_at_the_field(theatre, title):
-    outcome = await _send(theatre, title=title)
+async def test_whoever_calls_everybody_in_a_title_is_answered_at_the_field(workspace, title):
+    outcome = await _send(workspace, title=title)
     assert "calls everybody" in outcome.errors["title"]
-    assert theatre.slack.view("U0LEAD") is not None
+    assert workspace.slack.view("U0LEAD") is not None
 
 
-async def test_ten_thousand_characters_are_refused_at_the_field(theatre):
-    assert "text" in (await _send(theatre, text="x" * 10_000)).errors
-    assert theatre.slack.view("U0LEAD") is not None
+async def test_ten_thousand_characters_are_refused_at_the_field(workspace):
+    assert "text" in (await _send(workspace, text="x" * 10_000)).errors
+    assert workspace.slack.view("U0LEAD") is not None
 
 
-async def test_a_member_who_may_not_open_is_told_the_clause(theatre):
-    await theatre.slack.command("U0GP", CHANNEL, "/quorate open")
-    assert "3.2.6" in str(theatre.slack.view("U0GP"))
+async def test_a_member_who_may_not_open_is_told_the_clause(workspace):
+    await workspace.slack.command("U0GP", CHANNEL, "/quorate open")
+    assert "3.2.6" in str(workspace.slack.view("U0GP"))
 
 
-async def test_a_class_without_money_takes_no_amount_and_one_with_money_needs_it(theatre):
-    assert "class" in (await _send(theatre, **{"class": "ordinary"})).errors
-    assert (await _send(theatre, **{"class": "ordinary", "amount": ""})).errors == {}
+async def test_a_class_without_money_takes_no_amount_and_one_with_money_needs_it(workspace):
+    assert "class" in (await _send(workspace, **{"class": "ordinary"})).errors
+    assert (await _send(workspace, **{"class": "ordinary", "amount": ""})).errors == {}
 
 
-async def test_a_form_opened_in_a_bodys_channel_never_asks_which_body(theatre):
-    chosen = next(b for b in theatre.slack.view("U0LEAD")["blocks"] if b.get("block_id") == "class")
-    await theatre.slack.press_view("U0LEAD", "open.class", chosen["element"]["options"][1])
-    await theatre.until(lambda: "The terms say" in str(theatre.slack.view("U0LEAD")), "a word on the class")
-    assert "body" not in [block.get("block_id") for block in theatre.slack.view("U0LEAD")["blocks"]]
+async def test_a_form_opened_in_a_bodys_channel_never_asks_which_body(workspace):
+    chosen = next(b for b in workspace.slack.view("U0LEAD")["blocks"] if b.get("block_id") == "class")
+    await workspace.slack.press_view("U0LEAD", "open.class", chosen["element"]["options"][1])
+    await workspace.until(lambda: "The terms say" in str(workspace.slack.view("U0LEAD")), "a word on the class")
+    assert "body" not in [block.get("block_id") for block in workspace.slack.view("U0LEAD")["blocks"]]
 
 
-async def test_only_people_who_can_act_are_offered_as_a_deputy(theatre):
-    card = await theatre.said("Wound-care clinic")
-    await theatre.slack.press("U0DENTAL", CHANNEL, card["ts"], "alternate.send")
+async def test_only_people_who_can_act_are_offered_as_a_deputy(workspace):
+    card = await workspace.said("Wound-care clinic")
+    await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "alternate.send")
     with pytest.raises(DeskError, match="not among the choices"):
-        await theatre.slack.submit("U0DENTAL", {"person": "U0GP"})
-    assert (await theatre.slack.submit("U0DENTAL", {"person": "U0ALTERNATE1"})).errors == {}
+        await workspace.slack.submit("U0DENTAL", {"person": "U0GP"})
+    assert (await workspace.slack.submit("U0DENTAL", {"person": "U0ALTERNATE1"})).errors == {}
 
 
-async def test_a_deputy_sent_because_of_a_conflict_hears_of_it_and_can_declare_their_own(theatre):
-    await theatre.tap("U0DENTAL", "conflict.declare")
-    await theatre.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
-    await theatre.answer("U0LEAD", "My practice would rent", "conflict.rule.send-alternate")
-    await theatre.told("U0DENTAL", "who is free of the conflict may vote in your place")
-    await theatre.tap("U0DENTAL", "alternate.send")
-    await theatre.fill_in("U0DENTAL", person="U0ALTERNATE1")
-    assert "Until they accept, nobody votes for your seat." in str(theatre.slack.view("U0DENTAL"))
-    await theatre.answer("U0ALTERNATE1", "Accept only if you are free of it yourself", "alternate.accept")
-    await theatre.answer("U0ALTERNATE1", "If you are not free of it yourself, do not vote", "conflict.declare")
-    await theatre.fill_in("U0ALTERNATE1", kind="personal", nature="My sister would run the clinic.")
-    await theatre.told("U0LEAD", "My sister would run the clinic.")
+async def test_a_deputy_sent_because_of_a_conflict_hears_of_it_and_can_declare_their_own(workspace):
+    await workspace.tap("U0DENTAL", "conflict.declare")
+    await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
+    await workspace.answer("U0LEAD", "My practice would rent", "conflict.rule.send-alternate")
+    await workspace.told("U0DENTAL", "who is free of the conflict may vote in your place")
+    await workspace.tap("U0DENTAL", "alternate.send")
+    await workspace.fill_in("U0DENTAL", person="U0ALTERNATE1")
+    assert "Until they accept, nobody votes for your seat." in str(workspace.slack.view("U0DENTAL"))
+    await workspace.answer("U0ALTERNATE1", "Accept only if you are free of it yourself", "alternate.accept")
+    await workspace.answer("U0ALTERNATE1", "If you are not free of it yourself, do not vote", "conflict.declare")
+    await workspace.fill_in("U0ALTERNATE1", kind="personal", nature="My sister would run the clinic.")
+    await workspace.told("U0LEAD", "My sister would run the clinic.")

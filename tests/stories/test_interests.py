@@ -8,7 +8,7 @@ import pytest
 
 from tests.databases import sqlite_url
 from tests.stories.meetings.running import called
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.stories.workspace import CHANNEL, open_workspace
 from tests.stories.years import YEAR
 
 PLANNING = "C0PCPG"
@@ -18,107 +18,107 @@ ALMOST_A_YEAR = timedelta(days=365 - 28 + 1)
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         yield open_one
 
 
-def page(theatre, user):
+def page(workspace, user):
     """The words of the window that somebody has open."""
-    return str(theatre.slack.view(user))
+    return str(workspace.slack.view(user))
 
 
-async def register(theatre, user, channel=CHANNEL):
-    await theatre.slack.command(user, channel, "/quorate interests")
-    return page(theatre, user)
+async def register(workspace, user, channel=CHANNEL):
+    await workspace.slack.command(user, channel, "/quorate interests")
+    return page(workspace, user)
 
 
-async def test_an_interest_is_declared_remembered_on_a_decision_and_declared_there_with_two_taps(theatre):
-    await theatre.slack.command("U0PHARMACY", CHANNEL, "/quorate declare")
-    await theatre.fill_in("U0PHARMACY", **SHOP, starts_on="2026-10-01")
-    assert "An open decision names this organisation" in page(theatre, "U0PHARMACY")
-    await theatre.slack.close("U0PHARMACY")
-    await theatre.answer("U0PHARMACY", f"names {CENTRE}. You have declared an interest there", "interest.use")
-    assert "My shop rents its rooms there" in page(theatre, "U0PHARMACY")
-    await theatre.fill_in("U0PHARMACY")
-    asked = await theatre.told("U0LEAD", "has declared a conflict")
+async def test_an_interest_is_declared_remembered_on_a_decision_and_declared_there_with_two_taps(workspace):
+    await workspace.slack.command("U0PHARMACY", CHANNEL, "/quorate declare")
+    await workspace.fill_in("U0PHARMACY", **SHOP, starts_on="2026-10-01")
+    assert "An open decision names this organisation" in page(workspace, "U0PHARMACY")
+    await workspace.slack.close("U0PHARMACY")
+    await workspace.answer("U0PHARMACY", f"names {CENTRE}. You have declared an interest there", "interest.use")
+    assert "My shop rents its rooms there" in page(workspace, "U0PHARMACY")
+    await workspace.fill_in("U0PHARMACY")
+    asked = await workspace.told("U0LEAD", "has declared a conflict")
     assert f"Organisation: {CENTRE}." in asked["text"]
 
 
-async def test_the_register_is_read_by_members_and_brought_up_to_date_from_it(theatre):
-    shown = await register(theatre, "U0GP")
+async def test_the_register_is_read_by_members_and_brought_up_to_date_from_it(workspace):
+    shown = await register(workspace, "U0GP")
     assert "No declaration yet." in shown
-    await theatre.slack.press_view("U0GP", "interest.nothing")
-    await theatre.until(lambda: "Nothing to declare; recorded on" in page(theatre, "U0GP"), "the record of nothing")
-    await theatre.slack.press_view("U0GP", "interest.declare")
-    outcome = await theatre.fill_in("U0GP", kind="personal")
+    await workspace.slack.press_view("U0GP", "interest.nothing")
+    await workspace.until(lambda: "Nothing to declare; recorded on" in page(workspace, "U0GP"), "the record of nothing")
+    await workspace.slack.press_view("U0GP", "interest.declare")
+    outcome = await workspace.fill_in("U0GP", kind="personal")
     assert outcome.errors == {"nature": "Please say what the interest is."}
-    await theatre.fill_in("U0GP", kind="personal", nature="My brother is its caretaker")
-    await theatre.slack.close("U0GP")
-    await theatre.slack.close("U0GP")
-    assert "My brother is its caretaker" in await register(theatre, "U0DENTAL")
-    await register(theatre, "U0GP")
-    await theatre.slack.press_view("U0GP", "interest.change")
-    await theatre.fill_in("U0GP", nature="My brother was its caretaker")
-    await theatre.slack.close("U0GP")
-    await theatre.slack.close("U0GP")
-    await register(theatre, "U0GP")
-    await theatre.slack.press_view("U0GP", "interest.end")
-    await theatre.fill_in("U0GP")
-    assert "no longer in the register" in page(theatre, "U0GP")
-    await theatre.slack.close("U0DENTAL")
-    assert "caretaker" not in await register(theatre, "U0DENTAL")
+    await workspace.fill_in("U0GP", kind="personal", nature="My brother is its caretaker")
+    await workspace.slack.close("U0GP")
+    await workspace.slack.close("U0GP")
+    assert "My brother is its caretaker" in await register(workspace, "U0DENTAL")
+    await register(workspace, "U0GP")
+    await workspace.slack.press_view("U0GP", "interest.change")
+    await workspace.fill_in("U0GP", nature="My brother was its caretaker")
+    await workspace.slack.close("U0GP")
+    await workspace.slack.close("U0GP")
+    await register(workspace, "U0GP")
+    await workspace.slack.press_view("U0GP", "interest.end")
+    await workspace.fill_in("U0GP")
+    assert "no longer in the register" in page(workspace, "U0GP")
+    await workspace.slack.close("U0DENTAL")
+    assert "caretaker" not in await register(workspace, "U0DENTAL")
 
 
-async def test_a_guest_is_told_which_clause_stands_in_the_way_and_whom_to_ask(theatre):
-    shown = await register(theatre, "U0GUEST")
+async def test_a_guest_is_told_which_clause_stands_in_the_way_and_whom_to_ask(workspace):
+    shown = await register(workspace, "U0GUEST")
     assert "(clause 3.2.7)" in shown
     assert "ask its secretariat" in shown
 
 
-async def test_a_conflict_on_one_decision_is_declared_by_its_reference(theatre):
-    await theatre.slack.command("U0DENTAL", CHANNEL, f"/quorate declare cluster-{YEAR}-1")
-    await theatre.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out")
-    await theatre.told("U0LEAD", "My practice would rent the room out")
+async def test_a_conflict_on_one_decision_is_declared_by_its_reference(workspace):
+    await workspace.slack.command("U0DENTAL", CHANNEL, f"/quorate declare cluster-{YEAR}-1")
+    await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out")
+    await workspace.told("U0LEAD", "My practice would rent the room out")
 
 
-async def test_once_a_year_members_say_that_they_go_on_and_confirm_what_they_declared(theatre):
-    await theatre.advance(ALMOST_A_YEAR)
+async def test_once_a_year_members_say_that_they_go_on_and_confirm_what_they_declared(workspace):
+    await workspace.advance(ALMOST_A_YEAR)
     asked = "asks whether you will stay a member"
-    await theatre.answer("U0COUNTYDIRECTOR", asked, "confirm.member")
-    await theatre.told("U0COUNTYDIRECTOR", "Recorded: you will stay a member.")
-    home = str(await theatre.slack.home("U0COUNTYDIRECTOR"))
+    await workspace.answer("U0COUNTYDIRECTOR", asked, "confirm.member")
+    await workspace.told("U0COUNTYDIRECTOR", "Recorded: you will stay a member.")
+    home = str(await workspace.slack.home("U0COUNTYDIRECTOR"))
     assert "Confirm the interests that you have declared" in home
     assert "Say whether you will stay a member" not in home
-    await theatre.slack.command("U0COUNTYDIRECTOR", PLANNING, "/quorate confirm")
-    await theatre.fill_in("U0COUNTYDIRECTOR", declarations="right")
-    assert "Recorded: you have nothing to declare." in page(theatre, "U0COUNTYDIRECTOR")
-    assert "Confirm the interests" not in str(await theatre.slack.home("U0COUNTYDIRECTOR"))
-    await theatre.answer("U0SENIORAHP", asked, "confirm.open")
-    await theatre.fill_in("U0SENIORAHP", membership="no", declarations="changed")
-    assert "Everybody" in page(theatre, "U0SENIORAHP")
-    await theatre.told("U0DIRECTOROFPUBLICHEALTH", "will not stay a member")
-    await theatre.advance(timedelta(days=29))
-    silent = await theatre.told("U0DIRECTOROFPUBLICHEALTH", "have not said whether they will stay")
+    await workspace.slack.command("U0COUNTYDIRECTOR", PLANNING, "/quorate confirm")
+    await workspace.fill_in("U0COUNTYDIRECTOR", declarations="right")
+    assert "Recorded: you have nothing to declare." in page(workspace, "U0COUNTYDIRECTOR")
+    assert "Confirm the interests" not in str(await workspace.slack.home("U0COUNTYDIRECTOR"))
+    await workspace.answer("U0SENIORAHP", asked, "confirm.open")
+    await workspace.fill_in("U0SENIORAHP", membership="no", declarations="changed")
+    assert "Everybody" in page(workspace, "U0SENIORAHP")
+    await workspace.told("U0DIRECTOROFPUBLICHEALTH", "will not stay a member")
+    await workspace.advance(timedelta(days=29))
+    silent = await workspace.told("U0DIRECTOROFPUBLICHEALTH", "have not said whether they will stay")
     assert "U0COUNTYDIRECTOR" not in silent["text"]
     assert "U0SENIORAHP" not in silent["text"]
     assert "U0SENIORNURSE" in silent["text"]
 
 
-async def test_a_conflict_on_an_agenda_item_is_declared_from_the_notice_and_ruled_by_one_tap(theatre):
-    theatre.now = datetime.fromisoformat((await theatre.move(seconds=1))["now"])
-    notice = await called(theatre)
-    await theatre.slack.press("U0PHARMACY", CHANNEL, notice["ts"], "item.conflict")
-    assert "Flu clinics" in page(theatre, "U0PHARMACY")
-    items = theatre.slack.view("U0PHARMACY")["blocks"][2]["element"]["options"]
+async def test_a_conflict_on_an_agenda_item_is_declared_from_the_notice_and_ruled_by_one_tap(workspace):
+    workspace.now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
+    notice = await called(workspace)
+    await workspace.slack.press("U0PHARMACY", CHANNEL, notice["ts"], "item.conflict")
+    assert "Flu clinics" in page(workspace, "U0PHARMACY")
+    items = workspace.slack.view("U0PHARMACY")["blocks"][2]["element"]["options"]
     item = next(one["value"] for one in items if "Flu clinics" in one["text"]["text"])
     facts = {"kind": "financial", "nature": "My shop would give the jabs"}
-    assert "item" in (await theatre.fill_in("U0PHARMACY", **facts)).errors  # none is chosen before it is taken
-    await theatre.fill_in("U0PHARMACY", item=item, **facts)
-    assert "has been asked to rule" in page(theatre, "U0PHARMACY")
+    assert "item" in (await workspace.fill_in("U0PHARMACY", **facts)).errors  # none is chosen before it is taken
+    await workspace.fill_in("U0PHARMACY", item=item, **facts)
+    assert "has been asked to rule" in page(workspace, "U0PHARMACY")
     asked = "has declared a conflict of interest on"
-    await theatre.answer("U0LEAD", asked, "item.rule.speak")
-    await theatre.told("U0LEAD", "You have ruled: speak, but not vote")
-    await theatre.told("U0PHARMACY", "You may speak on “Flu clinics")
-    await theatre.slack.command("U0GP", CHANNEL, "/quorate declare item")
-    assert "Which agenda item?" in page(theatre, "U0GP")
+    await workspace.answer("U0LEAD", asked, "item.rule.speak")
+    await workspace.told("U0LEAD", "You have ruled: speak, but not vote")
+    await workspace.told("U0PHARMACY", "You may speak on “Flu clinics")
+    await workspace.slack.command("U0GP", CHANNEL, "/quorate declare item")
+    assert "Which agenda item?" in page(workspace, "U0GP")

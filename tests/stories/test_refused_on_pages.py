@@ -9,15 +9,15 @@ import pytest
 from bot.handlers.core.context import HandlerContext
 from tests.databases import sqlite_url
 from tests.stories.meetings.running import LEAD, begun, fill_in, words
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.stories.workspace import CHANNEL, open_workspace
 
 WHY = "You have just said that the rule for money does not apply"
 
 
 @pytest.fixture
-async def theatre(tmp_path):
+async def workspace(tmp_path):
     """The Lead has put a decision to a meeting, said that it commits money, and taken that back."""
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         open_one.now = datetime.fromisoformat((await open_one.move(seconds=1))["now"])
         await begun(open_one)
         await fill_in(open_one, "meeting.settle", {"outcome": "done"})
@@ -32,19 +32,21 @@ async def theatre(tmp_path):
         yield open_one
 
 
-async def test_the_page_says_why_and_no_message_says_it_again(theatre):
-    await theatre.slack.press_view(LEAD, "meeting.close-vote")
-    assert WHY in words(theatre.slack.view(LEAD))
-    card = await theatre.until(lambda: next((m for m in theatre.cards() if "The hub" in m["text"]), None), "the card")
-    await theatre.slack.press(LEAD, CHANNEL, card["ts"], "vote.for")
-    await theatre.told(LEAD, "is recorded.")
-    assert not [one for one in theatre.slack.dms(LEAD) if WHY in one["text"]]
+async def test_the_page_says_why_and_no_message_says_it_again(workspace):
+    await workspace.slack.press_view(LEAD, "meeting.close-vote")
+    assert WHY in words(workspace.slack.view(LEAD))
+    card = await workspace.until(
+        lambda: next((m for m in workspace.cards() if "The hub" in m["text"]), None), "the card"
+    )
+    await workspace.slack.press(LEAD, CHANNEL, card["ts"], "vote.for")
+    await workspace.told(LEAD, "is recorded.")
+    assert not [one for one in workspace.slack.dms(LEAD) if WHY in one["text"]]
 
 
-async def test_a_message_says_why_where_the_page_was_closed_meanwhile(theatre, monkeypatch):
+async def test_a_message_says_why_where_the_page_was_closed_meanwhile(workspace, monkeypatch):
     async def closed(*_given):
         return False
 
     monkeypatch.setattr(HandlerContext, "update_modal", closed)
-    await theatre.slack.press_view(LEAD, "meeting.close-vote")
-    await theatre.told(LEAD, WHY)
+    await workspace.slack.press_view(LEAD, "meeting.close-vote")
+    await workspace.told(LEAD, WHY)

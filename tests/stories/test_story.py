@@ -9,7 +9,7 @@ import pytest
 
 from bot.cli import records
 from tests.databases import postgres_url, sqlite_url
-from tests.stories.theatre import CHANNEL, open_theatre, shown
+from tests.stories.workspace import CHANNEL, open_workspace, shown
 from tests.stories.years import YEAR
 
 REMINDER = "ou have not answered yet"
@@ -17,158 +17,163 @@ WAYS = ["sqlite-http", *(pytest.param(way, marks=pytest.mark.long) for way in ("
 
 
 @pytest.fixture(params=WAYS)
-async def theatre(request, tmp_path):
+async def workspace(request, tmp_path):
     url = postgres_url() if request.param.startswith("postgres") else sqlite_url(tmp_path)
-    async with open_theatre(url, socket=request.param.endswith("socket")) as open_one:
+    async with open_workspace(url, socket=request.param.endswith("socket")) as open_one:
         open_one.database = url
         yield open_one
 
 
-async def test_a_remote_financial_decision_from_opening_to_ratification(theatre):
-    await theatre.card_says("5 of 12 have voted")
-    await _vote_and_change(theatre)
-    await _conflict(theatre)
-    await _alternate(theatre)
-    await _proxy(theatre)
-    await _outsiders(theatre)
-    await _reminder(theatre)
-    await _close(theatre)
-    await _sign_and_ratify(theatre)
-    await _register_and_proof(theatre)
+async def test_a_remote_financial_decision_from_opening_to_ratification(workspace):
+    await workspace.card_says("5 of 12 have voted")
+    await _vote_and_change(workspace)
+    await _conflict(workspace)
+    await _alternate(workspace)
+    await _proxy(workspace)
+    await _outsiders(workspace)
+    await _reminder(workspace)
+    await _close(workspace)
+    await _sign_and_ratify(workspace)
+    await _register_and_proof(workspace)
 
 
-async def _vote_and_change(theatre):
-    await theatre.tap("U0THIRDSECTOR", "vote.against")
-    receipt = await theatre.told("U0THIRDSECTOR", "is recorded.")
+async def _vote_and_change(workspace):
+    await workspace.tap("U0THIRDSECTOR", "vote.against")
+    receipt = await workspace.told("U0THIRDSECTOR", "is recorded.")
     assert "gainst" not in receipt["text"], "a notification tells no choice"
     assert "You voted against" in shown(receipt)
-    await theatre.card_says("6 of 12 have voted")
-    await theatre.tap("U0THIRDSECTOR", "vote.for")
-    await theatre.until(lambda: len(theatre.slack.dms("U0THIRDSECTOR")) >= 2, "a second receipt")
-    assert "6 of 12" in theatre.card()["text"]
+    await workspace.card_says("6 of 12 have voted")
+    await workspace.tap("U0THIRDSECTOR", "vote.for")
+    await workspace.until(lambda: len(workspace.slack.dms("U0THIRDSECTOR")) >= 2, "a second receipt")
+    assert "6 of 12" in workspace.card()["text"]
 
 
-async def _conflict(theatre):
-    await theatre.tap("U0DENTAL", "vote.for")
-    await theatre.card_says("7 of 12 have voted")
-    await theatre.tap("U0DENTAL", "conflict.declare")
-    outcome = await theatre.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
+async def _conflict(workspace):
+    await workspace.tap("U0DENTAL", "vote.for")
+    await workspace.card_says("7 of 12 have voted")
+    await workspace.tap("U0DENTAL", "conflict.declare")
+    outcome = await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
     assert outcome.result == "update"
-    await theatre.answer("U0LEAD", "My practice would rent", "conflict.rule.speak")
-    await theatre.told("U0DENTAL", "no longer counts")
-    card = await theatre.card_says("of 11")
+    await workspace.answer("U0LEAD", "My practice would rent", "conflict.rule.speak")
+    await workspace.told("U0DENTAL", "no longer counts")
+    card = await workspace.card_says("of 11")
     assert "Huw Bevan may not vote, because of a conflict." in card["text"]
-    await theatre.tap("U0DENTAL", "vote.for")
-    refused = await theatre.told("U0DENTAL", "Nothing was recorded")
+    await workspace.tap("U0DENTAL", "vote.for")
+    refused = await workspace.told("U0DENTAL", "Nothing was recorded")
     assert "3.2.7" in refused["text"]
 
 
-async def _alternate(theatre):
-    await theatre.tap("U0OPTOMETRY", "alternate.send")
-    await theatre.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
-    message = await theatre.until(
+async def _alternate(workspace):
+    await workspace.tap("U0OPTOMETRY", "alternate.send")
+    await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
+    message = await workspace.until(
         lambda: next(
-            (m for m in theatre.slack.dms("U0ALTERNATE1") if "alternate.accept" in theatre.slack.actions(m)), None
+            (m for m in workspace.slack.dms("U0ALTERNATE1") if "alternate.accept" in workspace.slack.actions(m)), None
         ),
         "an offer",
     )
-    await theatre.slack.press(
-        "U0ALTERNATE1", theatre.slack.dm_channel("U0ALTERNATE1"), message["ts"], "alternate.accept"
+    await workspace.slack.press(
+        "U0ALTERNATE1", workspace.slack.dm_channel("U0ALTERNATE1"), message["ts"], "alternate.accept"
     )
-    await theatre.until(lambda: theatre.slack.dms("U0OPTOMETRY"), "the member hears of it")
-    await theatre.tap("U0ALTERNATE1", "vote.for")
-    await theatre.told("U0ALTERNATE1", "is recorded.")
+    await workspace.until(lambda: workspace.slack.dms("U0OPTOMETRY"), "the member hears of it")
+    await workspace.tap("U0ALTERNATE1", "vote.for")
+    await workspace.told("U0ALTERNATE1", "is recorded.")
 
 
-async def _proxy(theatre):
-    await theatre.tap("U0PHARMACY", "proxy.give")
-    await theatre.fill_in("U0PHARMACY", holder="U0DEVELOPMENTMANAGER", instruction="for")
-    message = await theatre.until(
+async def _proxy(workspace):
+    await workspace.tap("U0PHARMACY", "proxy.give")
+    await workspace.fill_in("U0PHARMACY", holder="U0DEVELOPMENTMANAGER", instruction="for")
+    message = await workspace.until(
         lambda: next(
-            (m for m in theatre.slack.dms("U0DEVELOPMENTMANAGER") if "proxy.accept" in theatre.slack.actions(m)), None
+            (m for m in workspace.slack.dms("U0DEVELOPMENTMANAGER") if "proxy.accept" in workspace.slack.actions(m)),
+            None,
         ),
         "an offer",
     )
-    await theatre.slack.press(
-        "U0DEVELOPMENTMANAGER", theatre.slack.dm_channel("U0DEVELOPMENTMANAGER"), message["ts"], "proxy.accept"
+    await workspace.slack.press(
+        "U0DEVELOPMENTMANAGER", workspace.slack.dm_channel("U0DEVELOPMENTMANAGER"), message["ts"], "proxy.accept"
     )
-    await theatre.until(lambda: theatre.slack.dms("U0PHARMACY"), "the grantor hears of it")
+    await workspace.until(lambda: workspace.slack.dms("U0PHARMACY"), "the grantor hears of it")
 
 
-async def _outsiders(theatre):
-    before = (await theatre.card_says("7 of 11"))["text"]
+async def _outsiders(workspace):
+    before = (await workspace.card_says("7 of 11"))["text"]
     for outsider, clause in (("U0FINANCE", "2.2"), ("U0GUEST", "2.2"), ("U0STRANGER", "2.2")):
-        await theatre.tap(outsider, "vote.for")
-        refused = await theatre.told(outsider, "Nothing was recorded")
+        await workspace.tap(outsider, "vote.for")
+        refused = await workspace.told(outsider, "Nothing was recorded")
         assert clause in refused["text"]
-    assert theatre.card()["text"] == before
+    assert workspace.card()["text"] == before
 
 
-async def _reminder(theatre):
+async def _reminder(workspace):
     """A proxy lodged and accepted is a vote: its grantor owes none. Neither does anybody who answered or is recused."""
-    reminder = next(one for one in await theatre.moments() if one.endswith(":1d"))
-    await theatre.move(moment=reminder)
+    reminder = next(one for one in await workspace.moments() if one.endswith(":1d"))
+    await workspace.move(moment=reminder)
     for person in ("U0AHP", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER"):
-        await theatre.answer(person, REMINDER, "vote.for")
-        await theatre.told(person, "is recorded.")
+        await workspace.answer(person, REMINDER, "vote.for")
+        await workspace.told(person, "is recorded.")
     for person in ("U0GP", "U0DENTAL", "U0OPTOMETRY", "U0FINANCE", "U0THIRDSECTOR", "U0PHARMACY", "U0ALTERNATE1"):
-        assert not any(REMINDER in m["text"] for m in theatre.slack.dms(person)), person
+        assert not any(REMINDER in m["text"] for m in workspace.slack.dms(person)), person
 
 
-async def _close(theatre):
-    close = next(one for one in await theatre.moments() if one.endswith(":close"))
-    await theatre.move(moment=close)
-    result = await theatre.said("Carried, not yet final: ")
+async def _close(workspace):
+    close = next(one for one in await workspace.moments() if one.endswith(":close"))
+    await workspace.move(moment=close)
+    result = await workspace.said("Carried, not yet final: ")
     assert "Alun Griffiths has to sign it." in result["text"]
-    await theatre.tap("U0GP", "decision.explain")
-    explained = str(theatre.slack.view("U0GP"))
+    await workspace.tap("U0GP", "decision.explain")
+    explained = str(workspace.slack.view("U0GP"))
     for words in ("3.2.4", "3.1.1", "3.2.7", "9 of 11"):
         assert words in explained, words
-    assert "vote.for" not in theatre.slack.actions(theatre.card())
+    assert "vote.for" not in workspace.slack.actions(workspace.card())
 
 
-async def _sign_and_ratify(theatre):
-    message = await theatre.until(
+async def _sign_and_ratify(workspace):
+    message = await workspace.until(
         lambda: next(
-            (m for m in theatre.slack.dms("U0SIGNATORY") if "signature.sign" in theatre.slack.actions(m)), None
+            (m for m in workspace.slack.dms("U0SIGNATORY") if "signature.sign" in workspace.slack.actions(m)), None
         ),
         "a request to sign",
     )
-    await theatre.slack.press("U0SIGNATORY", theatre.slack.dm_channel("U0SIGNATORY"), message["ts"], "signature.sign")
-    await theatre.said("signed")
-    told = await theatre.told("U0GP", "Carried, not yet final")
-    await theatre.until(
-        lambda: all("has to sign it" not in m["text"] for m in theatre.slack.dms("U0GP") if m["ts"] == told["ts"]),
+    await workspace.slack.press(
+        "U0SIGNATORY", workspace.slack.dm_channel("U0SIGNATORY"), message["ts"], "signature.sign"
+    )
+    await workspace.said("signed")
+    told = await workspace.told("U0GP", "Carried, not yet final")
+    await workspace.until(
+        lambda: all("has to sign it" not in m["text"] for m in workspace.slack.dms("U0GP") if m["ts"] == told["ts"]),
         "a member's own message that it is signed",
     )
 
-    state = await theatre.move(seconds=60)
+    state = await workspace.move(seconds=60)
     meeting = next(one for one in state["moments"] if one["label"] == "To the next meeting (cluster)")
-    await theatre.move(moment=meeting["id"])
-    prompt = await theatre.until(
+    await workspace.move(moment=meeting["id"])
+    prompt = await workspace.until(
         lambda: next(
-            (m for m in theatre.slack.dms("U0LEAD") if "ratification.ratified" in theatre.slack.actions(m)), None
+            (m for m in workspace.slack.dms("U0LEAD") if "ratification.ratified" in workspace.slack.actions(m)), None
         ),
         "a ratification prompt",
     )
-    await theatre.slack.press("U0LEAD", theatre.slack.dm_channel("U0LEAD"), prompt["ts"], "ratification.ratified")
-    alone = await theatre.fill_in("U0LEAD", present=["lead"], note="Minute 7")
+    await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), prompt["ts"], "ratification.ratified")
+    alone = await workspace.fill_in("U0LEAD", present=["lead"], note="Minute 7")
     assert alone.errors == {
         "present": "One took part, and 6 are needed for a quorum: half of 12 is 6 (clause 3.1.1).",
     }
     there = ["lead", "gp", "pharmacy", "nursing", "ahp", "medicines", "development-manager"]
-    await theatre.fill_in("U0LEAD", present=there, note="Minute 7")
-    await theatre.said("7 of 11 members were there; nobody voted against.")
+    await workspace.fill_in("U0LEAD", present=there, note="Minute 7")
+    await workspace.said("7 of 11 members were there; nobody voted against.")
 
 
-async def _register_and_proof(theatre):
-    answer = await theatre.slack.command("U0GP", CHANNEL, "/quorate decisions")
+async def _register_and_proof(workspace):
+    answer = await workspace.slack.command("U0GP", CHANNEL, "/quorate decisions")
     assert answer is not None
-    home = await theatre.slack.home("U0GP")
+    home = await workspace.slack.home("U0GP")
     assert home is not None
     out, err = io.StringIO(), io.StringIO()
-    status = await asyncio.to_thread(records.explain, f"cluster-{YEAR}-1", database=theatre.database, out=out, err=err)
+    status = await asyncio.to_thread(
+        records.explain, f"cluster-{YEAR}-1", database=workspace.database, out=out, err=err
+    )
     assert (status, err.getvalue()) == (0, "")
     assert "3.2.4" in out.getvalue()
-    status = await asyncio.to_thread(records.verify, "", database=theatre.database, out=out, err=err)
+    status = await asyncio.to_thread(records.verify, "", database=workspace.database, out=out, err=err)
     assert (status, err.getvalue()) == (0, "")

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from bot.views.components import help as helps
-from tests.stories.heard import every_act
-from tests.stories.told import TOLD
+from tests.stories.coverage_map import TOLD
+from tests.stories.received import every_act
 
 HERE = Path(__file__).parent
 

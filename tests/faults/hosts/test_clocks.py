@@ -21,11 +21,11 @@ from storage.store import open_store
 from tests.bench import SECRET
 from tests.cluster import open_cluster
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.knocking import pending
-from tests.faults.living import Living, set_wrong
-from tests.faults.post_office import post_office
-from tests.patience import until
+from tests.faults.bot_process import BotProcess, set_wrong
+from tests.faults.outbox_harness import post_office
+from tests.faults.slack_requests import pending
 from tests.services.world import Query
+from tests.waiting import until
 
 MESSAGES, SOON_SECONDS = 24, 50.0
 TWO_MINUTES = timedelta(minutes=2)
@@ -39,7 +39,7 @@ async def _programs(*skews):
     await slack.start()
     await store.start()
     await open_cluster(store, slack.world.team_id)
-    bots = [Living(url, slack.api_url, token=slack.world.app.bot_token, hurried=True, skew=skew) for skew in skews]
+    bots = [BotProcess(url, slack.api_url, token=slack.world.app.bot_token, hurried=True, skew=skew) for skew in skews]
     try:
         for bot in bots:
             await asyncio.to_thread(bot.start)

@@ -12,8 +12,8 @@ import pytest
 from tests.bench import PEOPLE, SECRET
 from tests.bench.load import Line, click
 from tests.bench.votes import server
+from tests.faults.bot_process import BotProcess
 from tests.faults.hosts.pair import Pair
-from tests.faults.living import Living
 from tests.faults.storm import Storm, _facts, check, set_up
 from tests.proofs import parts, prove
 
@@ -51,7 +51,7 @@ async def _vote_on(storm: Storm, port: int, meanwhile: Callable[[], object]) -> 
 def _fail_over(times: int) -> dict[str, int]:
     with Pair() as pair, server("slack", "0") as slack:
         storm = Storm(asyncio.run(set_up(pair.url)))
-        bot = Living(pair.url, slack["url"])
+        bot = BotProcess(pair.url, slack["url"])
         bot.start()
         try:
             for _ in range(times):

@@ -18,7 +18,7 @@ from bot.web import server
 from storage.database.faults import Breaking
 from tests.commands import SECRET, slack, until_status
 from tests.databases import sqlite_url
-from tests.faults.living import Living
+from tests.faults.bot_process import BotProcess
 from tests.services.world import DEADLINE, World
 
 __all__ = ["slack"]
@@ -93,7 +93,7 @@ async def test_it_is_ready_only_while_an_act_would_be_recorded(tmp_path, slack, 
 
 
 async def test_with_a_full_disk_it_is_not_ready_and_with_room_again_it_is(tmp_path, slack):
-    bot = Living(sqlite_url(tmp_path), slack)
+    bot = BotProcess(sqlite_url(tmp_path), slack)
     await asyncio.to_thread(bot.start)
     try:
         _, most = resource.prlimit(bot.process.pid, resource.RLIMIT_FSIZE)

@@ -9,14 +9,14 @@ from bot.slack_simulator.errors import DeskError
 from bot.web.demo_faults import WORDS
 from storage.database.faults import FAULTS
 from tests.databases import new_database
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 
 VOTERS = ("U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR")
 
 
-async def _desk(theatre, **order):
+async def _desk(workspace, **order):
     """What the page asks."""
-    url = f"{theatre.slack.url}/desk/faults"
+    url = f"{workspace.slack.url}/desk/faults"
     async with (
         aiohttp.ClientSession() as session,
         session.request("POST" if order else "GET", url, json=order or None) as answer,
@@ -24,31 +24,31 @@ async def _desk(theatre, **order):
         return await answer.json()
 
 
-def _receipts(theatre, person):
-    return [m for m in theatre.slack.dms(person) if "is recorded." in m["text"]]
+def _receipts(workspace, person):
+    return [m for m in workspace.slack.dms(person) if "is recorded." in m["text"]]
 
 
 @pytest.mark.parametrize("kind", ["sqlite", pytest.param("postgresql", marks=pytest.mark.long)])
 @pytest.mark.long
 async def test_each_fault_of_the_bots_hosts_passes_and_loses_no_vote(tmp_path, kind):
-    async with open_theatre(new_database(kind, tmp_path)) as theatre:
-        assert [one["id"] for one in (await _desk(theatre))["faults"]] == list(FAULTS) == list(WORDS)
+    async with open_workspace(new_database(kind, tmp_path)) as workspace:
+        assert [one["id"] for one in (await _desk(workspace))["faults"]] == list(FAULTS) == list(WORDS)
         for voter, fault in zip(VOTERS, FAULTS, strict=True):
-            assert (await _desk(theatre, fault=fault))["fault"] == fault
+            assert (await _desk(workspace, fault=fault))["fault"] == fault
             if fault.startswith("clock"):
-                await theatre.tap(voter, "vote.for")
+                await workspace.tap(voter, "vote.for")
             else:
                 with pytest.raises(DeskError, match="Try again"):
-                    await theatre.tap(voter, "vote.for")
-                assert _receipts(theatre, voter) == [], fault
-                assert (await _desk(theatre, fault=""))["fault"] == ""
-                await theatre.tap(voter, "vote.for")
-            await theatre.told(voter, "is recorded.")
-        await _desk(theatre, fault="")
-        await theatre.card_says("10 of 12 have voted")
-        assert [len(_receipts(theatre, voter)) for voter in VOTERS] == [1] * len(VOTERS)
+                    await workspace.tap(voter, "vote.for")
+                assert _receipts(workspace, voter) == [], fault
+                assert (await _desk(workspace, fault=""))["fault"] == ""
+                await workspace.tap(voter, "vote.for")
+            await workspace.told(voter, "is recorded.")
+        await _desk(workspace, fault="")
+        await workspace.card_says("10 of 12 have voted")
+        assert [len(_receipts(workspace, voter)) for voter in VOTERS] == [1] * len(VOTERS)
 
 
 async def test_a_fault_that_nobody_knows_is_refused_in_words(tmp_path):
-    async with open_theatre(new_database("sqlite", tmp_path), story=False) as theatre:
-        assert "only_reads" in (await _desk(theatre, fault="flood"))["message"]
+    async with open_workspace(new_database("sqlite", tmp_path), story=False) as workspace:
+        assert "only_reads" in (await _desk(workspace, fault="flood"))["message"]

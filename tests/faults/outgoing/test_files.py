@@ -17,11 +17,11 @@ from storage import tables as t
 from storage.facts import Act, Meeting
 from tests.databases import new_database
 from tests.faults.crashing import Crashing
-from tests.faults.knocking import rows
-from tests.faults.post_office import PEOPLE, post_office
-from tests.patience import until
+from tests.faults.outbox_harness import PEOPLE, post_office
+from tests.faults.slack_requests import rows
 from tests.services.world import Query
-from tests.stories.theatre import shown
+from tests.stories.workspace import shown
+from tests.waiting import until
 
 STEPS = ("files.getUploadURLExternal", "upload", "files.completeUploadExternal")
 READER = PEOPLE[0]

@@ -10,7 +10,7 @@ import pytest
 from bot.delivery import rate_limit
 from storage.facts import Act
 from tests.databases import sqlite_url
-from tests.faults.post_office import CHANNEL, PEOPLE, post_office
+from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.services.world import Query
 
 

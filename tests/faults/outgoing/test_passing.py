@@ -10,7 +10,7 @@ import pytest
 from bot.delivery import retries
 from bot.delivery.slack_answers import MEANINGS, Meaning, never_left
 from tests.databases import sqlite_url
-from tests.faults.post_office import CHANNEL, PEOPLE, post_office
+from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 
 FOR_NOW = sorted(code for code, meaning in MEANINGS.items() if meaning in {Meaning.PASSING, Meaning.SHUT_OUT})
 

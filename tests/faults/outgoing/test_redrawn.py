@@ -11,7 +11,7 @@ from bot.services.bodies.channels import ChannelBack, channel_back
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
 from tests.databases import sqlite_url
-from tests.faults.post_office import CHANNEL, PEOPLE, post_office
+from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.services.world import Query
 
 

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.databases import postgres_url, sqlite_url
-from tests.faults.post_office import post_office
+from tests.faults.outbox_harness import post_office
 from tests.faults.test_delivery import hurried, storm
 from tests.proofs import parts, prove
 
@@ -27,6 +27,6 @@ async def _messages(where, programs, count, seed):
 def test_of_ten_thousand_messages_each_notice_comes_once_and_no_reminder_twice(
     tmp_path, monkeypatch, kind, part, count
 ):
-    monkeypatch.setattr("tests.faults.post_office.PATIENCE", 600.0)
+    monkeypatch.setattr("tests.faults.outbox_harness.TIMEOUT_SECONDS", 600.0)
     where, programs = (sqlite_url(tmp_path), 1) if kind == "sqlite" else (postgres_url(), 2)
     prove(f"messages-{kind}", part, lambda: asyncio.run(_messages(where, programs, count, part)))

@@ -21,7 +21,7 @@ from bot.text import words
 from bot.views.messages import render
 from bot.views.minutes import copy_forms
 from tests.services.meeting_world import look
-from tests.services.minutes.post_box import HANG_UP, open_post_box
+from tests.services.minutes.smtp_server import HANG_UP, open_post_box
 from tests.services.minutes.test_copying import closed, copies, copying
 from tests.services.world import OTHER, SECRETARY
 

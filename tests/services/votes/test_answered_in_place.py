@@ -7,7 +7,7 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage import tables as t
-from tests.faults.knocking import rows
+from tests.faults.slack_requests import rows
 from tests.services.votes.test_redrawing import delivered
 from tests.services.world import PEOPLE
 

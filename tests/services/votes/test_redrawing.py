@@ -19,7 +19,7 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage import tables as t
 from storage.facts import Said
-from tests.faults.knocking import rows
+from tests.faults.slack_requests import rows
 from tests.services.deciding import seeking_agreement
 from tests.services.meeting_world import DEVELOPMENT_MANAGER, HELD, LEAD, add, agree, called, gathered
 from tests.services.world import DEADLINE, PEOPLE, SECRETARY

@@ -16,7 +16,7 @@ from storage.database.failures import NotStoredError
 from storage.store import open_store
 from tests.databases import postgres_url
 from tests.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
-from tests.storage.database.between import Between
+from tests.storage.database.proxy import DatabaseProxy
 from tests.storage.database.test_postgres import KILL_OTHERS
 from tests.storage.raw import count, execute
 
@@ -32,7 +32,7 @@ def url():
 
 @pytest_asyncio.fixture
 async def between(url):
-    async with Between(url) as line:
+    async with DatabaseProxy(url) as line:
         yield line
 
 
@@ -100,7 +100,7 @@ async def test_a_server_that_vanished_without_a_word_is_left_for_a_healthy_one(u
 
 
 async def test_a_pooler_that_ignores_start_parameters_changes_no_setting(url):
-    async with Between(url, forgets_options=True) as line:
+    async with DatabaseProxy(url, forgets_options=True) as line:
         store = await _voting(line.url)
         seen = []
         for name in ("synchronous_commit", "lock_timeout", "idle_in_transaction_session_timeout"):

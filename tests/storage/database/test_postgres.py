@@ -14,9 +14,9 @@ from storage.database.connection import Prepared
 from storage.database.failures import ForgetfulError, NotStoredError
 from storage.store import open_store
 from tests.databases import postgres_url
-from tests.patience import PATIENCE
 from tests.storage.acting import DECISION, BallotIn, Cast, Do, act, cast, found_body, open_decision
 from tests.storage.raw import count, execute
+from tests.waiting import TIMEOUT_SECONDS
 
 KILL_OTHERS = (
     "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
@@ -100,7 +100,7 @@ async def test_a_true_deadlock_ends_with_both_acts_done(voting, url):
             tries.append(mine)
             tx.update_body("B000000001", name=mine) if mine == "a" else tx.update_decision(DECISION, card_ts=mine)
             loop.call_soon_threadsafe(first[mine].set)
-            asyncio.run_coroutine_threadsafe(first[other].wait(), loop).result(PATIENCE)
+            asyncio.run_coroutine_threadsafe(first[other].wait(), loop).result(TIMEOUT_SECONDS)
             tx.update_decision(DECISION, result_ts=mine) if mine == "a" else tx.update_body("B000000001", name=mine)
 
         return voting.run(service, Do(act=act()))

@@ -12,9 +12,9 @@ from storage.database.failures import ForgetfulError, NotStoredError
 from storage.database.sqlite_file import may_lose_pages
 from storage.store import open_store
 from tests.databases import sqlite_url
-from tests.patience import until
 from tests.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
 from tests.storage.raw import count, execute
+from tests.waiting import until
 
 
 async def test_work_that_breaks_the_connection_does_not_end_the_writer(tmp_path):

@@ -12,10 +12,10 @@ from tests.stories.steps import MESSAGES
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 
 
-async def test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses(house, visit):
+async def test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses(demo, visit):
     window = await visit("U0OPTOMETRY")
     window.number = 800
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     last = (now + timedelta(days=6)).date().isoformat()
     await window.type("/quorate alternate")
     await window.fill(person="Dr Ffion Morris")

@@ -50,9 +50,9 @@ MATTERS = (
 )
 
 
-async def test_every_act_between_bodies_is_done_on_the_page(house, visit):
+async def test_every_act_between_bodies_is_done_on_the_page(demo, visit):
     """A week before the first reports are owed."""
-    await house.move(to="2027-01-08T10:00:00+00:00")
+    await demo.move(to="2027-01-08T10:00:00+00:00")
     window = await visit()
     await play(window, REPORTS)
     await play(window, ABOVE)

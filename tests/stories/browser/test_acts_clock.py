@@ -70,11 +70,11 @@ def at_the_partners() -> tuple[Step, ...]:
     )
 
 
-async def test_every_act_around_the_calendar_and_what_is_owed_is_done_on_the_page(house, visit):
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+async def test_every_act_around_the_calendar_and_what_is_owed_is_done_on_the_page(demo, visit):
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     days = [(now + timedelta(days=ahead)).date().isoformat() for ahead in (24, 25)]
     window = await visit()
     await play(window, before_meetings(*days))
-    moments = {name: at for name, at in (await house.moments()).items() if not name.endswith(":close")}
-    await house.move(to=max(moments.values()))
+    moments = {name: at for name, at in (await demo.moments()).items() if not name.endswith(":close")}
+    await demo.move(to=max(moments.values()))
     await play(window, at_the_partners())

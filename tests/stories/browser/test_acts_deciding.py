@@ -25,10 +25,10 @@ REF, TALK = f"cluster-{YEAR}-1", f"talks-{YEAR}-1"
 CLINIC = {"title": "A second clinic", "text": "That we open a second clinic.", "time": "17:00"}
 
 
-async def talks(house) -> None:
+async def talks(demo) -> None:
     """A body in #general that seeks agreement first, may be blocked, and has a casting vote and a signatory."""
     terms, fill = casting_terms()
-    world = house.slack.stage.world
+    world = demo.slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     terms["consensus"] |= {"before_a_vote": ["meeting", "remote"], "block": True}
     officers = {"secretariat": ("U0SECRETARY",), "signatory": ("U0SIGNATORY",)}
@@ -36,7 +36,7 @@ async def talks(house) -> None:
         act=Act(team=TEAM, person="U0LEAD", request="", via="test"), key="talks", name="The Talks", channel=GENERAL,
         terms=terms, fill=fill, seats=SEATS, attendees={}, officers=officers, meetings=(),
     )  # fmt: skip
-    assert isinstance(await house.demo.bot.store.run(adopt_body, command), Adopted)
+    assert isinstance(await demo.demo.bot.store.run(adopt_body, command), Adopted)
 
 
 PRACTICE = (
@@ -214,17 +214,17 @@ def among_partners(day: str) -> tuple[Step, ...]:
     )
 
 
-async def test_every_act_around_a_decision_is_done_on_the_page(house, visit):
-    await talks(house)
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+async def test_every_act_around_a_decision_is_done_on_the_page(demo, visit):
+    await talks(demo)
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     day = (now + timedelta(days=3)).date().isoformat()
     window = await visit()
     await play(window, PRACTICE)
     await play(window, around_the_open_one(day))
     await play(window, agreement_first(day))
-    await house.move(to=f"{day}T17:00:01+00:00")
+    await demo.move(to=f"{day}T17:00:01+00:00")
     await play(window, AFTER_THE_CLOSE)
     await play(window, AFTER_THE_TIE)
-    meetings = [at for name, at in (await house.moments()).items() if not name.endswith(":close")]
-    await house.move(to=max(meetings))
+    meetings = [at for name, at in (await demo.moments()).items() if not name.endswith(":close")]
+    await demo.move(to=max(meetings))
     await play(window, among_partners(day))

@@ -210,14 +210,14 @@ AT_THE_NEXT = (
 )
 
 
-async def test_every_act_around_a_meeting_is_done_on_the_page(house, visit):
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+async def test_every_act_around_a_meeting_is_done_on_the_page(demo, visit):
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     day, after = ((now + timedelta(days=ahead)).date().isoformat() for ahead in (10, 12))
     window = await visit()
     await play(window, before_it(day))
-    await house.move(to=f"{day}T14:00:00+00:00")
+    await demo.move(to=f"{day}T14:00:00+00:00")
     await play(window, at_it(after))
     await play(window, AFTER_IT)
-    ahead = (await house.move(seconds=1))["moments"]
-    await house.move(moment=next(one["id"] for one in ahead if one["label"] == "To the next meeting (cluster)"))
+    ahead = (await demo.move(seconds=1))["moments"]
+    await demo.move(moment=next(one["id"] for one in ahead if one["label"] == "To the next meeting (cluster)"))
     await play(window, AT_THE_NEXT)

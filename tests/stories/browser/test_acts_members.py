@@ -209,8 +209,8 @@ async def look_again(window) -> None:
     raise AssertionError("the terms are still being looked through")
 
 
-async def test_every_act_about_people_and_bodies_is_done_on_the_page(house, visit):
-    world = house.slack.stage.world
+async def test_every_act_about_people_and_bodies_is_done_on_the_page(demo, visit):
+    world = demo.slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     window = await visit()
     await play(window, STANDING_IN)

@@ -30,11 +30,11 @@ MEETING = (
 )
 
 
-async def test_an_organisation_must_still_agree_to_what_its_member_agreed_to(house, visit):
-    meetings = {label: at for label, at in (await house.moments("label")).items() if "pcpg" in label}
+async def test_an_organisation_must_still_agree_to_what_its_member_agreed_to(demo, visit):
+    meetings = {label: at for label, at in (await demo.moments("label")).items() if "pcpg" in label}
     window = await visit()
     await play(window, BEFORE)
-    await house.move(to=max(meetings.values()))
+    await demo.move(to=max(meetings.values()))
     await play(window, MEETING)
 
 
@@ -63,10 +63,10 @@ def confided(day):
     )
 
 
-async def test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up(house, visit):
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+async def test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up(demo, visit):
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     await play(await visit(), confided((now + timedelta(days=3)).date().isoformat()))
 
 
-async def test_a_member_proposes_a_decision_and_the_lead_takes_it_up(house, visit):
+async def test_a_member_proposes_a_decision_and_the_lead_takes_it_up(demo, visit):
     await play(await visit(), PROPOSED)

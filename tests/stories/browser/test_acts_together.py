@@ -16,14 +16,14 @@ CHAIR, NORTH, SOUTH, EAST = "Carys Llewellyn", "Huw Bevan", "Siân Maddocks", "M
 PEOPLE = ("LEAD", "GP", "PHARMACY", "DENTAL", "OPTOMETRY", "NURSING", "AHP", "THIRDSECTOR", "MEDICINES")
 
 
-async def residents(house, terms=TERMS, places=SEATS, **more) -> None:
+async def residents(demo, terms=TERMS, places=SEATS, **more) -> None:
     """They meet in the channel for everybody."""
-    world = house.slack.stage.world
+    world = demo.slack.stage.world
     world.join(world.channels["C0GENERAL"], world.app.bot_user)
     seats = {seat: f"U0{name}" for seat, name in zip(places, PEOPLE, strict=False)}
     about = {"key": "residents", "name": "Mill Lane Residents", "channel": "C0GENERAL", "terms": terms.name}
     body = {**about, "fill": {}, "seats": seats, "meetings": [], **more}
-    store, team = house.demo.bot.store, str((await house.demo.bot.client.auth_test())["team_id"])
+    store, team = demo.demo.bot.store, str((await demo.demo.bot.client.auth_test())["team_id"])
     (answer,) = await adopt(store, team, read_bodies({"bodies": [body]}), terms.parent)
     assert isinstance(answer, Adopted), answer
 
@@ -65,21 +65,21 @@ def a_seconder(day):
     )
 
 
-async def test_a_member_seconds_a_decision_and_its_vote_opens(house, visit):
-    await residents(house)
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+async def test_a_member_seconds_a_decision_and_its_vote_opens(demo, visit):
+    await residents(demo)
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     await play(await visit(), a_seconder((now + timedelta(days=20)).date().isoformat()))
 
 
-async def test_members_have_a_meeting_called(house, visit):
-    await residents(house)
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+async def test_members_have_a_meeting_called(demo, visit):
+    await residents(demo)
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     await play(await visit(), a_meeting((now + timedelta(days=20)).date().isoformat()))
 
 
-async def test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts(house, visit):
-    await residents(house, TERMS.with_name("tenants.yaml"), ("owner", "attic", "first", "ground", "cellar", "agent"))
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+async def test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts(demo, visit):
+    await residents(demo, TERMS.with_name("tenants.yaml"), ("owner", "attic", "first", "ground", "cellar", "agent"))
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     day = (now + timedelta(days=20)).date().isoformat()
     bins = {"title": "New bins", "text": "We buy two.", "class": "Ordinary", "date": day, "time": "17:00"}
     steps = (
@@ -91,10 +91,10 @@ async def test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts
     await play(await visit(), steps)
 
 
-async def test_a_policy_is_discussed_reworded_carried_and_vetoed(house, visit):
+async def test_a_policy_is_discussed_reworded_carried_and_vetoed(demo, visit):
     seats = ("chair", "secretary", "releases", "security", "manuals")
-    await residents(house, TERMS.with_name("project-council.yaml"), seats, officers={"signatory": ["U0SIGNATORY"]})
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+    await residents(demo, TERMS.with_name("project-council.yaml"), seats, officers={"signatory": ["U0SIGNATORY"]})
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     day = (now + timedelta(days=14)).date().isoformat()
     policy = {"title": "Reviews", "text": "Two people read each change.", "class": "A policy", "date": day}
     window = await visit()
@@ -105,10 +105,10 @@ async def test_a_policy_is_discussed_reworded_carried_and_vetoed(house, visit):
         Step(who=CHAIR, at=OPEN, fills={"title": "Second readers"}, shows=("takes the place of",)),
     )
     await play(window, steps)
-    await house.move(seconds=8 * 86400)
+    await demo.move(seconds=8 * 86400)
     voting = {"at": "general", "on": ("Second readers", "Vote by"), "taps": "vote.for", "told": ("You voted",)}
     await play(window, [Step(who=who, **voting) for who in (CHAIR, NORTH, SOUTH)])
-    await house.move(seconds=7 * 86400)
+    await demo.move(seconds=7 * 86400)
     veto = {"taps": "signature.decline", "fills": {"reason": "We have too few people."}}
     steps = (
         Step(who="Alun Griffiths", at=MESSAGES, on=("You can veto",), **veto),

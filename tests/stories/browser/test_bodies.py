@@ -13,9 +13,9 @@ GENERAL = "C0GENERAL"
 NUMBERS = {"members": "12", "quorum": "4", "majority": "7", "three_quarters": "9"}
 
 
-async def test_a_secretary_sets_a_body_up_and_the_chair_activates_it(house, visit):
+async def test_a_secretary_sets_a_body_up_and_the_chair_activates_it(demo, visit):
     PICTURES.mkdir(exist_ok=True)
-    world = house.slack.stage.world
+    world = demo.slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     window = await visit("U0SECRETARY", GENERAL)
     await window.type("/quorate setup")

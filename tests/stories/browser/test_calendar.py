@@ -10,7 +10,7 @@ from tests.stories.window import PICTURES
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 
 
-async def test_a_chair_looks_ahead_makes_an_address_and_calls_a_proposed_date(house, visit):
+async def test_a_chair_looks_ahead_makes_an_address_and_calls_a_proposed_date(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0DIRECTOROFPUBLICHEALTH", "C0PCPG")
     await window.type("/quorate calendar")

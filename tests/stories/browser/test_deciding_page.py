@@ -14,7 +14,7 @@ MESSAGES = "Quorate – Messages"
 REF = f"cluster-{YEAR}-1"
 
 
-async def test_the_secretary_takes_a_vote_down_its_member_objects_and_the_lead_decides_urgently(house, visit):
+async def test_the_secretary_takes_a_vote_down_its_member_objects_and_the_lead_decides_urgently(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0SECRETARY")
     await window.tap(window.card(REF), "decision.needed")
@@ -64,9 +64,9 @@ async def test_the_secretary_takes_a_vote_down_its_member_objects_and_the_lead_d
     await window.picture("deciding-votes")
 
 
-async def test_agreement_is_sought_on_the_card_and_the_lead_moves_on_to_the_vote(house, visit):
-    await talks(house)
-    await opens(house, GENERAL)
+async def test_agreement_is_sought_on_the_card_and_the_lead_moves_on_to_the_vote(demo, visit):
+    await talks(demo)
+    await opens(demo, GENERAL)
     window = await visit("U0GP", GENERAL)
     window.number = 10
     await window.sees(f"talks-{YEAR}-1", "Nobody has agreed yet")

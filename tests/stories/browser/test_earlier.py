@@ -27,7 +27,7 @@ def filled(*rows):
     return {"name": "before.xlsx", "mimeType": EXCEL, "buffer": written.getvalue()}
 
 
-async def test_the_secretary_takes_in_what_the_body_had_before(house, visit):
+async def test_the_secretary_takes_in_what_the_body_had_before(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0SECRETARY")
     await window.type("/quorate earlier")

@@ -5,17 +5,17 @@ from __future__ import annotations
 import pytest
 from playwright.async_api import expect
 
-from tests.browsers import PATIENCE, WIDE
+from tests.browsers import TIMEOUT_SECONDS, WIDE
 
 pytestmark = pytest.mark.browser
 
 
 @pytest.fixture
-async def page(browser, house):
+async def page(browser, demo):
     context = await browser.new_context(viewport=WIDE, reduced_motion="reduce")
-    context.set_default_timeout(PATIENCE * 1000)
+    context.set_default_timeout(TIMEOUT_SECONDS * 1000)
     page = await context.new_page()
-    await page.goto(house.slack.url)
+    await page.goto(demo.slack.url)
     await expect(page.locator("html[data-ready]")).to_be_attached()
     yield page
     await context.close()

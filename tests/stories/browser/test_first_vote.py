@@ -30,33 +30,33 @@ THERE = (
 
 
 @pytest.mark.long
-async def test_the_whole_story_of_a_remote_financial_decision(house, visit):
+async def test_the_whole_story_of_a_remote_financial_decision(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     for old in PICTURES.glob("*.png"):
         old.unlink()
     window = await visit()
     await window.sees(f"cluster-{YEAR}-1", "have voted")
     await window.picture("arrival")
-    now = (await house.move(seconds=1))["now"]
+    now = (await demo.move(seconds=1))["now"]
     await open_decision(window, now)
     await vote_and_change(window)
     await declare_and_rule(window)
     await send_a_deputy(window)
     await give_a_proxy(window)
     await turn_outsiders_away(window)
-    await _remind(house, window)
+    await _remind(demo, window)
     await _close(window)
     await _sign(window)
-    await _ratify(house, window)
+    await _ratify(demo, window)
     await _register(window)
     await _small_and_dark(window, visit)
 
 
-async def _remind(house, window):
+async def _remind(demo, window):
     await window.page.locator('[data-move="later"]').click()
     await window.picture("clock-later")
     await window.page.keyboard.press("Escape")
-    first = next(one for one in await house.moments() if one.endswith(":close"))
+    first = next(one for one in await demo.moments() if one.endswith(":close"))
     await window.move(first)
     await window.sees(f"cluster-{YEAR}-1", "there was no quorum", "Nothing is to be carried out")
     await window.picture("first-result")
@@ -106,9 +106,9 @@ async def _sign(window):
     await window.picture("signed-in-channel")
 
 
-async def _ratify(house, window):
+async def _ratify(demo, window):
     await window.become("Carys Llewellyn")
-    state = await house.move(seconds=1)
+    state = await demo.move(seconds=1)
     meeting = next(one["id"] for one in state["moments"] if one["label"] == "To the next meeting (cluster)")
     await window.picture("before-meeting")
     await window.move(meeting)

@@ -15,7 +15,7 @@ CENTRE = "Rhydfelin Health Centre"
 NATURE = "My shop rents its rooms there"
 
 
-async def test_an_interest_is_declared_read_and_used_on_a_decision(house, visit):
+async def test_an_interest_is_declared_read_and_used_on_a_decision(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0PHARMACY")
     await window.type("/quorate declare")
@@ -45,9 +45,9 @@ async def test_an_interest_is_declared_read_and_used_on_a_decision(house, visit)
     await window.picture("interests-nothing")
 
 
-async def test_a_member_of_the_planning_group_confirms_for_the_year(house, visit):
+async def test_a_member_of_the_planning_group_confirms_for_the_year(demo, visit):
     PICTURES.mkdir(exist_ok=True)
-    await house.advance(timedelta(days=365 - 28 + 1))
+    await demo.advance(timedelta(days=365 - 28 + 1))
     window = await visit("U0COUNTYDIRECTOR", "home")
     home = window.page.locator("#home-blocks")
     await expect(home).to_contain_text("Say whether you will stay a member")
@@ -65,7 +65,7 @@ async def test_a_member_of_the_planning_group_confirms_for_the_year(house, visit
     await window.send()
     await expect(window.dialog).to_contain_text("Recorded: you have nothing to declare.")
     await window.close()
-    await house.advance(timedelta(days=29))
+    await demo.advance(timedelta(days=29))
     await window.become("Dr Kwame Boateng")
     await window.go(MESSAGES)
     await window.sees("have not said whether they will stay", "They are still members.")

@@ -13,7 +13,7 @@ from tests.stories.window import PICTURES
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 
 
-async def test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both(house, visit):
+async def test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0LEAD")
     await window.type("/quorate language")
@@ -39,20 +39,20 @@ async def test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both(ho
     await expect(window.dialog).to_contain_text("Pa fath o fuddiant yw hwn?")
     await window.picture("languages-form")
     await window.dialog.get_by_role("button", name="Canslo").click()
-    moments = await house.moments()
-    await house.move(moment=next(one for one in moments if one.endswith(":close")))
+    moments = await demo.moments()
+    await demo.move(moment=next(one for one in moments if one.endswith(":close")))
     result = await window.sees("O blaid 5, yn erbyn", "For 5, against")
     await result.scroll_into_view_if_needed()
     await window.picture("languages-result")
 
 
-async def test_a_proposal_in_both_languages_is_read_by_each_member_in_their_own(house, visit):
+async def test_a_proposal_in_both_languages_is_read_by_each_member_in_their_own(demo, visit):
     window = await visit("U0LEAD")
     await window.type("/quorate language")
     await window.dialog.locator('[data-action-id="channel.language.both"]').click()
     await expect(window.dialog).to_contain_text("Welsh and English")
     await window.close()
-    day = (datetime.fromisoformat((await house.move(seconds=1))["now"]) + timedelta(days=3)).date().isoformat()
+    day = (datetime.fromisoformat((await demo.move(seconds=1))["now"]) + timedelta(days=3)).date().isoformat()
     await window.type("/quorate open")
     await window.fill(title="A second clinic", text="That we open a second clinic.")
     await window.fill(title_cy="Ail glinig", text_cy="Ein bod yn agor ail glinig.")

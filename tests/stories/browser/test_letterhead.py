@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.long]
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
 
-async def test_the_secretary_hands_in_a_letterhead_and_sees_a_paper_in_it(house, visit):
+async def test_the_secretary_hands_in_a_letterhead_and_sees_a_paper_in_it(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0SECRETARY")
     await window.type("/quorate letterhead")

@@ -10,8 +10,8 @@ from playwright.async_api import expect
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 
 
-async def test_a_meeting_is_called_and_run_in_a_window(house, visit):
-    now = datetime.fromisoformat((await house.move(seconds=1))["now"])
+async def test_a_meeting_is_called_and_run_in_a_window(demo, visit):
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     days = [(now + timedelta(days=ahead)).date().isoformat() for ahead in (3, 10)]
     window = await visit()
     await window.type("/quorate meeting new")
@@ -27,7 +27,7 @@ async def test_a_meeting_is_called_and_run_in_a_window(house, visit):
     await window.close()
     await window.sees("To be discussed", "Winter pressures")
     await window.picture("meeting-notice")
-    await house.move(seconds=int((datetime.fromisoformat(f"{days[1]}T14:00:00+00:00") - now).total_seconds()))
+    await demo.move(seconds=int((datetime.fromisoformat(f"{days[1]}T14:00:00+00:00") - now).total_seconds()))
     await window.type("/quorate run")
     await tap(window, "meeting.begin")
     await expect(window.dialog).to_contain_text("The meeting has begun")

@@ -27,7 +27,7 @@ def seconders(monkeypatch):
     monkeypatch.setattr(adopt, "read_terms_data", lambda name, **_: own if name == "pcpg" else read_terms_data(name))
 
 
-async def test_a_motion_is_proposed_and_seconded(house, visit):
+async def test_a_motion_is_proposed_and_seconded(demo, visit):
     window, here = await visit(), {"who": CHAIR, "at": OPEN, "keeps": True}
     before = (
         Step(who=CHAIR, at="pcpg", types="/quorate agenda", keeps=True, shows=("Agenda",)),
@@ -44,5 +44,5 @@ async def test_a_motion_is_proposed_and_seconded(house, visit):
         Step(who=CHAIR, at="pcpg", types="/quorate minutes", shows=(f"Proposed by {VICE}, seconded by {PLANNER}.",)),
     )
     await play(window, before)
-    await house.move(to=(await house.moments("label"))["To the next meeting (pcpg)"])
+    await demo.move(to=(await demo.moments("label"))["To the next meeting (pcpg)"])
     await play(window, meeting)

@@ -10,7 +10,7 @@ from tests.stories.window import PICTURES
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 
 
-async def test_the_secretary_has_decisions_published_and_stops_it(house, visit):
+async def test_the_secretary_has_decisions_published_and_stops_it(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0SECRETARY")
     await window.type("/quorate publish")

@@ -12,11 +12,11 @@ from tests.stories.window import PICTURES
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 
 
-async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(house, visit):
+async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, visit):
     PICTURES.mkdir(exist_ok=True)
-    (body,) = [one for one in await house.demo.bot.store.bodies() if one.key == "cluster"]
+    (body,) = [one for one in await demo.demo.bot.store.bodies() if one.key == "cluster"]
     act = Act(team=body.team, person="", request="", via="terminal")
-    await house.demo.bot.store.run(freeze, Freeze(act=act, body=body.id, missing=3))
+    await demo.demo.bot.store.run(freeze, Freeze(act=act, body=body.id, missing=3))
     window = await visit("U0DENTAL")
     card = await window.sees("have voted")
     await card.locator('[data-action-id="vote.for"]').click()

@@ -10,7 +10,7 @@ from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from storage.facts import Act
 from tests.databases import sqlite_url
 from tests.services.deciding import casting_terms
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 
 GENERAL = "C0GENERAL"
 TEAM = "T0QUORATE"
@@ -23,25 +23,25 @@ MATTER = {"title": "A second clinic", "text": "That we open a second clinic.", "
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         yield open_one
 
 
-def page(theatre, user):
+def page(workspace, user):
     """The words of the window that somebody has open."""
-    return str(theatre.slack.view(user))
+    return str(workspace.slack.view(user))
 
 
-def answered(theatre, user, channel, words):
+def answered(workspace, user, channel, words):
     """What only `user` was shown in the channel."""
-    return next((m for m in reversed(theatre.slack.messages(channel, user)) if words in str(m)), None)
+    return next((m for m in reversed(workspace.slack.messages(channel, user)) if words in str(m)), None)
 
 
-async def talks(theatre, **slots):
+async def talks(workspace, **slots):
     """A body in #general that seeks agreement first, has a casting vote, and whose chair confirms results."""
     terms, fill = casting_terms()
-    world = theatre.slack.stage.world
+    world = workspace.slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     terms["consensus"] |= {"before_a_vote": ["meeting", "remote"]}
     terms |= slots
@@ -49,20 +49,20 @@ async def talks(theatre, **slots):
         act=Act(team=TEAM, person="U0LEAD", request="", via="test"), key="talks", name="The Talks", channel=GENERAL,
         terms=terms, fill=fill, seats=SEATS, attendees={}, officers={"secretariat": ("U0SECRETARY",)}, meetings=(),
     )  # fmt: skip
-    assert isinstance(await theatre.demo.bot.store.run(adopt_body, command), Adopted)
+    assert isinstance(await workspace.demo.bot.store.run(adopt_body, command), Adopted)
 
 
-async def opens(theatre, channel, **more):
+async def opens(workspace, channel, **more):
     """The Lead opens a matter that closes in three days."""
-    now = datetime.fromisoformat((await theatre.move(seconds=1))["now"])
-    await theatre.slack.command("U0LEAD", channel, "/quorate open")
+    now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
+    await workspace.slack.command("U0LEAD", channel, "/quorate open")
     day = (now + timedelta(days=3)).date().isoformat()
-    outcome = await theatre.fill_in("U0LEAD", **MATTER, date=day, time="17:00", **more)
+    outcome = await workspace.fill_in("U0LEAD", **MATTER, date=day, time="17:00", **more)
     assert outcome.result == "update", outcome
-    await theatre.slack.close("U0LEAD")
+    await workspace.slack.close("U0LEAD")
 
 
-async def general_card(theatre, words):
-    return await theatre.until(
-        lambda: next((m for m in theatre.slack.messages(GENERAL, "U0LEAD") if words in m["text"]), None), words
+async def general_card(workspace, words):
+    return await workspace.until(
+        lambda: next((m for m in workspace.slack.messages(GENERAL, "U0LEAD") if words in m["text"]), None), words
     )

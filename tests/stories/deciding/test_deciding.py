@@ -4,127 +4,127 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from tests.stories.deciding.talks import GENERAL, SEATS, answered, general_card, opens, page, talks, theatre
-from tests.stories.theatre import CHANNEL
-from tests.stories.theatre import shown as as_shown
+from tests.stories.deciding.talks import GENERAL, SEATS, answered, general_card, opens, page, talks, workspace
+from tests.stories.workspace import CHANNEL
+from tests.stories.workspace import shown as as_shown
 from tests.stories.years import YEAR
 
-__all__ = ["theatre"]
+__all__ = ["workspace"]
 
 
-async def test_a_vote_received_by_phone_is_posted_receipted_and_voided_by_its_member(theatre):
-    await theatre.slack.command("U0SECRETARY", CHANNEL, "/quorate record")
+async def test_a_vote_received_by_phone_is_posted_receipted_and_voided_by_its_member(workspace):
+    await workspace.slack.command("U0SECRETARY", CHANNEL, "/quorate record")
     facts = {"seat": "dental", "choice": "for", "received": "phone"}
-    assert (await theatre.fill_in("U0SECRETARY", **facts)).errors == {
+    assert (await workspace.fill_in("U0SECRETARY", **facts)).errors == {
         "evidence": "Please complete this required field."
     }
-    await theatre.fill_in("U0SECRETARY", **facts, evidence="Phoned at ten, took the call myself")
-    assert "The member has a receipt, and can object" in page(theatre, "U0SECRETARY")
-    posted = await theatre.said("has recorded a vote from")
+    await workspace.fill_in("U0SECRETARY", **facts, evidence="Phoned at ten, took the call myself")
+    assert "The member has a receipt, and can object" in page(workspace, "U0SECRETARY")
+    posted = await workspace.said("has recorded a vote from")
     assert "For" not in posted["text"].split()
-    receipt = await theatre.told("U0DENTAL", "has recorded your vote")
+    receipt = await workspace.told("U0DENTAL", "has recorded your vote")
     assert "Phoned at ten" in as_shown(receipt)
-    await theatre.card_says("6 of 12 have voted")
-    await theatre.answer("U0DENTAL", "has recorded a vote for you", "vote.object")
-    await theatre.fill_in("U0DENTAL", words="I did not call.")
-    await theatre.said("I did not call.")
-    await theatre.card_says("5 of 12 have voted")
-    await theatre.answer("U0DENTAL", "is not yours", "vote.against")
-    await theatre.card_says("6 of 12 have voted")
-    await theatre.slack.command("U0DENTAL", CHANNEL, "/quorate votes")
-    shown = answered(theatre, "U0DENTAL", CHANNEL, "Your votes and receipts")
+    await workspace.card_says("6 of 12 have voted")
+    await workspace.answer("U0DENTAL", "has recorded a vote for you", "vote.object")
+    await workspace.fill_in("U0DENTAL", words="I did not call.")
+    await workspace.said("I did not call.")
+    await workspace.card_says("5 of 12 have voted")
+    await workspace.answer("U0DENTAL", "is not yours", "vote.against")
+    await workspace.card_says("6 of 12 have voted")
+    await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate votes")
+    shown = answered(workspace, "U0DENTAL", CHANNEL, "Your votes and receipts")
     assert "You said that it is not yours." in shown["text"]
 
 
-async def test_the_lead_decides_urgently_and_every_member_is_told_why_at_once(theatre):
-    await theatre.slack.command("U0GP", CHANNEL, "/quorate urgent")
-    assert "3.2.8" in page(theatre, "U0GP")
-    await theatre.slack.command("U0LEAD", CHANNEL, "/quorate urgent")
+async def test_the_lead_decides_urgently_and_every_member_is_told_why_at_once(workspace):
+    await workspace.slack.command("U0GP", CHANNEL, "/quorate urgent")
+    assert "3.2.8" in page(workspace, "U0GP")
+    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate urgent")
     facts = {"title": "A new freezer", "text": "That we buy a freezer.", "class": "financial", "amount": "900"}
-    outcome = await theatre.fill_in("U0LEAD", **facts, reason="The vaccines are thawing.")
+    outcome = await workspace.fill_in("U0LEAD", **facts, reason="The vaccines are thawing.")
     assert outcome.result == "update", outcome
-    assert "All members have been told" in page(theatre, "U0LEAD")
+    assert "All members have been told" in page(workspace, "U0LEAD")
     for member in set(SEATS.values()) - {"U0LEAD"}:
-        told = await theatre.told(member, "has decided")
+        told = await workspace.told(member, "has decided")
         assert "The vaccines are thawing." in told["text"]
-    await theatre.told("U0SIGNATORY", "please sign")
+    await workspace.told("U0SIGNATORY", "please sign")
 
 
-async def test_a_deadline_is_never_moved_and_the_matter_opens_again_with_everything_filled_in(theatre):
-    await theatre.slack.command("U0LEAD", CHANNEL, f"/quorate extend cluster-{YEAR}-1")
-    shown = answered(theatre, "U0LEAD", CHANNEL, "A deadline cannot be moved")
-    assert theatre.slack.actions(shown) == ["decision.again"]
-    await theatre.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
-    await theatre.fill_in("U0LEAD", reason="We need another week.")
-    await theatre.said("has withdrawn")
-    await theatre.told("U0GP", "We need another week.")
-    await theatre.slack.close("U0LEAD")
-    await theatre.slack.press("U0LEAD", CHANNEL, shown["ts"], "decision.again")
-    assert "wound" in page(theatre, "U0LEAD").lower()
-    now = datetime.fromisoformat((await theatre.move(seconds=1))["now"])
+async def test_a_deadline_is_never_moved_and_the_matter_opens_again_with_everything_filled_in(workspace):
+    await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate extend cluster-{YEAR}-1")
+    shown = answered(workspace, "U0LEAD", CHANNEL, "A deadline cannot be moved")
+    assert workspace.slack.actions(shown) == ["decision.again"]
+    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
+    await workspace.fill_in("U0LEAD", reason="We need another week.")
+    await workspace.said("has withdrawn")
+    await workspace.told("U0GP", "We need another week.")
+    await workspace.slack.close("U0LEAD")
+    await workspace.slack.press("U0LEAD", CHANNEL, shown["ts"], "decision.again")
+    assert "wound" in page(workspace, "U0LEAD").lower()
+    now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
     day = (now + timedelta(days=5)).date().isoformat()
-    assert (await theatre.fill_in("U0LEAD", date=day, time="17:00")).result == "update"
-    await theatre.until(lambda: len(theatre.cards()) == 2, "the new card")
+    assert (await workspace.fill_in("U0LEAD", date=day, time="17:00")).result == "update"
+    await workspace.until(lambda: len(workspace.cards()) == 2, "the new card")
 
 
-async def test_what_hides_its_money_is_carried_by_seven_no_more_once_a_member_says_so(theatre):
-    await opens(theatre, CHANNEL)
-    card = await theatre.until(lambda: next(iter(theatre.cards()[1:]), None), "the new card")
+async def test_what_hides_its_money_is_carried_by_seven_no_more_once_a_member_says_so(workspace):
+    await opens(workspace, CHANNEL)
+    card = await workspace.until(lambda: next(iter(workspace.cards()[1:]), None), "the new card")
     for voter in ("U0LEAD", "U0GP", "U0PHARMACY", "U0NURSING", "U0AHP", "U0MEDICINES", "U0THIRDSECTOR"):
-        await theatre.slack.press(voter, CHANNEL, card["ts"], "vote.for")
-    await theatre.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
-    await theatre.slack.press_view("U0DENTAL", "money.say")
-    assert "three quarters of the members" in page(theatre, "U0DENTAL")
-    await theatre.fill_in("U0DENTAL", reason="The clinic pays rent.")
-    said = await theatre.said("commits money:")
+        await workspace.slack.press(voter, CHANNEL, card["ts"], "vote.for")
+    await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
+    await workspace.slack.press_view("U0DENTAL", "money.say")
+    assert "three quarters of the members" in page(workspace, "U0DENTAL")
+    await workspace.fill_in("U0DENTAL", reason="The clinic pays rent.")
+    said = await workspace.said("commits money:")
     assert "The clinic pays rent." in said["text"]
     assert "At least 9 of 12" in said["text"]
-    told = await theatre.told("U0GP", "commits money:")
+    told = await workspace.told("U0GP", "commits money:")
     assert "You voted: For" in told["text"]
-    assert theatre.slack.actions(told)[:3] == ["vote.for", "vote.against", "vote.abstain"]
-    moments = await theatre.moments()
-    await theatre.move(to=max(at for name, at in moments.items() if name.endswith(":close")))
-    result = await theatre.said("For 7, against 0")
+    assert workspace.slack.actions(told)[:3] == ["vote.for", "vote.against", "vote.abstain"]
+    moments = await workspace.moments()
+    await workspace.move(to=max(at for name, at in moments.items() if name.endswith(":close")))
+    result = await workspace.said("For 7, against 0")
     assert "Not carried" in result["text"]
-    assert not any("signature.sign" in theatre.slack.actions(m) for m in theatre.slack.dms("U0SIGNATORY"))
+    assert not any("signature.sign" in workspace.slack.actions(m) for m in workspace.slack.dms("U0SIGNATORY"))
 
 
-async def test_whoever_said_that_it_commits_money_takes_that_back_where_it_was_said(theatre):
-    await opens(theatre, CHANNEL)
-    card = await theatre.until(lambda: next(iter(theatre.cards()[1:]), None), "the new card")
-    await theatre.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
-    await theatre.slack.press_view("U0DENTAL", "money.say")
-    await theatre.fill_in("U0DENTAL", reason="The clinic pays rent.", amount="40,000")
-    assert "At most £40,000." in (await theatre.said("commits money:"))["text"]
-    await theatre.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
-    await theatre.slack.press_view("U0DENTAL", "money.back")
-    await theatre.fill_in("U0DENTAL", reason="The landlord waives it.")
-    said = await theatre.said("commits no money after all:")
+async def test_whoever_said_that_it_commits_money_takes_that_back_where_it_was_said(workspace):
+    await opens(workspace, CHANNEL)
+    card = await workspace.until(lambda: next(iter(workspace.cards()[1:]), None), "the new card")
+    await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
+    await workspace.slack.press_view("U0DENTAL", "money.say")
+    await workspace.fill_in("U0DENTAL", reason="The clinic pays rent.", amount="40,000")
+    assert "At most £40,000." in (await workspace.said("commits money:"))["text"]
+    await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
+    await workspace.slack.press_view("U0DENTAL", "money.back")
+    await workspace.fill_in("U0DENTAL", reason="The landlord waives it.")
+    said = await workspace.said("commits no money after all:")
     assert "The landlord waives it." in said["text"]
     assert "At least 7 of 12" in said["text"]
 
 
-async def test_views_are_shared_and_are_no_vote(theatre):
-    await theatre.slack.command("U0DENTAL", CHANNEL, f"/quorate views cluster-{YEAR}-1")
-    await theatre.fill_in("U0DENTAL", words="Think of the parking.")
-    await theatre.told("U0LEAD", "Think of the parking.")
-    await theatre.tap("U0GP", "decision.needed")
-    assert "Think of the parking." in page(theatre, "U0GP")
-    assert "5 of 12" in theatre.card()["text"]
+async def test_views_are_shared_and_are_no_vote(workspace):
+    await workspace.slack.command("U0DENTAL", CHANNEL, f"/quorate views cluster-{YEAR}-1")
+    await workspace.fill_in("U0DENTAL", words="Think of the parking.")
+    await workspace.told("U0LEAD", "Think of the parking.")
+    await workspace.tap("U0GP", "decision.needed")
+    assert "Think of the parking." in page(workspace, "U0GP")
+    assert "5 of 12" in workspace.card()["text"]
 
 
-async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(theatre):
-    await talks(theatre)
-    await opens(theatre, GENERAL)
-    card = await general_card(theatre, "Nobody has agreed yet")
-    await theatre.slack.press("U0GP", GENERAL, card["ts"], "consensus.agree")
-    await theatre.told("U0GP", "You agree with")
-    await theatre.slack.command("U0DENTAL", GENERAL, "/quorate concern")
-    await theatre.fill_in("U0DENTAL", words="Who will staff it?")
-    await general_card(theatre, "One member agrees, one member has a concern")
-    await theatre.answer("U0LEAD", "has a concern about", "consensus.vote")
-    await general_card(theatre, "has moved on to the vote")
-    await theatre.answer("U0GP", "members did not all agree", "vote.for")
+async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(workspace):
+    await talks(workspace)
+    await opens(workspace, GENERAL)
+    card = await general_card(workspace, "Nobody has agreed yet")
+    await workspace.slack.press("U0GP", GENERAL, card["ts"], "consensus.agree")
+    await workspace.told("U0GP", "You agree with")
+    await workspace.slack.command("U0DENTAL", GENERAL, "/quorate concern")
+    await workspace.fill_in("U0DENTAL", words="Who will staff it?")
+    await general_card(workspace, "One member agrees, one member has a concern")
+    await workspace.answer("U0LEAD", "has a concern about", "consensus.vote")
+    await general_card(workspace, "has moved on to the vote")
+    await workspace.answer("U0GP", "members did not all agree", "vote.for")
     for voter, choice in (
         ("U0LEAD", "for"),
         ("U0AHP", "for"),
@@ -132,76 +132,76 @@ async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_t
         ("U0NURSING", "against"),
         ("U0MEDICINES", "against"),
     ):
-        await theatre.slack.press(voter, GENERAL, card["ts"], f"vote.{choice}")
-    await general_card(theatre, "6 of 12 have voted")
-    moment = max((await theatre.moments()).items(), key=lambda one: one[1] if one[0].endswith(":close") else "")
-    await theatre.move(moment=moment[0])
-    await theatre.answer("U0LEAD", "It is tied, 3 for and 3 against", "casting.for")
-    await general_card(theatre, "gave the casting vote")
-    await theatre.answer("U0LEAD", "Please confirm that the vote on", "result.confirm")
-    await theatre.fill_in("U0LEAD", note="All in order.")
-    await general_card(theatre, "that the vote was in order")
+        await workspace.slack.press(voter, GENERAL, card["ts"], f"vote.{choice}")
+    await general_card(workspace, "6 of 12 have voted")
+    moment = max((await workspace.moments()).items(), key=lambda one: one[1] if one[0].endswith(":close") else "")
+    await workspace.move(moment=moment[0])
+    await workspace.answer("U0LEAD", "It is tied, 3 for and 3 against", "casting.for")
+    await general_card(workspace, "gave the casting vote")
+    await workspace.answer("U0LEAD", "Please confirm that the vote on", "result.confirm")
+    await workspace.fill_in("U0LEAD", note="All in order.")
+    await general_card(workspace, "that the vote was in order")
 
 
-async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_lead_rules(theatre):
-    await theatre.tap("U0DENTAL", "conflict.declare")
-    await theatre.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
+async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_lead_rules(workspace):
+    await workspace.tap("U0DENTAL", "conflict.declare")
+    await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
     for voter in ("U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH"):
-        await theatre.tap(voter, "vote.for")
-    await theatre.card_says("10 of 12 have voted")
-    await theatre.told("U0LEAD", "Please rule before")
-    close = next(one for one in await theatre.moments() if one.endswith(":close"))
-    await theatre.move(moment=close)
-    result = await theatre.said("Not decided yet, waiting for a ruling: ")
+        await workspace.tap(voter, "vote.for")
+    await workspace.card_says("10 of 12 have voted")
+    await workspace.told("U0LEAD", "Please rule before")
+    close = next(one for one in await workspace.moments() if one.endswith(":close"))
+    await workspace.move(moment=close)
+    result = await workspace.said("Not decided yet, waiting for a ruling: ")
     assert "Carys Llewellyn has been asked to rule on it." in result["text"]
 
     def questions():
-        return [m for m in theatre.slack.dms("U0LEAD") if "My practice would rent" in m["text"]]
+        return [m for m in workspace.slack.dms("U0LEAD") if "My practice would rent" in m["text"]]
 
-    await theatre.until(lambda: len(questions()) >= 2, "a question of its own")
-    await theatre.until(
+    await workspace.until(lambda: len(questions()) >= 2, "a question of its own")
+    await workspace.until(
         lambda: all("the result depends on your ruling" in m["text"] for m in questions()), "the old one"
     )
-    assert not any("signature.sign" in theatre.slack.actions(m) for m in theatre.slack.dms("U0SIGNATORY"))
+    assert not any("signature.sign" in workspace.slack.actions(m) for m in workspace.slack.dms("U0SIGNATORY"))
     first = questions()[0]
-    await theatre.slack.press("U0LEAD", theatre.slack.dm_channel("U0LEAD"), first["ts"], "conflict.rule.take-part")
-    await theatre.said("The result is now: Carried")
-    await theatre.card_says("Carried, but not final")
-    await theatre.told("U0DENTAL", "You count in")
-    await theatre.told("U0SIGNATORY", "Please sign")
-    await theatre.until(lambda: not any(map(theatre.slack.actions, questions())), "no button that is dead")
+    await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), first["ts"], "conflict.rule.take-part")
+    await workspace.said("The result is now: Carried")
+    await workspace.card_says("Carried, but not final")
+    await workspace.told("U0DENTAL", "You count in")
+    await workspace.told("U0SIGNATORY", "Please sign")
+    await workspace.until(lambda: not any(map(workspace.slack.actions, questions())), "no button that is dead")
 
 
-async def test_a_conflict_that_changes_nothing_asks_for_no_ruling_once_voting_has_closed(theatre):
-    await theatre.tap("U0DENTAL", "conflict.declare")
-    await theatre.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
-    await theatre.answer("U0LEAD", "My practice would rent", "conflict.rule.speak")
-    await theatre.told("U0LEAD", "You can change your ruling until")
-    close = next(one for one in await theatre.moments() if one.endswith(":close"))
-    await theatre.move(moment=close)
-    await theatre.card_says("there was no quorum")
-    await theatre.until(
-        lambda: not any("conflict.rule.speak" in theatre.slack.actions(m) for m in theatre.slack.dms("U0LEAD")),
+async def test_a_conflict_that_changes_nothing_asks_for_no_ruling_once_voting_has_closed(workspace):
+    await workspace.tap("U0DENTAL", "conflict.declare")
+    await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
+    await workspace.answer("U0LEAD", "My practice would rent", "conflict.rule.speak")
+    await workspace.told("U0LEAD", "You can change your ruling until")
+    close = next(one for one in await workspace.moments() if one.endswith(":close"))
+    await workspace.move(moment=close)
+    await workspace.card_says("there was no quorum")
+    await workspace.until(
+        lambda: not any("conflict.rule.speak" in workspace.slack.actions(m) for m in workspace.slack.dms("U0LEAD")),
         "no button that is dead",
     )
 
 
-async def test_nobody_is_told_of_a_tie_or_offered_to_confirm_where_nothing_is_asked_of_them(theatre):
-    await theatre.move(moment=next(one for one in await theatre.moments() if one.endswith(":close")))
-    await theatre.said("there was no quorum")
+async def test_nobody_is_told_of_a_tie_or_offered_to_confirm_where_nothing_is_asked_of_them(workspace):
+    await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith(":close")))
+    await workspace.said("there was no quorum")
     for user in ("U0GP", "U0LEAD"):
-        await theatre.slack.command(user, CHANNEL, "/quorate casting")
-        assert answered(theatre, user, CHANNEL, "The terms of this body give nobody a casting vote")
-        await theatre.slack.command(user, CHANNEL, "/quorate attest")
-        assert answered(theatre, user, CHANNEL, "Nobody needs to confirm the vote on")
+        await workspace.slack.command(user, CHANNEL, "/quorate casting")
+        assert answered(workspace, user, CHANNEL, "The terms of this body give nobody a casting vote")
+        await workspace.slack.command(user, CHANNEL, "/quorate attest")
+        assert answered(workspace, user, CHANNEL, "Nobody needs to confirm the vote on")
 
 
-async def test_a_vote_without_a_quorum_goes_on_the_next_agenda_by_one_tap_of_a_member(theatre):
-    await theatre.move(moment=next(one for one in await theatre.moments() if one.endswith(":close")))
-    result = await theatre.said("It can go to the next meeting")
-    assert theatre.slack.actions(result) == ["decision.explain", "agenda.bring"]
-    await theatre.slack.press("U0GP", CHANNEL, result["ts"], "agenda.bring")
-    assert answered(theatre, "U0GP", CHANNEL, "It is on the agenda of the meeting on")
-    await theatre.slack.press("U0DENTAL", CHANNEL, result["ts"], "decision.explain")
-    await theatre.slack.press_view("U0DENTAL", "agenda.bring")
-    assert "It is already on the agenda of the meeting on" in page(theatre, "U0DENTAL")
+async def test_a_vote_without_a_quorum_goes_on_the_next_agenda_by_one_tap_of_a_member(workspace):
+    await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith(":close")))
+    result = await workspace.said("It can go to the next meeting")
+    assert workspace.slack.actions(result) == ["decision.explain", "agenda.bring"]
+    await workspace.slack.press("U0GP", CHANNEL, result["ts"], "agenda.bring")
+    assert answered(workspace, "U0GP", CHANNEL, "It is on the agenda of the meeting on")
+    await workspace.slack.press("U0DENTAL", CHANNEL, result["ts"], "decision.explain")
+    await workspace.slack.press_view("U0DENTAL", "agenda.bring")
+    assert "It is already on the agenda of the meeting on" in page(workspace, "U0DENTAL")

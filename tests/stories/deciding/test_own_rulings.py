@@ -6,11 +6,11 @@ import pytest
 
 from bot.terms import reading
 from tests.databases import sqlite_url
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 
 
 @pytest.fixture
-async def theatre(tmp_path, monkeypatch):
+async def workspace(tmp_path, monkeypatch):
     """The demo's cluster, with this one slot more in its terms."""
 
     def read(text, name):
@@ -18,16 +18,18 @@ async def theatre(tmp_path, monkeypatch):
 
     as_written = reading.read_yaml
     monkeypatch.setattr(reading, "read_yaml", read)
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         yield open_one
 
 
-async def test_a_member_takes_no_part_and_thinks_better_of_it(theatre):
+async def test_a_member_takes_no_part_and_thinks_better_of_it(workspace):
     for votes, said in (("no", "you take no part in this"), ("yes", "you vote on this all the same")):
-        await theatre.tap("U0DENTAL", "conflict.declare")
-        await theatre.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.", votes=votes)
-        assert said in str(theatre.slack.view("U0DENTAL"))
-        await theatre.slack.close("U0DENTAL")
-    await theatre.tap("U0DENTAL", "vote.for")
-    await theatre.told("U0DENTAL", "You voted for")
-    assert "My practice would rent" not in str(theatre.slack.dms("U0LEAD"))
+        await workspace.tap("U0DENTAL", "conflict.declare")
+        await workspace.fill_in(
+            "U0DENTAL", kind="financial", nature="My practice would rent the room out.", votes=votes
+        )
+        assert said in str(workspace.slack.view("U0DENTAL"))
+        await workspace.slack.close("U0DENTAL")
+    await workspace.tap("U0DENTAL", "vote.for")
+    await workspace.told("U0DENTAL", "You voted for")
+    assert "My practice would rent" not in str(workspace.slack.dms("U0LEAD"))

@@ -5,77 +5,77 @@ from __future__ import annotations
 import pytest
 
 from bot.views.components.help import FIRST
-from tests.stories.deciding.talks import answered, opens, page, theatre
-from tests.stories.theatre import CHANNEL
+from tests.stories.deciding.talks import answered, opens, page, workspace
+from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
 
-__all__ = ["theatre"]
+__all__ = ["workspace"]
 
 
-async def test_agree_typed_in_the_thread_brings_the_real_buttons_and_is_no_vote(theatre):
-    await theatre.slack.say("U0DENTAL", CHANNEL, "Cytuno!", thread_ts=theatre.card("U0DENTAL")["ts"])
-    await theatre.slack.say("U0FINANCE", CHANNEL, "+1", thread_ts=theatre.card("U0FINANCE")["ts"])
-    await theatre.answer("U0DENTAL", "Typing does not cast a vote, so nothing was recorded", "vote.for")
-    await theatre.told("U0DENTAL", "is recorded.")
-    await theatre.card_says("6 of 12 have voted")
-    assert theatre.slack.dms("U0FINANCE") == []
-    await theatre.slack.say("U0MENTALHEALTH", CHANNEL, "I vote against")
-    await theatre.answer("U0MENTALHEALTH", "Typing does not cast a vote, so nothing was recorded", "vote.against")
+async def test_agree_typed_in_the_thread_brings_the_real_buttons_and_is_no_vote(workspace):
+    await workspace.slack.say("U0DENTAL", CHANNEL, "Cytuno!", thread_ts=workspace.card("U0DENTAL")["ts"])
+    await workspace.slack.say("U0FINANCE", CHANNEL, "+1", thread_ts=workspace.card("U0FINANCE")["ts"])
+    await workspace.answer("U0DENTAL", "Typing does not cast a vote, so nothing was recorded", "vote.for")
+    await workspace.told("U0DENTAL", "is recorded.")
+    await workspace.card_says("6 of 12 have voted")
+    assert workspace.slack.dms("U0FINANCE") == []
+    await workspace.slack.say("U0MENTALHEALTH", CHANNEL, "I vote against")
+    await workspace.answer("U0MENTALHEALTH", "Typing does not cast a vote, so nothing was recorded", "vote.against")
 
 
-async def test_who_types_is_shown_the_card_with_its_buttons_or_that_nothing_is_asked(theatre):
-    await theatre.slack.command("U0DENTAL", CHANNEL, "/quorate vote")
-    shown = answered(theatre, "U0DENTAL", CHANNEL, "5 of 12 have voted")
-    await theatre.slack.press("U0DENTAL", CHANNEL, shown["ts"], "vote.abstain")
-    await theatre.told("U0DENTAL", "You abstained on")
-    await theatre.slack.command("U0LEAD", CHANNEL, f"/quorate casting cluster-{YEAR}-1")
-    assert answered(theatre, "U0LEAD", CHANNEL, "is still open")
-    await theatre.slack.command("U0LEAD", CHANNEL, f"/quorate agree cluster-{YEAR}-1")
-    await theatre.told("U0LEAD", f"Members are not being asked whether they agree on cluster-{YEAR}-1")
-    await theatre.slack.command("U0LEAD", CHANNEL, f"/quorate withdraw cluster-{YEAR}-77")
-    assert answered(theatre, "U0LEAD", CHANNEL, f"“cluster-{YEAR}-77” is not a decision here")
+async def test_who_types_is_shown_the_card_with_its_buttons_or_that_nothing_is_asked(workspace):
+    await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate vote")
+    shown = answered(workspace, "U0DENTAL", CHANNEL, "5 of 12 have voted")
+    await workspace.slack.press("U0DENTAL", CHANNEL, shown["ts"], "vote.abstain")
+    await workspace.told("U0DENTAL", "You abstained on")
+    await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate casting cluster-{YEAR}-1")
+    assert answered(workspace, "U0LEAD", CHANNEL, "is still open")
+    await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate agree cluster-{YEAR}-1")
+    await workspace.told("U0LEAD", f"Members are not being asked whether they agree on cluster-{YEAR}-1")
+    await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate withdraw cluster-{YEAR}-77")
+    assert answered(workspace, "U0LEAD", CHANNEL, f"“cluster-{YEAR}-77” is not a decision here")
 
 
-async def test_where_several_decisions_could_be_meant_one_is_chosen_by_a_tap(theatre):
-    await opens(theatre, CHANNEL)
-    await theatre.until(lambda: len(theatre.cards()) == 2, "the second card")
-    await theatre.slack.command("U0GP", CHANNEL, "/quorate vote")
-    shown = answered(theatre, "U0GP", CHANNEL, "Several decisions could be meant")
+async def test_where_several_decisions_could_be_meant_one_is_chosen_by_a_tap(workspace):
+    await opens(workspace, CHANNEL)
+    await workspace.until(lambda: len(workspace.cards()) == 2, "the second card")
+    await workspace.slack.command("U0GP", CHANNEL, "/quorate vote")
+    shown = answered(workspace, "U0GP", CHANNEL, "Several decisions could be meant")
     labels = [one["text"]["text"] for block in shown["blocks"] for one in block.get("elements", ()) if "value" in one]
     assert [label.partition(":")[0] for label in labels] == [f"cluster-{YEAR}-2", f"cluster-{YEAR}-1"]
     second = shown["blocks"][-1]["block_id"]
-    await theatre.slack.press("U0GP", CHANNEL, shown["ts"], "decision.chosen", block_id=second)
-    assert "5 of 12 have voted" in theatre.slack.messages(CHANNEL, "U0GP")[-1]["text"]
-    await theatre.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
-    shown = answered(theatre, "U0LEAD", CHANNEL, "Several decisions could be meant")
-    await theatre.slack.press("U0LEAD", CHANNEL, shown["ts"], "decision.chosen")
-    assert f"cluster-{YEAR}-2" in page(theatre, "U0LEAD")
+    await workspace.slack.press("U0GP", CHANNEL, shown["ts"], "decision.chosen", block_id=second)
+    assert "5 of 12 have voted" in workspace.slack.messages(CHANNEL, "U0GP")[-1]["text"]
+    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
+    shown = answered(workspace, "U0LEAD", CHANNEL, "Several decisions could be meant")
+    await workspace.slack.press("U0LEAD", CHANNEL, shown["ts"], "decision.chosen")
+    assert f"cluster-{YEAR}-2" in page(workspace, "U0LEAD")
 
 
-async def test_where_none_has_closed_what_is_open_is_one_tap_away(theatre):
-    await theatre.slack.command("U0GP", CHANNEL, "/quorate explain")
-    shown = answered(theatre, "U0GP", CHANNEL, "No decision has closed here yet")
-    await theatre.slack.press("U0GP", CHANNEL, shown["ts"], "decision.needed")
-    assert f"cluster-{YEAR}-1" in page(theatre, "U0GP")
+async def test_where_none_has_closed_what_is_open_is_one_tap_away(workspace):
+    await workspace.slack.command("U0GP", CHANNEL, "/quorate explain")
+    shown = answered(workspace, "U0GP", CHANNEL, "No decision has closed here yet")
+    await workspace.slack.press("U0GP", CHANNEL, shown["ts"], "decision.needed")
+    assert f"cluster-{YEAR}-1" in page(workspace, "U0GP")
 
 
 @pytest.mark.parametrize(("verb", "action"), FIRST.items())
-async def test_each_button_of_the_help_does_what_it_says(theatre, verb, action):
-    slack = theatre.slack
+async def test_each_button_of_the_help_does_what_it_says(workspace, verb, action):
+    slack = workspace.slack
     await slack.command("U0LEAD", CHANNEL, "/quorate help")
-    shown = answered(theatre, "U0LEAD", CHANNEL, "What would you like to do?")
+    shown = answered(workspace, "U0LEAD", CHANNEL, "What would you like to do?")
     rows = {one["action_id"] + one["value"]: row["block_id"] for row in shown["blocks"][1:] for one in row["elements"]}
     before = len(slack.messages(CHANNEL, "U0LEAD"))
     await slack.press("U0LEAD", CHANNEL, shown["ts"], action, block_id=rows[action + verb])
     assert slack.view("U0LEAD") or len(slack.messages(CHANNEL, "U0LEAD")) > before
 
 
-async def test_who_has_voted_and_would_give_a_proxy_can_change_the_vote_there(theatre):
-    slack = theatre.slack
-    await theatre.tap("U0DENTAL", "vote.for")
-    await theatre.card_says("6 of 12 have voted")
-    await theatre.tap("U0DENTAL", "proxy.give")
-    assert "You have voted already, so nobody else can vote for you" in page(theatre, "U0DENTAL")
+async def test_who_has_voted_and_would_give_a_proxy_can_change_the_vote_there(workspace):
+    slack = workspace.slack
+    await workspace.tap("U0DENTAL", "vote.for")
+    await workspace.card_says("6 of 12 have voted")
+    await workspace.tap("U0DENTAL", "proxy.give")
+    assert "You have voted already, so nobody else can vote for you" in page(workspace, "U0DENTAL")
     told = len(slack.dms("U0DENTAL"))
     await slack.press_view("U0DENTAL", "vote.against")
-    await theatre.until(lambda: len(slack.dms("U0DENTAL")) > told, "a new receipt")
+    await workspace.until(lambda: len(slack.dms("U0DENTAL")) > told, "a new receipt")

@@ -2,92 +2,92 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import GP, GUEST, LEAD, MANAGER, THERE, begun, called, fill_in, theatre, words
-from tests.stories.theatre import CHANNEL
+from tests.stories.meetings.running import GP, GUEST, LEAD, MANAGER, THERE, begun, called, fill_in, words, workspace
+from tests.stories.workspace import CHANNEL
 
-__all__ = ["theatre"]
+__all__ = ["workspace"]
 
 
-async def test_only_what_was_changed_in_the_list_of_who_is_here_is_noted(theatre):
-    await begun(theatre)
-    await theatre.slack.press_view(LEAD, "meeting.attendance")
-    await theatre.slack.command("U0MEDICINES", CHANNEL, "/quorate here")
-    outcome = await theatre.slack.submit(
+async def test_only_what_was_changed_in_the_list_of_who_is_here_is_noted(workspace):
+    await begun(workspace)
+    await workspace.slack.press_view(LEAD, "meeting.attendance")
+    await workspace.slack.command("U0MEDICINES", CHANNEL, "/quorate here")
+    outcome = await workspace.slack.submit(
         LEAD, {"present": ["lead", *THERE[1:], "third-sector"], "apologies": ["third-sector"]}
     )
     assert "In both lists: Eluned Prosser, Third Sector" in outcome.errors["apologies"]
-    outcome = await theatre.slack.submit(LEAD, {"present": ["lead", *THERE[1:]], "apologies": ["third-sector"]})
+    outcome = await workspace.slack.submit(LEAD, {"present": ["lead", *THERE[1:]], "apologies": ["third-sector"]})
     assert outcome.errors == {}
-    said = words(theatre.slack.view(LEAD))
+    said = words(workspace.slack.view(LEAD))
     assert "7 members here" in said  # the Lead, five who stayed, and the one who came while the form was open
     assert "Has left: " in said
     assert "Apologies: " in said
 
 
-async def test_a_deputy_counts_and_somebody_else_presides(theatre):
-    await begun(theatre)
-    said = await fill_in(theatre, "meeting.acting", {"seat": "medicines", "person": "U0ALTERNATE1"})
+async def test_a_deputy_counts_and_somebody_else_presides(workspace):
+    await begun(workspace)
+    said = await fill_in(workspace, "meeting.acting", {"seat": "medicines", "person": "U0ALTERNATE1"})
     assert "8 members here" in said
     options = [
-        e["options"] for b in theatre.slack.view(LEAD)["blocks"] for e in b.get("elements", ()) if "options" in e
+        e["options"] for b in workspace.slack.view(LEAD)["blocks"] for e in b.get("elements", ()) if "options" in e
     ]
-    await theatre.slack.press_view(LEAD, "meeting.take", options[0][-1]["value"])
-    assert "Now: Flu clinics" in words(theatre.slack.view(LEAD))
-    said = await fill_in(theatre, "meeting.preside", {"seat": "gp"})
+    await workspace.slack.press_view(LEAD, "meeting.take", options[0][-1]["value"])
+    assert "Now: Flu clinics" in words(workspace.slack.view(LEAD))
+    said = await fill_in(workspace, "meeting.preside", {"seat": "gp"})
     assert "The channel sees who presides" in said
-    assert "Presiding: " in (await theatre.said("Present as deputy"))["text"]
-    await theatre.slack.command("U0THIRDSECTOR", CHANNEL, "/quorate here")
-    assert theatre.slack.messages(CHANNEL, "U0THIRDSECTOR")[-1]["text"] == "You are noted as being here."
-    await theatre.slack.press("U0DENTAL", CHANNEL, (await theatre.said("Present as deputy"))["ts"], "meeting.leave")
-    await theatre.said("Has left")
+    assert "Presiding: " in (await workspace.said("Present as deputy"))["text"]
+    await workspace.slack.command("U0THIRDSECTOR", CHANNEL, "/quorate here")
+    assert workspace.slack.messages(CHANNEL, "U0THIRDSECTOR")[-1]["text"] == "You are noted as being here."
+    await workspace.slack.press("U0DENTAL", CHANNEL, (await workspace.said("Present as deputy"))["ts"], "meeting.leave")
+    await workspace.said("Has left")
 
 
-async def test_a_guest_is_invited_for_one_item_and_has_no_vote(theatre):
-    await called(theatre)
-    await theatre.slack.command(GP, CHANNEL, "/quorate invite")
-    assert "Only those who preside or set the agenda invite" in words(theatre.slack.view(GP))
-    await theatre.slack.command(LEAD, CHANNEL, "/quorate invite")
-    field = theatre.slack.view(LEAD)["blocks"][2]["element"]
+async def test_a_guest_is_invited_for_one_item_and_has_no_vote(workspace):
+    await called(workspace)
+    await workspace.slack.command(GP, CHANNEL, "/quorate invite")
+    assert "Only those who preside or set the agenda invite" in words(workspace.slack.view(GP))
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate invite")
+    field = workspace.slack.view(LEAD)["blocks"][2]["element"]
     item = next(one["value"] for one in field["options"] if one["text"]["text"] == "Flu clinics")
-    outcome = await theatre.slack.submit(LEAD, {"item": item, "person": GUEST})
+    outcome = await workspace.slack.submit(LEAD, {"item": item, "person": GUEST})
     assert outcome.errors == {}
-    assert "The person has been told" in words(theatre.slack.view(LEAD))
-    asked = await theatre.told(GUEST, "You do not vote, and do not count towards the quorum")
-    await theatre.slack.press(GUEST, theatre.slack.dm_channel(GUEST), asked["ts"], "agenda.show")
-    assert "Invited for this item" in words(theatre.slack.view(GUEST))
+    assert "The person has been told" in words(workspace.slack.view(LEAD))
+    asked = await workspace.told(GUEST, "You do not vote, and do not count towards the quorum")
+    await workspace.slack.press(GUEST, workspace.slack.dm_channel(GUEST), asked["ts"], "agenda.show")
+    assert "Invited for this item" in words(workspace.slack.view(GUEST))
 
 
-async def test_in_ones_messages_it_is_asked_which_bodys_meeting_is_meant(theatre):
+async def test_in_ones_messages_it_is_asked_which_bodys_meeting_is_meant(workspace):
     """The Lead sits on the planning group too, and both have a meeting ahead."""
-    dm = theatre.slack.dm_channel(LEAD)
-    await theatre.slack.command(LEAD, dm, "/quorate agenda")
-    asked = theatre.slack.messages(dm, LEAD)[-1]
+    dm = workspace.slack.dm_channel(LEAD)
+    await workspace.slack.command(LEAD, dm, "/quorate agenda")
+    asked = workspace.slack.messages(dm, LEAD)[-1]
     assert asked["text"] == "Which meeting do you mean?"
     offered = [block for block in asked["blocks"] if block["type"] == "actions"]
     assert len(offered) > 1
     (cluster,) = [one for one in offered if "Rhydfelin Cluster, " in one["elements"][0]["text"]["text"]]
-    await theatre.slack.press(LEAD, dm, asked["ts"], "agenda.show", block_id=cluster["block_id"])
-    assert "Rhydfelin Cluster, " in words(theatre.slack.view(LEAD))
+    await workspace.slack.press(LEAD, dm, asked["ts"], "agenda.show", block_id=cluster["block_id"])
+    assert "Rhydfelin Cluster, " in words(workspace.slack.view(LEAD))
 
 
-async def test_the_chair_agrees_to_a_late_item_and_sends_the_minutes_from_the_page_of_the_meeting(theatre):
-    await begun(theatre)
-    await theatre.slack.command(LEAD, CHANNEL, "/quorate agenda")
-    await theatre.slack.press_view(LEAD, "agenda.agree")
-    await theatre.answer(MANAGER, "needs your agreement", "agenda.agree")
-    await theatre.said("has been set")
-    while theatre.slack.view(LEAD):
-        await theatre.slack.close(LEAD)
-    await theatre.slack.command(LEAD, CHANNEL, "/quorate run")
-    await theatre.slack.press_view(LEAD, "agenda.add")
-    assert (await theatre.slack.submit(LEAD, {"title": "Parking"})).errors == {}
+async def test_the_chair_agrees_to_a_late_item_and_sends_the_minutes_from_the_page_of_the_meeting(workspace):
+    await begun(workspace)
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate agenda")
+    await workspace.slack.press_view(LEAD, "agenda.agree")
+    await workspace.answer(MANAGER, "needs your agreement", "agenda.agree")
+    await workspace.said("has been set")
+    while workspace.slack.view(LEAD):
+        await workspace.slack.close(LEAD)
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
+    await workspace.slack.press_view(LEAD, "agenda.add")
+    assert (await workspace.slack.submit(LEAD, {"title": "Parking"})).errors == {}
     assert "Came late, and not on the agenda yet: Parking. It waits for the agreement of" in words(
-        theatre.slack.view(LEAD)
+        workspace.slack.view(LEAD)
     )
-    await theatre.slack.press_view(LEAD, "agenda.agree")
-    await theatre.until(lambda: "have been asked" in words(theatre.slack.view(LEAD)), "the answer on the page")
-    assert "It waits for the agreement of: Bethan Rowlands" in words(theatre.slack.view(LEAD))
-    await fill_in(theatre, "meeting.close", {"confirmed": "yes"})
-    said = await fill_in(theatre, "minutes.notes", {})
+    await workspace.slack.press_view(LEAD, "agenda.agree")
+    await workspace.until(lambda: "have been asked" in words(workspace.slack.view(LEAD)), "the answer on the page")
+    assert "It waits for the agreement of: Bethan Rowlands" in words(workspace.slack.view(LEAD))
+    await fill_in(workspace, "meeting.close", {"confirmed": "yes"})
+    said = await fill_in(workspace, "minutes.notes", {})
     assert "Saved." in said
     assert "minutes.send" in said

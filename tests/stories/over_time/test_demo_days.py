@@ -4,7 +4,7 @@ import pytest
 
 from bot.cli.demo import meeting_day
 from tests.databases import sqlite_url
-from tests.stories.theatre import open_theatre, shown
+from tests.stories.workspace import open_workspace, shown
 
 
 @pytest.mark.parametrize(
@@ -32,5 +32,5 @@ def test_a_meeting_of_the_opening_story_falls_on_a_working_day_and_on_the_one_th
     ],
 )
 async def test_the_opening_story_can_be_told_on_any_day(tmp_path, begins):
-    async with open_theatre(sqlite_url(tmp_path), begins=datetime.fromisoformat(begins)) as theatre:
-        assert f"cluster-{begins[:4]}-1. " in shown(theatre.card())
+    async with open_workspace(sqlite_url(tmp_path), begins=datetime.fromisoformat(begins)) as workspace:
+        assert f"cluster-{begins[:4]}-1. " in shown(workspace.card())

@@ -13,7 +13,7 @@ from bot.delivery import rate_limit
 from tests.clauses.cluster.held import NINE, there
 from tests.clauses.room import Room
 from tests.databases import sqlite_url
-from tests.stories.theatre import open_theatre, shown
+from tests.stories.workspace import open_workspace, shown
 
 MEMBER = "AHP"
 MAX_MESSAGES = {MEMBER: 40, "LEAD": 150, "SECRETARY": 135}
@@ -26,9 +26,9 @@ VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
 async def room(tmp_path):
     unpaced = {"A_SECOND": 1e6, "AT_A_STRETCH": 1e6, "REDRAWN": 10**6}
     with patch.multiple(rate_limit, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
-        async with open_theatre(sqlite_url(tmp_path)) as theatre:
-            now = datetime.fromisoformat((await theatre.move(seconds=1))["now"])
-            yield Room(theatre, "C0CLUSTER", now)
+        async with open_workspace(sqlite_url(tmp_path)) as workspace:
+            now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
+            yield Room(workspace, "C0CLUSTER", now)
 
 
 async def meets(room, day):

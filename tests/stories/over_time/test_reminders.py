@@ -9,7 +9,7 @@ import pytest
 from bot.delivery import outbox as delivery
 from tests.databases import sqlite_url
 from tests.services.reminded import digests as planned
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 
 LEAD, SECRETARY = "U0LEAD", "U0SECRETARY"
 REPORT = "Send the monthly report on the pooled funds"
@@ -17,9 +17,9 @@ SATURDAY = 5
 
 
 @pytest.fixture
-async def theatre(tmp_path, monkeypatch):
+async def workspace(tmp_path, monkeypatch):
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         yield open_one
 
 
@@ -28,59 +28,59 @@ def soon(face):
     return max(datetime.fromisoformat(face["next"]), datetime.fromisoformat(face["now"]) + timedelta(seconds=1))
 
 
-async def goes_by(theatre, days, until=lambda: False):
+async def goes_by(workspace, days, until=lambda: False):
     """Time passes from one thing that it brings to the next, and all of it is sent; for so many days at most."""
-    face = await theatre.move(seconds=1, settle=True)
+    face = await workspace.move(seconds=1, settle=True)
     end = datetime.fromisoformat(face["now"]) + timedelta(days=days)
     while datetime.fromisoformat(face["now"]) < end and not until():
-        face = await theatre.move(to=min(soon(face), end).isoformat(), settle=True)
+        face = await workspace.move(to=min(soon(face), end).isoformat(), settle=True)
         assert face["settled"]
 
 
-def digests(theatre, user):
+def digests(workspace, user):
     """Somebody's reminders, in the order in which they came."""
-    return [m for m in theatre.slack.dms(user) if "'home.duties'" in str(m.get("blocks"))]
+    return [m for m in workspace.slack.dms(user) if "'home.duties'" in str(m.get("blocks"))]
 
 
-def about(theatre, user, what):
-    return [m for m in digests(theatre, user) if what in m["text"]]
+def about(workspace, user, what):
+    return [m for m in digests(workspace, user) if what in m["text"]]
 
 
 @pytest.mark.long
-async def test_reminders_come_once_a_day_and_end_with_what_is_done(theatre):
-    await goes_by(theatre, 40, until=lambda: about(theatre, SECRETARY, REPORT))
-    (first,) = about(theatre, SECRETARY, REPORT)
-    await theatre.slack.press(SECRETARY, theatre.slack.dm_channel(SECRETARY), first["ts"], "duty.done")
-    outcome = await theatre.fill_in(SECRETARY, note="Sent to the partners")
+async def test_reminders_come_once_a_day_and_end_with_what_is_done(workspace):
+    await goes_by(workspace, 40, until=lambda: about(workspace, SECRETARY, REPORT))
+    (first,) = about(workspace, SECRETARY, REPORT)
+    await workspace.slack.press(SECRETARY, workspace.slack.dm_channel(SECRETARY), first["ts"], "duty.done")
+    outcome = await workspace.fill_in(SECRETARY, note="Sent to the partners")
     assert outcome.errors == {}
 
     def led():
-        return about(theatre, LEAD, "Waiting for")
+        return about(workspace, LEAD, "Waiting for")
 
-    await goes_by(theatre, 18)
-    await goes_by(theatre, 60, until=led)
+    await goes_by(workspace, 18)
+    await goes_by(workspace, 60, until=led)
     assert led(), "what is late goes up the ladder"
-    (only,) = about(theatre, SECRETARY, REPORT)
+    (only,) = about(workspace, SECRETARY, REPORT)
     assert only["ts"] == first["ts"], "nobody is reminded of what is done"
     assert f"Done by <@{SECRETARY}>: {REPORT}" in only["text"]
     for user in (LEAD, SECRETARY, "U0GP"):
-        days = [date.fromisoformat(day) for day in await planned(theatre.demo.bot, user)]
+        days = [date.fromisoformat(day) for day in await planned(workspace.demo.bot, user)]
         assert days or user == "U0GP", user
-        assert len(digests(theatre, user)) <= len(days), "one a day"
+        assert len(digests(workspace, user)) <= len(days), "one a day"
         assert not any(day.weekday() >= SATURDAY for day in days)
-    assert about(theatre, SECRETARY, "Send out the agenda and papers")
+    assert about(workspace, SECRETARY, "Send out the agenda and papers")
 
 
-async def test_what_could_not_be_sent_in_the_day_wakes_nobody_and_comes_the_next_morning(theatre):
+async def test_what_could_not_be_sent_in_the_day_wakes_nobody_and_comes_the_next_morning(workspace):
     def all_of_them():
-        return [m for user in (LEAD, SECRETARY) for m in digests(theatre, user)]
+        return [m for user in (LEAD, SECRETARY) for m in digests(workspace, user)]
 
-    bot = theatre.demo.bot
+    bot = workspace.demo.bot
     while (waiting := await bot.store.next_parcel(bot.clock.now())) is None:
-        face = await theatre.move(seconds=1, settle=True)
-        await theatre.move(to=soon(face).isoformat(), settle=True)
+        face = await workspace.move(seconds=1, settle=True)
+        await workspace.move(to=soon(face).isoformat(), settle=True)
     before = all_of_them()
-    await theatre.move(to=(waiting + timedelta(hours=14)).isoformat(), settle=True)
+    await workspace.move(to=(waiting + timedelta(hours=14)).isoformat(), settle=True)
     assert all_of_them() == before, "it is ten in the evening"
-    await goes_by(theatre, 5, until=lambda: all_of_them() != before)
+    await goes_by(workspace, 5, until=lambda: all_of_them() != before)
     assert len(all_of_them()) > len(before)

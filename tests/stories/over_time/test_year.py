@@ -16,10 +16,10 @@ import structlog
 
 from bot.delivery import outbox as delivery
 from tests.databases import sqlite_url
-from tests.stories.theatre import open_theatre
+from tests.stories.workspace import open_workspace
 from tests.stories.years import START
 
-PATIENCE = 1800.0
+TIMEOUT_SECONDS = 1800.0
 MORNING, EVENING = time(8), time(20)
 BY_THE_CLOCK = {"somebody-owes-it", "its-time-came"}
 RUNGS = {"owner": 3, "chair": 1, "secretariat": 1}
@@ -33,9 +33,9 @@ WORKING = 6
 
 
 @pytest.fixture
-async def theatre(tmp_path, monkeypatch):
+async def workspace(tmp_path, monkeypatch):
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
-    async with open_theatre(sqlite_url(tmp_path)) as open_one:
+    async with open_workspace(sqlite_url(tmp_path)) as open_one:
         open_one.begun = START.date()
         yield open_one
 
@@ -52,9 +52,9 @@ def complaints(caplog):
         )
 
 
-async def played(theatre, days):
+async def played(workspace, days):
     """The run, begun and followed by the desk's own door; then every line of what went out."""
-    async with aiohttp.ClientSession(base_url=theatre.slack.url) as desk:
+    async with aiohttp.ClientSession(base_url=workspace.slack.url) as desk:
 
         async def ask(path, order=None):
             called = desk.get(path) if order is None else desk.post(path, json=order)
@@ -62,7 +62,7 @@ async def played(theatre, days):
                 return await answer.json()
 
         assert (await ask("/desk/play", {"do": "play", "days": days, "step": "day"}))["ok"]
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             while (run := (await ask("/desk/play"))["play"])["state"] == "playing":  # noqa: ASYNC110  asked as the page may
                 await asyncio.sleep(0.2)
         assert (run["state"], run["trouble"]) == ("done", "")
@@ -70,9 +70,9 @@ async def played(theatre, days):
         return [line for line in (await ask("/desk/timeline"))["lines"] if line["what"] == "message"]
 
 
-def told(theatre, line):
+def told(workspace, line):
     """When a message came by the clocks of whoever got it."""
-    person = theatre.slack.world.people[line["to"]["id"]]
+    person = workspace.slack.world.people[line["to"]["id"]]
     return datetime.fromisoformat(line["at"]).astimezone(ZoneInfo(person.tz))
 
 
@@ -80,17 +80,17 @@ def digests(lines):
     return [line for line in lines if line["kind"] == "digest"]
 
 
-def nobody_is_pestered(theatre, lines):
+def nobody_is_pestered(workspace, lines):
     """At most one digest a day, none on a weekend, and nothing that the clock brings while people sleep."""
-    days = Counter((line["to"]["id"], told(theatre, line).date()) for line in digests(lines))
+    days = Counter((line["to"]["id"], told(workspace, line).date()) for line in digests(lines))
     assert days, "no digest at all"
     assert set(days.values()) == {1}
     assert not [day for _, day in days if day.weekday() >= 5]
     to_people = [line for line in lines if line["to"]["type"] == "person" and line["why"]["because"] in BY_THE_CLOCK]
-    assert not [line for line in to_people if not MORNING <= told(theatre, line).time() < EVENING]
+    assert not [line for line in to_people if not MORNING <= told(workspace, line).time() < EVENING]
 
 
-def each_rung_is_told_once(theatre, lines):
+def each_rung_is_told_once(workspace, lines):
     """To one person one duty as often as its ladder has rungs for them, what is late then every two weeks, and no more.
 
     Each message goes out but once.
@@ -98,7 +98,7 @@ def each_rung_is_told_once(theatre, lines):
     days = defaultdict(list)
     for line in digests(lines):
         for key, said in zip(line["why"]["keys"], line["why"]["duties"], strict=True):
-            days[line["to"]["id"], key].append((told(theatre, line).date(), DUE.search(said).group(1)))
+            days[line["to"]["id"], key].append((told(workspace, line).date(), DUE.search(said).group(1)))
     for (person, key), heard in days.items():
         late = [day for day, due in heard if day.isoformat() > due]
         assert len(heard) - len(late) <= RUNGS[key.partition(" ")[0]], (person, key)
@@ -106,7 +106,7 @@ def each_rung_is_told_once(theatre, lines):
     assert set(Counter(line["why"]["parcel"] for line in lines).values()) == {1}
 
 
-def ladders(theatre, lines):
+def ladders(workspace, lines):
     """By duty, on which days it was told as what: KIND -> days, and the day on which it was due."""
     found = {}
     for line in digests(lines):
@@ -114,35 +114,35 @@ def ladders(theatre, lines):
             kind, _, duty = key.partition(" ")
             steps = found.setdefault(duty, {"due": set(), "owner": set(), "chair": set(), "secretariat": set()})
             steps["due"].add(date.fromisoformat(DUE.search(said).group(1)))
-            steps[kind].add(told(theatre, line).date())
+            steps[kind].add(told(workspace, line).date())
     return found
 
 
-def each_duty_goes_up_its_ladder(theatre, lines):
+def each_duty_goes_up_its_ladder(workspace, lines):
     """To whoever owes it before its day, then after it to whoever presides, and only then to the secretariat."""
-    found = ladders(theatre, lines)
+    found = ladders(workspace, lines)
     for duty, steps in found.items():
         due = max(steps["due"])
         first = min(steps["chair"], default=due + timedelta(days=1))
         assert due < first, duty
-        assert first <= due + timedelta(days=WORKING) or due < theatre.begun, duty
+        assert first <= due + timedelta(days=WORKING) or due < workspace.begun, duty
         assert all(min(steps["chair"], default=due) <= day for day in steps["secretariat"]), duty
     whole = {duty for duty, steps in found.items() if all(steps.values())}
     assert {duty.partition(" ")[0] for duty in whole} == {"cluster", "pcpg", "pmg"}, "no ladder was gone up to its end"
 
 
 @pytest.mark.long
-async def test_in_a_fortnight_everybody_is_reminded_by_day_and_once(theatre, complaints):
-    lines = await played(theatre, 14)
-    nobody_is_pestered(theatre, lines)
-    each_rung_is_told_once(theatre, lines)
+async def test_in_a_fortnight_everybody_is_reminded_by_day_and_once(workspace, complaints):
+    lines = await played(workspace, 14)
+    nobody_is_pestered(workspace, lines)
+    each_rung_is_told_once(workspace, lines)
     assert complaints() == []
 
 
 @pytest.mark.long
-async def test_in_a_year_each_duty_of_three_bodies_is_told_up_its_ladder_and_no_more(theatre, complaints):
-    lines = await played(theatre, 365)
-    nobody_is_pestered(theatre, lines)
-    each_rung_is_told_once(theatre, lines)
+async def test_in_a_year_each_duty_of_three_bodies_is_told_up_its_ladder_and_no_more(workspace, complaints):
+    lines = await played(workspace, 365)
+    nobody_is_pestered(workspace, lines)
+    each_rung_is_told_once(workspace, lines)
     assert complaints() == []
-    each_duty_goes_up_its_ladder(theatre, lines)
+    each_duty_goes_up_its_ladder(workspace, lines)

@@ -12,7 +12,7 @@ from playwright.async_api import expect
 
 from bot.evidence.verifier.main import verify
 from tests.stories.steps import MESSAGES
-from tests.stories.theatre import CARD, shown
+from tests.stories.workspace import CARD, shown
 
 LEAD, PHARMACY, NOBODY = "U0LEAD", "U0PHARMACY", "U0ALTERNATE2"
 
@@ -22,7 +22,7 @@ async def _fetched(address):
         return answer.status, await answer.read()
 
 
-async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workbook(house, visit):
+async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workbook(demo, visit):
     window = await visit()
     await window.type("/quorate agenda")
     await expect(window.dialog).to_be_visible()
@@ -37,7 +37,7 @@ async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workboo
     await window.go(MESSAGES)
     message = await window.sees("Agenda", ".docx")
     await window.picture("file-in-message")
-    status, data = await _fetched(house.slack.url + await message.locator(".files a").get_attribute("href"))
+    status, data = await _fetched(demo.slack.url + await message.locator(".files a").get_attribute("href"))
     assert status == 200
     assert docx.Document(io.BytesIO(data)).paragraphs
     await window.type("/quorate file")
@@ -52,11 +52,11 @@ async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workboo
 
 
 @pytest.mark.parametrize("code", ["missing_scope", "file_uploads_disabled"])
-async def test_where_slack_takes_no_files_an_address_leads_to_it_for_a_day(house, code):
-    house.slack.weather.add(method="files.getUploadURLExternal", kind="error", code=code)
-    await house.slack.command(PHARMACY, "C0CLUSTER", "/quorate file agenda")
-    await house.slack.submit(PHARMACY, {})
-    message = await house.told(PHARMACY, "private address")
+async def test_where_slack_takes_no_files_an_address_leads_to_it_for_a_day(demo, code):
+    demo.slack.weather.add(method="files.getUploadURLExternal", kind="error", code=code)
+    await demo.slack.command(PHARMACY, "C0CLUSTER", "/quorate file agenda")
+    await demo.slack.submit(PHARMACY, {})
+    message = await demo.told(PHARMACY, "private address")
     (address,) = {one["url"] for one in _links(message["blocks"])}
     status, data = await _fetched(address)
     assert (status, data[:2]) == (200, b"PK")
@@ -67,7 +67,7 @@ async def test_where_slack_takes_no_files_an_address_leads_to_it_for_a_day(house
         address.replace(PHARMACY, LEAD),
     ):
         assert (await _fetched(other))[0] == 404
-    await house.advance(timedelta(hours=25))
+    await demo.advance(timedelta(hours=25))
     assert (await _fetched(address))[0] == 404
 
 
@@ -80,36 +80,36 @@ def _links(node):
         yield from _links(one)
 
 
-async def test_a_stranger_to_the_body_is_offered_nothing(house):
-    await house.slack.command(NOBODY, "C0GENERAL", "/quorate file minutes")
-    assert "nothing here that you can have" in str(house.slack.view(NOBODY)["blocks"])
+async def test_a_stranger_to_the_body_is_offered_nothing(demo):
+    await demo.slack.command(NOBODY, "C0GENERAL", "/quorate file minutes")
+    assert "nothing here that you can have" in str(demo.slack.view(NOBODY)["blocks"])
 
 
-async def test_the_notice_of_a_decision_is_had_by_its_reference_once_it_is_closed(house):
-    ref = CARD.search(shown(house.card()))[0].strip(" .")
-    await house.slack.command(PHARMACY, "C0CLUSTER", f"/quorate file {ref}")
-    assert "still open" in str(house.slack.view(PHARMACY)["blocks"])
-    await house.slack.close(PHARMACY)
-    await house.advance(timedelta(days=14))
+async def test_the_notice_of_a_decision_is_had_by_its_reference_once_it_is_closed(demo):
+    ref = CARD.search(shown(demo.card()))[0].strip(" .")
+    await demo.slack.command(PHARMACY, "C0CLUSTER", f"/quorate file {ref}")
+    assert "still open" in str(demo.slack.view(PHARMACY)["blocks"])
+    await demo.slack.close(PHARMACY)
+    await demo.advance(timedelta(days=14))
     for typed in (ref, f"notice {ref.upper()}"):
-        await house.slack.command(PHARMACY, "C0CLUSTER", f"/quorate file {typed}")
-        assert f"Notice of the decision, {ref}" in str(house.slack.view(PHARMACY)["blocks"])
-        await house.slack.close(PHARMACY)
-    await house.slack.command(PHARMACY, "C0CLUSTER", "/quorate file notice")
-    await house.slack.submit(PHARMACY, {})
-    message = await house.until(lambda: next((m for m in house.slack.dms(PHARMACY) if m.get("files")), None), "a file")
+        await demo.slack.command(PHARMACY, "C0CLUSTER", f"/quorate file {typed}")
+        assert f"Notice of the decision, {ref}" in str(demo.slack.view(PHARMACY)["blocks"])
+        await demo.slack.close(PHARMACY)
+    await demo.slack.command(PHARMACY, "C0CLUSTER", "/quorate file notice")
+    await demo.slack.submit(PHARMACY, {})
+    message = await demo.until(lambda: next((m for m in demo.slack.dms(PHARMACY) if m.get("files")), None), "a file")
     assert [one["name"] for one in message["files"]] == [f"{ref}-notice-of-decision.docx"]
 
 
-async def test_an_officer_gets_the_evidence_of_the_record_and_an_auditor_finds_that_it_agrees(house):
-    await house.slack.command(PHARMACY, "C0CLUSTER", "/quorate file evidence")
-    assert "auditor" not in str(house.slack.view(PHARMACY)), "it is for those in charge"
-    await house.slack.command(LEAD, "C0CLUSTER", "/quorate members")
-    answer = house.slack.messages("C0CLUSTER", LEAD)[-1]
-    await house.slack.press(LEAD, "C0CLUSTER", answer["ts"], "file.ask")
-    assert "give it to an auditor only" in str(house.slack.view(LEAD)["blocks"])
-    await house.slack.submit(LEAD, {})
-    message = await house.until(lambda: next((m for m in house.slack.dms(LEAD) if m.get("files")), None), "a file")
+async def test_an_officer_gets_the_evidence_of_the_record_and_an_auditor_finds_that_it_agrees(demo):
+    await demo.slack.command(PHARMACY, "C0CLUSTER", "/quorate file evidence")
+    assert "auditor" not in str(demo.slack.view(PHARMACY)), "it is for those in charge"
+    await demo.slack.command(LEAD, "C0CLUSTER", "/quorate members")
+    answer = demo.slack.messages("C0CLUSTER", LEAD)[-1]
+    await demo.slack.press(LEAD, "C0CLUSTER", answer["ts"], "file.ask")
+    assert "give it to an auditor only" in str(demo.slack.view(LEAD)["blocks"])
+    await demo.slack.submit(LEAD, {})
+    message = await demo.until(lambda: next((m for m in demo.slack.dms(LEAD) if m.get("files")), None), "a file")
     assert "It names people and how they voted" in message["text"]
     (file,) = message["files"]
     status, data = await _fetched(file["url_private"])

@@ -12,20 +12,20 @@ from bot.delivery.slack_client import reads_files
 from bot.text import words
 from bot.views.bodies.letterheads import asking
 from tests.databases import sqlite_url
-from tests.stories.theatre import CHANNEL, open_theatre
+from tests.stories.workspace import CHANNEL, open_workspace
 from tests.writers.letterheads import letterhead as made
 
 SECRETARY = "U0SECRETARY"
 
 
 @pytest.fixture
-async def theatre(tmp_path):
-    async with open_theatre(sqlite_url(tmp_path)) as opened:
+async def workspace(tmp_path):
+    async with open_workspace(sqlite_url(tmp_path)) as opened:
         yield opened
 
 
-async def test_a_letterhead_is_handed_in_shown_at_once_and_taken_away(theatre):
-    slack = theatre.slack
+async def test_a_letterhead_is_handed_in_shown_at_once_and_taken_away(workspace):
+    slack = workspace.slack
     await slack.command(SECRETARY, CHANNEL, "/quorate letterhead")
     bad = await slack.submit(SECRETARY, {"file": [slack.hand_in("own.docx", made("Board", "{{papr}}"))]})
     assert "Did you mean {{paper}}?" in bad.errors["file"]
@@ -37,7 +37,7 @@ async def test_a_letterhead_is_handed_in_shown_at_once_and_taken_away(theatre):
         files = [one for message in slack.dms(SECRETARY) for one in message.get("files") or ()]
         return files and slack.stage.files[files[0]["id"]].data
 
-    file = await theatre.until(shown, "the latest paper")
+    file = await workspace.until(shown, "the latest paper")
     assert docx.Document(io.BytesIO(file)).paragraphs[0].text == "Cwm Taf Board"
 
     await slack.command(SECRETARY, CHANNEL, "/quorate letterhead")
@@ -53,8 +53,8 @@ def test_whether_files_can_be_read_stands_above_slacks_answers(scopes, may):
     assert reads_files(SimpleNamespace(headers={"X-OAuth-Scopes": scopes})) is may
 
 
-async def test_where_slack_hands_out_no_files_the_form_names_the_command(theatre):
-    cluster = (await theatre.demo.bot.store.bodies())[0]
+async def test_where_slack_hands_out_no_files_the_form_names_the_command(workspace):
+    cluster = (await workspace.demo.bot.store.bodies())[0]
     brief = SimpleNamespace(body=cluster)
     said = str(asking(brief, words(), reads_files=False))
     assert f"quorate letterhead FILE --body {cluster.key}" in said

@@ -9,9 +9,9 @@ from openpyxl import Workbook
 
 from bot.text import words
 from bot.views.bodies.setup import people
-from tests.stories.body_set_up import set_up, shown, theatre
+from tests.stories.body_set_up import set_up, shown, workspace
 
-__all__ = ["theatre"]
+__all__ = ["workspace"]
 
 PEOPLE = [["Members of the cluster", None, None], ["Role", "Name", "Since"], ["lead", "Carys Llewellyn", "1 April 2026"],
           ["dental", "Huw Bevan", None], ["secretariat", "U0SECRETARY", None]]  # fmt: skip
@@ -25,9 +25,9 @@ def workbook():
     return written.getvalue()
 
 
-async def test_somebody_sets_up_a_body_from_a_workbook(theatre):
-    slack, user = theatre.slack, "U0SECRETARY"
-    await set_up(theatre)
+async def test_somebody_sets_up_a_body_from_a_workbook(workspace):
+    slack, user = workspace.slack, "U0SECRETARY"
+    await set_up(workspace)
     old = await slack.submit(user, {"file": [slack.hand_in("people.xlsx", b"\xd0\xcf\x11\xe0" + bytes(100))]})
     assert "save it as .xlsx without a password" in old.errors["file"]
     none = await slack.submit(user, {"file": [slack.hand_in("people.csv", bytes(range(4)) * 100)]})
@@ -35,11 +35,11 @@ async def test_somebody_sets_up_a_body_from_a_workbook(theatre):
 
     taken = {"roster": "lead, Huw Bevan", "file": [slack.hand_in("people.xlsx", workbook())]}
     assert (await slack.submit(user, taken)).result == "update"
-    name, seen = shown(theatre, user)
+    name, seen = shown(workspace, user)
     assert name == "setup.list"
     assert "Carys Llewellyn, since Wednesday 1 April 2026" in seen, "the file takes the place of what was pasted"
     assert (await slack.submit(user, {})).result == "update"
-    assert shown(theatre, user)[0] == "setup.officers"
+    assert shown(workspace, user)[0] == "setup.officers"
 
 
 def test_where_slack_hands_out_no_files_none_is_asked_for():

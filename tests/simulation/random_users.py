@@ -1,0 +1,192 @@
+"""People who tap, type and fill in whatever they see, by seeded dice: sensible things, and now and then nonsense."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import Callable
+from datetime import datetime, timedelta
+from random import Random
+from typing import Any
+
+from bot.slack_simulator.blocks.elements import elements_of, options_of
+from bot.slack_simulator.errors import DeskError
+from bot.views.components.help import GROUPS
+
+CHANNELS = ("C0CLUSTER", "C0CLUSTER", "C0CLUSTER", "C0PCPG")
+WORDS = ("The boiler is broken.", "We need more nurses", "Ça va? <b> & co")
+NONSENSE = ("<!channel>", "£1,200", "12.5", "no", "x" * 400, "")
+ABOUT = ("", "", "", "cluster-2026-1", "U0DENTAL", "for", "tomorrow", "clinic")
+READ = (".explain", ".needed", ".help", ".show", "file.ask", ".stand-down")
+BUSINESS = ("meeting.put", "meeting.close-vote", "meeting.take", "meeting.begin", "vote.for", "petition.join")
+ANSWERS = (*["vote.for"] * 4, "vote.against", "petition.join")
+OFTEN = ("open", "open", "urgent", "meeting", "run", "agenda", "alternate", "proxy", "declare")
+"""What is typed more often: much follows from it."""
+OFTEN_IS = 0.6
+VERBS = [verb for group in GROUPS.values() for verb in group]
+LEAD, LEADS, PRESIDES = "U0LEAD", 0.3, 0.6
+"""Whoever presides does more than others, and much of it is to open a decision or to run a meeting."""
+GOES_ON, MEMBERS = 0.85, 0.8
+"""Whoever has a window open mostly goes on in it; most is done by those who belong to the cluster."""
+AT_HOME = ("Cluster members", "Officers")
+TRIES, SENSIBLE = 2, 0.93
+"""How often somebody sends a form that stays as it is; how much of what is typed is what its field asks for."""
+LATEST = 6
+"""Messages of a conversation that people still look at."""
+
+
+class RandomUsers:
+    """`did`: what was done, for whoever has to find out why it went wrong."""
+
+    def __init__(self, slack: Any, dice: Random, now: Callable[[], datetime]) -> None:
+        self.slack, self.dice, self.now = slack, dice, now
+        self.people = sorted(user for user, one in slack.world.people.items() if one.kind not in {"bot", "deactivated"})
+        self.did: list[str] = []
+        self.refused, self.last, self.sitting = 0, LEAD, False
+        self.stuck: Counter[str] = Counter()
+        self.members = [user for user in self.people if slack.world.people[user].group in AT_HOME]
+
+    async def act(self) -> None:
+        """Somebody does something that they could do."""
+        user = LEAD if self.dice.random() < LEADS else self.dice.choice(self.people)
+        if self.sitting and self.dice.random() < LEADS:
+            user = LEAD
+        elif self.slack.view(self.last) is not None and self.dice.random() < GOES_ON:
+            user = self.last
+        elif user != LEAD and self.dice.random() < MEMBERS:
+            user = self.dice.choice(self.members)
+        self.last = user
+        if self.slack.view(user) is not None:
+            await self._tried(self._form, user)
+        elif user == LEAD and self.dice.random() < PRESIDES:
+            await self._tried(self._preside, user)
+        elif self.dice.random() < 0.25:
+            await self._tried(self._type, user)
+        else:
+            await self._tried(self._tap, user)
+
+    async def all_at_once(self) -> None:
+        """Most members answer the last thing that the channel was asked, in the same moment."""
+        await asyncio.gather(*(self._tried(self._answer, user) for user in self.members if self.dice.random() < 0.8))
+
+    async def _answer(self, user: str) -> None:
+        for message in reversed(self.slack.messages(CHANNELS[0], user)):
+            offered = {one.get("action_id") for block in message["blocks"] or () for _, one in elements_of(block)}
+            if answers := [one for one in ANSWERS if one in offered]:
+                answer = self.dice.choice(answers)
+                self.did.append(f"{user} taps {answer} with the others")
+                await self.slack.press(user, CHANNELS[0], message["ts"], answer)
+                return
+
+    async def _tried(self, what: Callable[[str], Any], user: str) -> None:
+        try:
+            await what(user)
+        except DeskError as error:  # as on the page: it says so, and the person goes on
+            self.refused += 1
+            self.did.append(f"  {error}")
+
+    async def _preside(self, user: str) -> None:
+        words = f"/quorate {'run' if self.sitting else self.dice.choice(('open', 'open', 'urgent', 'run'))}"
+        self.did.append(f"{user} types {words}")
+        await self.slack.command(user, CHANNELS[0], words)
+
+    async def _type(self, user: str) -> None:
+        verb = self.dice.choice(OFTEN if self.dice.random() < OFTEN_IS else VERBS)
+        words = f"/quorate {verb} {self.dice.choice(ABOUT)}".strip()
+        self.did.append(f"{user} types {words}")
+        await self.slack.command(user, self.dice.choice(CHANNELS), words)
+
+    async def _tap(self, user: str) -> None:
+        place = self.dice.choice((*CHANNELS, "dm", "dm", "dm", "home"))
+        if place == "home":
+            view = await self.slack.home(user)
+            if view is not None and (chosen := self._button(view["blocks"])) is not None:
+                block, element = chosen
+                self.did.append(f"{user} taps {element['action_id']} at home")
+                value = self._value(element)
+                await self.slack.press_view(user, element["action_id"], value, block_id=block, home=True)
+            return
+        channel = self.slack.dm_channel(user) if place == "dm" else place
+        found = [one for one in self.slack.messages(channel, user)[-LATEST:] if one["bot"]]
+        if not found:
+            return
+        message = self.dice.choice(found)
+        if (chosen := self._button(message["blocks"])) is None:
+            return
+        block, element = chosen
+        self.did.append(f"{user} taps {element['action_id']} on {message['text'][:50]!r}")
+        await self.slack.press(
+            user, channel, message["ts"], element["action_id"], self._value(element), block_id=block, state={}
+        )
+
+    async def _form(self, user: str) -> None:
+        view = self.slack.view(user)
+        if self.dice.random() < 0.1 or self.stuck[user] >= TRIES:
+            self.stuck[user] = 0
+            self.did.append(f"{user} closes {view['callback_id']}")
+            await self.slack.close(user)
+            return
+        if not view.get("submit"):
+            await self._page(user, view)
+            return
+        values: dict[str, Any] = {}
+        for block in view["blocks"]:
+            for _, element in elements_of(block):
+                spare = block.get("optional") or any(name.startswith("initial_") for name in element)
+                fills = self.dice.random() < (0.2 if spare else 0.97)
+                if block["type"] == "input" and element["type"] != "file_input" and fills:
+                    values.setdefault(block["block_id"], {})[element["action_id"]] = self._value(element)
+        if "class" in values and self.dice.random() < SENSIBLE:
+            money = self.dice.random() < 0.5
+            values |= {"class": "financial" if money else "ordinary", "amount": "1200" if money else ""}
+        self.did.append(f"{user} sends {view['callback_id']} {values}")
+        await self.slack.submit(user, values)
+        stays = (self.slack.view(user) or {}).get("callback_id") == view["callback_id"]
+        self.stuck[user] = self.stuck[user] + 1 if stays else 0
+
+    async def _page(self, user: str, view: Any) -> None:
+        if (chosen := self._button(view["blocks"])) is None or chosen[1]["action_id"].endswith(".show"):
+            await self.slack.close(user)
+            return
+        block, element = chosen
+        self.did.append(f"{user} taps {element['action_id']} in {view['callback_id']}")
+        await self.slack.press_view(user, element["action_id"], self._value(element), block_id=block)
+
+    def _button(self, blocks: list[Any]) -> tuple[str, Any] | None:
+        """Rather one by which something is done than one that opens a page to read."""
+        found = [
+            (block["block_id"], element)
+            for block in blocks
+            for _, element in elements_of(block)
+            if element["type"] in {"button", "overflow", "static_select"} and not element.get("url")
+        ]
+        names = [element["action_id"] for _, element in found]
+        weights = [1 if one.endswith(READ) else 30 if one in BUSINESS else 4 for one in names]
+        return self.dice.choices(found, weights)[0] if found else None
+
+    def _value(self, element: Any) -> Any:
+        dice, kind = self.dice, element["type"]
+        if kind in {"static_select", "radio_buttons", "overflow"}:
+            return dice.choice(options_of(element))["value"]
+        if kind in {"checkboxes", "multi_static_select"}:
+            return [one["value"] for one in options_of(element) if dice.random() < 0.4]
+        if kind in {"conversations_select", "channels_select"}:
+            return dice.choice(sorted(one for one in self.slack.world.channels if one.startswith("C")))
+        if kind == "users_select":
+            return dice.choice(self.people)
+        if kind == "multi_users_select":
+            return dice.sample(self.people, 2)
+        if kind == "datepicker":
+            return (self.now() + timedelta(days=dice.randrange(-2, 40))).date().isoformat()
+        if kind == "timepicker":
+            return f"{dice.randrange(24):02}:{dice.choice((0, 30)):02}"
+        if kind in {"number_input", "plain_text_input"}:
+            return self._typed(element)
+        return element.get("value")
+
+    def _typed(self, element: Any) -> str:
+        if self.dice.random() > SENSIBLE:
+            return self.dice.choice((*WORDS, *NONSENSE))
+        if element["type"] == "number_input" or "amount" in element["action_id"]:
+            return self.dice.choice(("3", "1200", "90000"))
+        return self.dice.choice(WORDS)
