@@ -39,16 +39,22 @@ _MOVED_PACKAGES = {
 _PARENTS = frozenset(module.rpartition(".")[0] for module in OLD)
 
 
+def _to_path(module: str) -> Path:
+    return _HERE.parent.joinpath(*module.split("."))
+
+
 def _exists(module: str) -> bool:
     """Check for a module's file without importing it."""
-    path = _HERE.parent.joinpath(*module.split("."))
+    path = _to_path(module)
     return path.with_suffix(".py").is_file() or (path / "__init__.py").is_file()
 
 
 def _find_new_module(module: str) -> str:
     """Return where an old module is now, or an empty string if it has not moved as a whole."""
-    if module in NOW:
-        return NOW[module]
+    return NOW.get(module) or _follow_package_move(module)
+
+
+def _follow_package_move(module: str) -> str:
     package = module
     while package and package not in _MOVED_PACKAGES:
         package = package.rpartition(".")[0]
@@ -138,5 +144,5 @@ class Finder(MetaPathFinder):
 
 
 def _was_package(module: str) -> bool:
-    new_path = _HERE.parent.joinpath(*_find_new_module(module).split("."), "__init__.py")
-    return module in _MOVED_PACKAGES or module in _PARENTS or new_path.is_file()
+    new_module = _follow_package_move(module)
+    return module in _PARENTS or (bool(new_module) and (_to_path(new_module) / "__init__.py").is_file())

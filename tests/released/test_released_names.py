@@ -7,12 +7,13 @@ import sys
 import warnings
 from collections import defaultdict
 from importlib import import_module
+from importlib.util import module_from_spec
 from pathlib import Path
 from types import ModuleType
 
 import pytest
 
-from bot.moved import GONE, NOW
+from bot.moved import GONE, NOW, Finder
 from tests.released.snapshot import find_break, format_signature, has_member
 
 HERE = Path(__file__).parent
@@ -131,3 +132,27 @@ def test_an_old_module_does_not_hide_a_function_of_the_same_name():
         "import bot.handlers.reception; from bot.handlers import reception; assert callable(reception)"
     )
     assert run_python(code) == (0, "")
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "import bot.site.server, bot.web.server; assert bot.site.server.Health is bot.web.server.Health",
+        "from bot.rules.doubts import decide; assert decide.MOST == 6 and callable(decide.decide)",
+        "from bot.rehearsal.blocks import elements; from bot.rehearsal import Rehearsal; assert callable(Rehearsal)",
+        "from bot.handlers.desk.taps import *; assert Tap.__name__ == 'Interaction' and callable(from_action)",
+        "from bot.web.slack_http import *; assert SlackRoutes and MAX_BYTES",
+        "import pickle; assert pickle.loads(b'cstorage.facts.acts\\nParcel\\n.').__name__ == 'OutboxMessage'",
+    ],
+)
+def test_a_moved_package_can_be_imported_in_every_way(code):
+    assert run_python(f"import warnings; warnings.simplefilter('ignore', DeprecationWarning)\n{code}") == (0, "")
+
+
+def test_a_folder_of_old_bytecode_does_not_hide_a_moved_package(tmp_path):
+    (tmp_path / "rehearsal" / "__pycache__").mkdir(parents=True)
+    spec = Finder().find_spec("bot.rehearsal", [str(tmp_path)])
+    module = module_from_spec(spec)
+    spec.loader.exec_module(module)
+    with pytest.warns(DeprecationWarning, match=r"is now bot\.slack_simulator"):
+        assert module.Rehearsal is import_module("bot.slack_simulator").SlackSimulator
