@@ -131,8 +131,12 @@ def _of_members(count: Count, *, cast: bool) -> bool:
 
 def _breaks(condition: Condition, sets: Sets) -> bool:
     """Whether one vote more would carry it."""
-    more = {name: sets[name] | {CASTING} if name in _ONE_MORE else sets[name] for name in (*HEADS, *VOTES)}
-    return weigh(condition, more, "for").met is True
+    return weigh(condition, with_one_more_vote(sets), "for").met is True
+
+
+def with_one_more_vote(sets: Sets) -> Sets:
+    """Return the sets as they would be after a casting vote in favour."""
+    return {name: sets[name] | {CASTING} if name in _ONE_MORE else sets[name] for name in (*HEADS, *VOTES)}
 
 
 def unused(terms: Terms, record: Record) -> tuple[Finding, ...]:

@@ -6,12 +6,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, is_dataclass
 from datetime import UTC, datetime, timedelta
 from enum import IntEnum
-from itertools import product
+from functools import lru_cache
+from itertools import groupby, product
 from math import comb, prod
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
+from bot.rules.schema.basics import MAX_SEATS
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.seats import Seat
 
@@ -56,14 +58,16 @@ class Trial:
         """The facts of these votes; signed and ratified, so that only the vote is open."""
         there: set[str] = set()
         ballots: list[Ballot] = []
+        voters = self.terms.voters
         for seats, counts in zip(self.groups, state, strict=True):
+            if not any(counts):
+                continue
             there.update(seats[: sum(counts)])
-            choices = [c for c, n in zip(_CHOICES, counts, strict=True) for _ in range(n)]
-            ballots += [
-                Ballot(seat=seat, choice=choice)
-                for seat, choice in zip(seats, choices, strict=False)
-                if seat in self.terms.voters and (choice is not Choice.ABSTAIN or self.channel is not Channel.MEETING)
-            ]
+            start = 0
+            for choice, number in zip(_CHOICES, counts, strict=True):
+                if choice is not Choice.ABSTAIN or self.channel is not Channel.MEETING:
+                    ballots += [_make_ballot(seat, choice) for seat in seats[start : start + number] if seat in voters]
+                start += number
         silence = self.terms.classes[self.decision_class].silence
         return Record(
             decision_class=self.decision_class,
@@ -114,7 +118,8 @@ class Trial:
         every = range(len(self.groups))
         if len(every) <= _MAX_MOVERS:
             return tuple(every)
-        presiding = (i for i in every if set(self.groups[i]) & set(self.terms.may_preside))
+        may_preside = set(self.terms.may_preside)
+        presiding = (i for i in every if not may_preside.isdisjoint(self.groups[i]))
         spread = (i * (len(every) - 1) // (_MAX_MOVERS // 2) for i in range(_MAX_MOVERS // 2 + 1))
         return tuple(sorted({*presiding, *spread}))
 
@@ -137,13 +142,38 @@ class Trial:
         seats = [seat for group in self.groups for seat in group]
         best = self.outcome(self.everybody_for)
         numbers = _turning_points(len(seats), best)
+        voting = [self.voting(group) for group in range(len(self.groups))]
+        group_of = {seat: index for index, group in enumerate(self.groups) for seat in group}
+        splits = [
+            (votes_for, votes_for + against)
+            for votes_for in numbers
+            for against in {*numbers, *(number - votes_for for number in numbers)}
+            if 0 <= against <= len(seats) - votes_for
+        ]
+        lengths = {length for split in splits for length in split}
         for order in _orders(seats, self.terms):
-            for votes_for in numbers:
-                for against in sorted({*numbers, *(one - votes_for for one in numbers)}):
-                    if 0 <= against <= len(seats) - votes_for:
-                        stances = dict.fromkeys(order[:votes_for], Stance.FOR)
-                        stances |= dict.fromkeys(order[votes_for : votes_for + against], Stance.AGAINST)
-                        yield self.all_in(stances)
+            runs = [(group, len(list(run))) for group, run in groupby(order, group_of.__getitem__)]
+            first = {length: _count_first(runs, length, len(self.groups)) for length in lengths}
+            for votes_for, attending in splits:
+                by_group = zip(voting, first[votes_for], first[attending], strict=True)
+                yield tuple([(ayes, there - ayes, 0) if votes else (0, 0, there) for votes, ayes, there in by_group])
+
+
+def _count_first(runs: list[tuple[int, int]], length: int, groups: int) -> list[int]:
+    """Count, by group, the first `length` seats of an order that is given as runs of (group, number of seats)."""
+    counts = [0] * groups
+    for group, size in runs:
+        if length <= size:
+            counts[group] += length
+            break
+        counts[group] += size
+        length -= size
+    return counts
+
+
+@lru_cache(maxsize=3 * MAX_SEATS)
+def _make_ballot(seat: str, choice: Choice) -> Ballot:
+    return Ballot(seat=seat, choice=choice)
 
 
 _OPENED = datetime(2001, 1, 1, tzinfo=UTC)
@@ -190,8 +220,8 @@ def _mentions(part: object, path: str, found: dict[str, set[str]]) -> None:
     for step, one in _inside(part):
         if step in found:
             found[step].add(f"{path}={one!r}")
-        else:
-            _mentions(one, f"{path}.{step}", found)
+        # Look inside even then: the key may be a class or a field that only shares its name with a seat.
+        _mentions(one, f"{path}.{step}", found)
 
 
 def _inside(part: object) -> Iterator[tuple[str, object]]:
@@ -223,8 +253,9 @@ def _turning_points(size: int, best: Outcome) -> Sequence[int]:
 
 
 def _orders(seats: list[str], terms: Terms) -> Iterator[list[str]]:
-    held = [seat for seat in seats if seat in terms.may_preside]
-    rest = [seat for seat in seats if seat not in terms.may_preside]
+    may_preside = set(terms.may_preside)
+    held = [seat for seat in seats if seat in may_preside]
+    rest = [seat for seat in seats if seat not in may_preside]
     yield held + rest
     yield rest + held
     if len(seats) <= LARGE:

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from bot.rules.facts.findings import Fact, Outcome, Result
+from bot.rules.facts.findings import Fact, Result
 from bot.rules.facts.problems import Path
 from bot.rules.facts.record import Channel
 from bot.rules.lint.remarks import Grade, Remark, remark
 from bot.rules.lint.trials import Stance, State, Trial, trials
+from bot.rules.lint.verdicts import Judge, Pattern, Verdict
 from bot.rules.schema.after_slots import TieForm
 from bot.rules.terms.parts import Terms
 
@@ -59,14 +60,16 @@ def _all(terms: Terms) -> Iterator[Remark]:
             facts = {"present": best.present or 0, "needed": best.quorum or 0}
             yield remark("quorum-never-met", at.quorum, at.quorum_clause, **at.facts, **facts)
             continue
-        if not any(_carried(trial.outcome(state)) for state in (trial.everybody_for, *trial.states())):
+        judge = Judge(trial)
+        patterns = [judge.assess(state) for state in trial.states()]
+        if best.result is not Result.CARRIED and not any(_carried(pattern.verdict) for pattern in patterns):
             facts = {"for": best.votes_for, "needed": best.needed or 0}
             yield remark("never-carried", at.vote, at.vote_clause, **at.facts, **facts)
             continue
-        yield from _thin(trial, at)
-        yield from _perverse(trial, at)
-        yield from _tie(trial, at)
-        yield from _reopened(trial, at)
+        yield from _thin(trial, patterns, at)
+        yield from _perverse(judge, patterns, at)
+        yield from _tie(trial, patterns, at)
+        yield from _reopened(judge, at)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -113,21 +116,20 @@ def _votes(state: State) -> tuple[int, int]:
     return sum(one[0] for one in state), sum(one[1] for one in state)
 
 
-def _carried(outcome: Outcome) -> bool:
-    return outcome.result is Result.CARRIED
+def _carried(verdict: Verdict) -> bool:
+    return verdict.result is Result.CARRIED
 
 
-def _thin(trial: Trial, at: _Place) -> Iterator[Remark]:
+def _thin(trial: Trial, patterns: list[Pattern], at: _Place) -> Iterator[Remark]:
     """A quorum whose members, were they all for it, would not carry it by a vote."""
     if at.no_quorum:
         return
-    agreed = [state for state in trial.states() if _votes(state)[0] and _all_for(trial, state)]
-    quorate = [state for state in agreed if trial.outcome(state).quorate]
-    short = next((state for state in quorate if not _carried(trial.outcome(state))), None)
+    unanimous = [pattern for pattern in patterns if pattern.verdict.quorate and _all_for(trial, pattern.state)]
+    short = next((pattern for pattern in unanimous if not _carried(pattern.verdict)), None)
     if short is None:
         return
-    outcome = trial.outcome(short)
-    enough = next((_total(state) for state in quorate if _carried(trial.outcome(state))), 0)
+    outcome = trial.outcome(short.state)
+    enough = next((_total(pattern.state) for pattern in unanimous if _carried(pattern.verdict)), 0)
     enough = enough if enough > (outcome.quorum or 0) else 0  # another quorum of that size would be no help
     consensus = trial.terms.consensus is not None and trial.channel is Channel.MEETING
     facts: dict[str, Fact] = {
@@ -140,86 +142,92 @@ def _thin(trial: Trial, at: _Place) -> Iterator[Remark]:
 
 
 def _all_for(trial: Trial, state: State) -> bool:
-    """Whether everybody who is there and has a vote is for it."""
-    return not any(one[1] or (one[2] and trial.voting(group)) for group, one in enumerate(state))
+    """Whether there is a vote for, and everybody who is there and has a vote is for it."""
+    others = (against or (there and trial.voting(group)) for group, (_, against, there) in enumerate(state))
+    return not any(others) and _votes(state)[0] > 0
 
 
-def _perverse(trial: Trial, at: _Place) -> Iterator[Remark]:
+def _perverse(judge: Judge, patterns: list[Pattern], at: _Place) -> Iterator[Remark]:
     """One more vote against, or one more person there, that carries; one more vote for that loses."""
-    found: set[str] = set()
+    trial = judge.trial
+    reported: set[str] = set()
     in_the_plan = trial.terms.classes[trial.decision_class].ratification_only
-    for state in trial.states():
-        before = trial.outcome(state)
-        if before.result is Result.UNDETERMINED or (in_the_plan and not any(_votes(state))):
+    movers = [(group, trial.voting(group)) for group in trial.movers]
+    for before in patterns:
+        state = before.state
+        if before.verdict.result is Result.UNDETERMINED or (in_the_plan and not any(_votes(state))):
             continue
-        for step, group, after in _steps(trial, state, before):
-            kind = _as_meant(step, trial.outcome(after))
-            if kind not in found and _turned(kind, before, trial.outcome(after)):
-                found.add(kind)
+        voter_moves, observer_moves = _list_moves(before.verdict, trial.channel)
+        for group, votes in movers:
+            for suspected, to, origin in voter_moves if votes else observer_moves:
+                moved = None if suspected == _QUORUM and _QUORUM in reported else trial.moved(state, group, to, origin)
+                if moved is None:
+                    continue
+                after = judge.assess_move(before, group, moved)
+                if not _turned(before.verdict, after) or (kind := _as_meant(suspected, after)) in reported:
+                    continue
+                reported.add(kind)
                 votes_for, against = _votes(state)
-                seat = trial.groups[group][0]
                 facts: dict[str, Fact] = {
                     "for": votes_for,
                     "against": against,
-                    "present": before.present or 0,
-                    "seat": seat,
+                    "present": trial.outcome(state).present or 0,
+                    "seat": trial.groups[group][0],
                 }
                 path, clause = (at.quorum, at.quorum_clause) if kind == _QUORUM else (at.vote, at.vote_clause)
                 yield remark(kind, path, clause, **at.facts, **facts)
 
 
 _QUORUM = "against-makes-quorum"
+_Move = tuple[str, Stance, Stance]
+"""The kind of remark to make if the move reverses the result, the member's new stance, and their old one."""
 
 
-def _as_meant(kind: str, after: Outcome) -> str:
+def _as_meant(kind: str, after: Verdict) -> str:
     """A vote against carries what more are for: so many have to take part, and that is a rule of many bodies."""
-    meant = kind == "against-carries" and after.votes_for > after.votes_against
-    return "against-takes-part" if meant else kind
+    return "against-takes-part" if kind == "against-carries" and after.more_for_than_against else kind
 
 
-def _turned(kind: str, before: Outcome, after: Outcome) -> bool:
-    if kind == "for-loses":  # a quorum may ask for a majority of one group: who comes can undo that, however they vote
-        return _carried(before) and bool(after.quorate) and after.result not in {Result.CARRIED, Result.UNDETERMINED}
-    return not _carried(before) and _carried(after)
+def _turned(before: Verdict, after: Verdict) -> bool:
+    if _carried(before):  # a quorum may ask for a majority of one group: who comes can undo that, however they vote
+        return bool(after.quorate) and after.result not in {Result.CARRIED, Result.UNDETERMINED}
+    return _carried(after)
 
 
-def _steps(trial: Trial, state: State, before: Outcome) -> Iterator[tuple[str, int, State]]:
-    """Every single step that should not turn the outcome, with what to say if it does."""
-    against = "against-carries" if before.quorate else _QUORUM
-    for group in trial.movers:
-        if trial.voting(group):
-            steps = [(against, Stance.AGAINST, Stance.AWAY), ("for-loses", Stance.FOR, Stance.AWAY)]
-            steps += [("against-carries", Stance.AGAINST, Stance.THERE), ("for-loses", Stance.FOR, Stance.THERE)]
-            steps.append(("against-carries", Stance.AGAINST, Stance.FOR))
-        else:
-            steps = []
-        if before.quorate:
-            steps.append(("presence-carries", Stance.THERE, Stance.AWAY))
-        for kind, to, away in steps:
-            after = trial.moved(state, group, to, away)
-            if after is not None and (trial.channel is Channel.MEETING or trial.voting(group)):
-                yield kind, group, after
+def _list_moves(before: Verdict, channel: Channel) -> tuple[list[_Move], list[_Move]]:
+    """List the moves that must not reverse this verdict: first for a voter, then for a member without a vote."""
+    if _carried(before):
+        return [("for-loses", Stance.FOR, Stance.AWAY), ("for-loses", Stance.FOR, Stance.THERE)], []
+    attending = [("presence-carries", Stance.THERE, Stance.AWAY)] if before.quorate else []
+    opposing = [
+        ("against-carries" if before.quorate else _QUORUM, Stance.AGAINST, Stance.AWAY),
+        ("against-carries", Stance.AGAINST, Stance.THERE),
+        ("against-carries", Stance.AGAINST, Stance.FOR),
+    ]
+    return opposing + attending, attending if channel is Channel.MEETING else []
 
 
-def _tie(trial: Trial, at: _Place) -> Iterator[Remark]:
+def _tie(trial: Trial, patterns: list[Pattern], at: _Place) -> Iterator[Remark]:
     """A tie that is lost only because no clause speaks of ties: a casting vote would carry it, were there one."""
     said = trial.terms.tie
     if said.casting_vote or said.clause or said.otherwise != "lost":
         return
-    breaking = replace(trial, terms=replace(trial.terms, tie=TieForm(casting_vote=True)), known={})
-    for state in trial.states():
-        if trial.outcome(state).result is Result.LOST and breaking.outcome(state).result is Result.TIED:
+    breaking = Judge(replace(trial, terms=replace(trial.terms, tie=TieForm(casting_vote=True)), known={}))
+    for state, _, verdict in patterns:
+        if verdict.result is Result.LOST and breaking.assess(state).verdict.result is Result.TIED:
             yield remark("tie-silent", ("tie",), said.clause, **at.facts, votes=_votes(state)[0])
             return
 
 
-def _reopened(trial: Trial, at: _Place) -> Iterator[Remark]:
+def _reopened(judge: Judge, at: _Place) -> Iterator[Remark]:
     """What the plan settled, and a single ballot puts to an ordinary vote."""
+    trial = judge.trial
     kind = trial.terms.classes[trial.decision_class]
-    nobody = tuple(_NO_ONE for _ in trial.groups)
-    if not kind.ratification_only or not _carried(trial.outcome(nobody)):
+    nobody = judge.assess(tuple(_NO_ONE for _ in trial.groups))
+    if not kind.ratification_only or not _carried(nobody.verdict):
         return
-    moved = (trial.moved(nobody, group, Stance.FOR) for group in range(len(trial.groups)) if trial.voting(group))
-    if not all(_carried(trial.outcome(one)) for one in moved if one is not None):
+    voting = filter(trial.voting, range(len(trial.groups)))
+    moves = ((group, trial.moved(nobody.state, group, Stance.FOR)) for group in voting)
+    if not all(_carried(judge.assess_move(nobody, group, moved)) for group, moved in moves if moved is not None):
         needed = trial.outcome(trial.everybody_for).needed or 0
         yield remark("ballot-reopens", at.vote[:2], kind.clause, **at.facts, needed=needed)

@@ -183,11 +183,8 @@ def _unused(form: TermsForm) -> Iterator[Remark]:
             named |= set(who.classes) if who is not None else set()
             if who is not None and not _anybody(form, who):
                 yield remark("counts-nobody", (*path, key), clause, count=leaf.count or "")
-    for name in dict.fromkeys(name for seat in form.seats for name in seat.classes):
-        seats = [index for index, seat in enumerate(form.seats) if name in seat.classes]
-        if name not in named and name != _COMMON and not named:
-            ids = tuple(form.seats[index].id for index in seats)
-            yield remark("seat-class-unused", ("seats", seats[0]), class_=name, seats=ids)
+    if not named:
+        yield from _list_unused_seat_classes(form)
     of_seats = {name for seat in form.seats for name in seat.organisations}
     voting = {name for seat in form.seats if seat.votes is not False for name in seat.organisations}
     for index, organisation in enumerate(form.organisations):
@@ -195,6 +192,18 @@ def _unused(form: TermsForm) -> Iterator[Remark]:
             yield remark("organisation-unused", ("organisations", index), organisation=organisation.id)
         elif organisation.id in of_seats and organisation.id not in voting:
             yield remark("organisation-voteless", ("organisations", index), organisation=organisation.id)
+
+
+def _list_unused_seat_classes(form: TermsForm) -> Iterator[Remark]:
+    """Report every class of seats but the default one, given that no rule names any class."""
+    members: dict[str, list[int]] = {}
+    for index, seat in enumerate(form.seats):
+        for name in dict.fromkeys(seat.classes):
+            members.setdefault(name, []).append(index)
+    for name, indexes in members.items():
+        if name != _COMMON:
+            ids = tuple(form.seats[index].id for index in indexes)
+            yield remark("seat-class-unused", ("seats", indexes[0]), class_=name, seats=ids)
 
 
 def _comparisons(form: TermsForm) -> Iterator[tuple[Path, ConditionForm, str]]:
