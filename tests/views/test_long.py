@@ -9,6 +9,7 @@ import pytest
 
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import width, words
+from bot.views.components import blocks
 from bot.views.components.blocks import PIECE, Message, bullets, characters, paragraph, quote, rich
 from bot.views.components.shortened import in_pieces, shorter
 from bot.views.decisions.card import card
@@ -68,3 +69,13 @@ def test_half_of_a_long_message_is_left_and_it_says_so():
     assert width(short.text) < 1800
     assert short.blocks[-1] == rich(paragraph("…"))
     assert {block["type"] for block in short.blocks} == {"rich_text"}
+
+
+def test_splitting_a_long_list_measures_each_item_at_most_twice(monkeypatch):
+    block = blocks.rich(blocks.bullets([f"Member {number}" for number in range(1000)]))
+    measured = []
+    monkeypatch.setattr(blocks, "width", lambda text: measured.append(text) or len(text))
+    sizes = [len(piece["elements"][0]["elements"]) for piece in in_pieces(block)]
+    assert 1000 <= len(measured) <= 2 * 1000
+    assert sum(sizes) == 1000
+    assert min(sizes[:-1]) >= blocks.PIECE // len("Member 999")

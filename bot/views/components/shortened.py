@@ -48,9 +48,13 @@ def in_pieces(block: Block) -> list[Block]:
     if block["type"] != "rich_text" or characters(block) <= PIECE:
         return [block]
     pieces: list[list[Block]] = [[]]
+    filled = 0
     for part in _singly(block["elements"]):
-        if pieces[-1] and characters(pieces[-1]) + characters(part) > PIECE:
+        size = characters(part)
+        if pieces[-1] and filled + size > PIECE:
             pieces.append([])
+            filled = 0
+        filled += size
         before = pieces[-1][-1] if pieces[-1] else None
         if before is not None and part.get("offset") and before["type"] == part["type"]:
             before["elements"].append(*part["elements"])
