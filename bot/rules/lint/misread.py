@@ -1,4 +1,4 @@
-"""What is read otherwise than whoever wrote it means: a clock without summer time, one title for two seats."""
+"""Checks for settings that are valid but probably not what the author meant."""
 
 from __future__ import annotations
 
@@ -11,25 +11,29 @@ from bot.rules.lint.remarks import Remark, remark
 if TYPE_CHECKING:
     from bot.rules.schema.form import TermsForm
 
-_NO_SUMMER = frozenset({"gmt", "gmt0", "greenwich"})
-"""What people write who mean the clock on their wall. Whoever writes UTC means UTC."""
+_ZONES_WITHOUT_SUMMER_TIME = frozenset({"gmt", "gmt0", "greenwich"})
+"""Zones that people often write when they mean UK local time. UTC is left out because it is usually deliberate."""
 
 
 def misread(form: TermsForm) -> Iterator[Remark]:
-    """Each of them, where it stands."""
-    if form.time_zone.casefold().removeprefix("etc/") in _NO_SUMMER:
+    """Report a time zone without summer time, unusable meetings or vetoes, a blanket fallback and duplicate titles."""
+    if form.time_zone.casefold().removeprefix("etc/") in _ZONES_WITHOUT_SUMMER_TIME:
         yield remark("no-summer-time", ("time_zone",), zone=form.time_zone)
     if form.channels[Channel.MEETING].allowed and not form.meetings.kinds:
         yield remark("meetings-uncalled", ("channels", Channel.MEETING.value))
-    if form.signature is not None and form.signature.veto and not any(one.needs_signature for one in form.classes):
+    if form.signature is not None and form.signature.veto and not any(kind.needs_signature for kind in form.classes):
         yield remark("veto-unused", ("signature",))
     fallback = form.quorum.fallback
-    sharing = [one.vote.rule for one in form.classes if one.quorum is None]
-    if fallback is not None and fallback.vote is not None and any(rule != sharing[0] for rule in sharing):
+    fallback_replaces = [kind.vote.rule for kind in form.classes if kind.quorum is None]
+    if (
+        fallback is not None
+        and fallback.vote is not None
+        and any(rule != fallback_replaces[0] for rule in fallback_replaces)
+    ):
         yield remark("fallback-for-all", ("quorum", "fallback", "vote"), fallback.clause)
     titles: set[str] = set()
-    for at, seat in enumerate(form.seats):
+    for index, seat in enumerate(form.seats):
         title = " ".join(str(seat.title).casefold().split())
         if title in titles:
-            yield remark("title-twice", ("seats", at, "title"), title=str(seat.title))
+            yield remark("title-twice", ("seats", index, "title"), title=str(seat.title))
         titles.add(title)

@@ -1,4 +1,4 @@
-"""Finds offices that are held for one organisation, where the terms want them held for several."""
+"""Checks that offices which must be held by different organisations are."""
 
 from __future__ import annotations
 
@@ -11,15 +11,17 @@ from bot.rules.terms.parts import Terms
 
 
 def held_together(form: TermsForm, terms: Terms, filled: Mapping[str, object]) -> Iterator[Remark]:
-    """`filled`: the blanks whose values are given; an office that is still open is held for nobody."""
-    for index, one in enumerate(form.offices):
-        own = _homes(one, terms, filled)
+    """Report offices that must be apart but share an organisation. `filled` has the values of the blanks."""
+    for index, office in enumerate(form.offices):
+        organisations = _find_organisations(office, terms, filled)
         for other in form.offices:
-            if other.office == one.apart_from and (both := own & _homes(other, terms, filled)):
-                yield remark("offices-together", ("offices", index), one.clause, organisation=min(both))
+            if other.office == office.apart_from and (
+                shared := organisations & _find_organisations(other, terms, filled)
+            ):
+                yield remark("offices-together", ("offices", index), office.clause, organisation=min(shared))
 
 
-def _homes(office: OfficeForm, terms: Terms, filled: Mapping[str, object]) -> frozenset[str]:
-    """The organisations for which whoever holds an office sits."""
+def _find_organisations(office: OfficeForm, terms: Terms, filled: Mapping[str, object]) -> frozenset[str]:
+    """Return the organisations of the seat that holds an office."""
     seat = office.seat if isinstance(office.seat, str) else str(filled.get(office.seat.blank))
     return frozenset(terms.seat_by_id[seat].organisations if seat in terms.seat_by_id else ())

@@ -1,4 +1,4 @@
-"""What is wrong or surprising in a set of terms: each kind of remark, how grave it is, and what it tells."""
+"""The linter's findings: each kind of remark, its severity and the facts it carries."""
 
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ from bot.rules.facts.problems import Path
 
 
 class Grade(StrEnum):
-    """An error cannot work as the terms say; a warning surprises, and the body decides.
+    """The severity of a remark.
 
-    A note is so in many bodies and as it should be: it is told only to whoever asks for all.
+    An error means the terms cannot work as written. A warning is a surprise that the committee may accept. A note
+    describes something common and usually intended, and is shown only on request.
     """
 
     ERROR = "error"
@@ -23,10 +24,10 @@ class Grade(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remark:
-    """One thing to say of a set of terms.
+    """One finding about a set of terms.
 
-    `kind` names its sentences in the catalogue (what it is, why it matters, how to mend it), `path` leads to the place
-    in the terms as they are written, `clause` is the clause that stands there, `facts` are what the sentences tell.
+    `kind` selects its messages in the catalogue: what is wrong, why it matters and how to fix it. `path` locates it in
+    the terms file, `clause` is the clause at that place, and `facts` are the values that the messages use.
     """
 
     kind: str
@@ -37,20 +38,20 @@ class Remark:
 
 
 KINDS: Mapping[str, tuple[Grade, str]] = {
-    # As the terms are written
+    # Found by reading the terms
     "malformed": (
         Grade.ERROR,
-        "A slot is not filled as the form asks. facts: problem, message, where, value, near, line",
+        "A value does not match the schema. facts: problem, message, where, value, near, line",
     ),
-    "share-without-base": (Grade.ERROR, "A share of nothing in particular. facts: share, count"),
-    "blank-needed": (Grade.ERROR, "Nothing can be decided while it is open. facts: blank, question"),
-    "blank-open": (Grade.WARNING, "A blank that nobody has filled. facts: blank, question"),
+    "share-without-base": (Grade.ERROR, "A share does not say what it is a share of. facts: share, count"),
+    "blank-needed": (Grade.ERROR, "An unfilled blank prevents any decision. facts: blank, question"),
+    "blank-open": (Grade.WARNING, "A blank is not filled in. facts: blank, question"),
     "blank-in-words": (Grade.WARNING, "The clause has a blank that the terms do not declare. facts: found"),
     "half-is-not-more": (Grade.ERROR, "The words say more than half, the rule at least half. facts: words, base"),
     "half-carries": (Grade.WARNING, "Exactly half is enough. facts: base"),
-    "words-differ": (Grade.WARNING, "The words draw the line elsewhere than the rule. facts: words, rule, share"),
-    "share-differs": (Grade.WARNING, "The words name another share than the rule. facts: words, share"),
-    "days-differ": (Grade.WARNING, "The words name another number of days than is counted. facts: words, days"),
+    "words-differ": (Grade.WARNING, "Wording and rule differ on the exact threshold. facts: words, rule, share"),
+    "share-differs": (Grade.WARNING, "The wording and the rule give different shares. facts: words, share"),
+    "days-differ": (Grade.WARNING, "The wording and the rule give different periods. facts: words, days"),
     "class-unreached": (Grade.ERROR, "Nobody can open a decision of this class. facts: class"),
     "channel-rule-unused": (Grade.WARNING, "A rule for a channel without votes. facts: class, channel"),
     "counts-nobody": (Grade.ERROR, "A comparison counts seats of which there are none. facts: count"),
@@ -59,23 +60,23 @@ KINDS: Mapping[str, tuple[Grade, str]] = {
     "organisation-voteless": (Grade.WARNING, "None of an organisation's seats has a vote. facts: organisation"),
     "alternates-missing": (Grade.WARNING, "The words speak of a deputy; the terms provide for none. facts: words"),
     "alternate-demanded": (Grade.WARNING, "The terms demand an alternate of these seats. facts: seats, count, words"),
-    "no-summer-time": (Grade.WARNING, "The clock of the terms has no summer time. facts: zone"),
+    "no-summer-time": (Grade.WARNING, "The time zone has no summer time. facts: zone"),
     "meetings-uncalled": (Grade.WARNING, "Meetings can decide, and nobody can call one. facts: none"),
     "veto-unused": (Grade.WARNING, "There is a veto, and no class of decisions waits for it. facts: none"),
-    "fallback-for-all": (Grade.WARNING, "The fallback's vote replaces the rules of unlike classes. facts: none"),
+    "fallback-for-all": (Grade.WARNING, "One fallback vote replaces several different rules. facts: none"),
     "title-twice": (Grade.WARNING, "Two seats have the same title. facts: title"),
     "offices-together": (
         Grade.WARNING,
-        "One organisation holds offices that the terms want held for two. facts: organisation",
+        "One organisation holds offices that must be in different ones. facts: organisation",
     ),
-    "no-cases": (Grade.WARNING, "No case shows what the terms are to do. facts: none"),
-    "clause-without-case": (Grade.NOTE, "No case shows what this clause does. facts: none"),
-    # As they turn out when they are tried
-    "quorum-never-met": (Grade.ERROR, "Not even everybody is a quorum. facts: class, channel, present, needed"),
-    "never-carried": (Grade.ERROR, "Not even everybody's vote carries it. facts: class, channel, for, needed"),
+    "no-cases": (Grade.WARNING, "The terms have no test cases. facts: none"),
+    "clause-without-case": (Grade.NOTE, "No test case cites this clause. facts: none"),
+    # Found by simulating votes
+    "quorum-never-met": (Grade.ERROR, "Full attendance is not a quorum. facts: class, channel, present, needed"),
+    "never-carried": (Grade.ERROR, "No voting pattern carries it. facts: class, channel, for, needed"),
     "quorum-too-small": (
         Grade.WARNING,
-        "A quorum that cannot carry it by a vote. facts: class, channel, present, needed, enough, consensus",
+        "A unanimous quorum cannot carry it. facts: class, channel, present, needed, enough, consensus",
     ),
     "against-carries": (
         Grade.ERROR,
@@ -91,7 +92,7 @@ KINDS: Mapping[str, tuple[Grade, str]] = {
     ),
     "presence-carries": (
         Grade.WARNING,
-        "One more person there carries. facts: class, channel, for, against, present, seat",
+        "One more person present carries. facts: class, channel, for, against, present, seat",
     ),
     "for-loses": (Grade.ERROR, "One more vote for loses. facts: class, channel, for, against, present, seat"),
     "ballot-reopens": (
@@ -99,12 +100,12 @@ KINDS: Mapping[str, tuple[Grade, str]] = {
         "A single ballot turns what the plan settled into an ordinary vote. facts: class, channel, needed",
     ),
     "tie-unsettled": (Grade.ERROR, "There is a casting vote, and nobody to give it. facts: none"),
-    "tie-silent": (Grade.WARNING, "No clause says what a tie is. facts: class, channel, votes"),
+    "tie-silent": (Grade.WARNING, "No clause says how a tie is settled. facts: class, channel, votes"),
 }
-"""Every kind of remark: how grave it is, and what it means with the facts that it tells."""
+"""The grade of each kind of remark, and a description for developers that ends with the names of its facts."""
 
 
 def remark(kind: str, path: Path = (), clause: str = "", **facts: Fact) -> Remark:
-    """A remark of this kind, as grave as its kind is; a fact named `class_` is `class`."""
-    told = {name.rstrip("_"): value for name, value in facts.items()}
-    return Remark(kind=kind, grade=KINDS[kind][0], path=path, clause=clause, facts=told)
+    """Build a remark with its kind's usual grade. A trailing underscore is dropped, so `class_` becomes `class`."""
+    named_facts = {name.rstrip("_"): value for name, value in facts.items()}
+    return Remark(kind=kind, grade=KINDS[kind][0], path=path, clause=clause, facts=named_facts)

@@ -1,4 +1,4 @@
-"""Finds what is wrong or surprising in terms of reference before a body adopts them. Start reading here."""
+"""The linter's entry point: runs every check on a set of terms."""
 
 from __future__ import annotations
 
@@ -26,38 +26,39 @@ def lint(
     alternates: Iterable[str] | None = None,
     notes: bool = False,
 ) -> tuple[Remark, ...]:
-    """What a body should know of terms, from their data; with `notes`, also what is so in many.
+    """Return the errors and warnings about the terms in `data`. Unreadable terms get remarks that say why.
 
-    `fill`: values of blanks. `assumed`: values with which blanks that stay open are tried out. `cited`: the clauses
-    that cases name (None: there are no cases). `alternates`: the seats for which an alternate is named (None: not
-    known). Terms that cannot be read get the remarks that say why.
+    `fill` gives values for blanks, and `assumed` gives trial values for blanks that remain open. `cited` lists the
+    clauses that cases cite (None if there are no cases). `alternates` lists the seats that have a named alternate
+    (None if unknown). `notes` adds remarks about features that are common and usually intended.
     """
     values = {name: value for name, value in (fill or {}).items() if value is not None}
     try:
         terms = read_terms(data, {**(assumed or {}), **values})
     except TermsError as error:
-        return tuple(_unreadable(data, error))
+        return tuple(_explain_unreadable(data, error))
     form = TermsForm.model_validate_json(json.dumps(data))
     filled = values.keys() - {blank.name for blank in terms.open_blanks}
-    found = (
+    remarks = (
         *misread(form), *written(form, filled, alternates), *held_together(form, terms, values), *numbers(form),
         *tried(terms), *uncovered(form, cited),
     )  # fmt: skip
-    told = (_tried_with(one, assumed or {}) for one in found)
-    return tuple(one for one in told if notes or one.grade is not Grade.NOTE)
+    graded = (_downgrade_assumed_blank(entry, assumed or {}) for entry in remarks)
+    return tuple(entry for entry in graded if notes or entry.grade is not Grade.NOTE)
 
 
-def _tried_with(one: Remark, assumed: Mapping[str, object]) -> Remark:
-    """A blank that cases fill keeps nothing from being tried: it is only open until the body fills it."""
-    if one.kind != "blank-needed" or one.facts["blank"] not in assumed:
-        return one
-    return remark("blank-open", one.path, one.clause, **one.facts)
+def _downgrade_assumed_blank(original: Remark, assumed: Mapping[str, object]) -> Remark:
+    """Downgrade an error about an open blank to a warning if the terms were tried with an assumed value for it."""
+    if original.kind != "blank-needed" or original.facts["blank"] not in assumed:
+        return original
+    return remark("blank-open", original.path, original.clause, **original.facts)
 
 
-def _unreadable(data: Mapping[str, Any], error: TermsError) -> Iterator[Remark]:
-    found = tuple(baseless(data))
-    yield from found
-    places = {one.path[:-1] for one in found}
+def _explain_unreadable(data: Mapping[str, Any], error: TermsError) -> Iterator[Remark]:
+    """Report why the terms cannot be read, using the more specific remark for a share without a base."""
+    shares = tuple(baseless(data))
+    yield from shares
+    explained = {share.path[:-1] for share in shares}
     for problem in error.problems:
-        if problem.path not in places:
+        if problem.path not in explained:
             yield replace(remark("malformed", problem.path), facts=problem.facts())

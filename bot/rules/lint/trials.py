@@ -1,4 +1,4 @@
-"""Tries terms out: lets the members of a body vote in every way, or in many, and asks what becomes of it."""
+"""Generates the voting patterns with which the linter tries out a set of terms."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from bot.rules.terms.parts import Terms
 from bot.rules.terms.seats import Seat
 
 MAX_TRIALS = 1200
-"""How many ways of voting are tried in full; of more, only the corners."""
+"""If a trial has more voting patterns than this, only those near a threshold are tried."""
 LARGE = 14
-"""A body of more seats than this is tried in fewer orders, and only around the numbers on which its terms turn."""
-_APART = frozenset({"seats", "seat_by_id", "places", "source_bytes", "clauses", "words"})
+"""A body with more seats than this is tried in fewer seat orders, and with fewer head counts."""
+_SKIPPED_FIELDS = frozenset({"seats", "seat_by_id", "places", "source_bytes", "clauses", "words"})
 
 
 class Stance(IntEnum):
-    """What a member does: votes for or against, is there without either, or is away."""
+    """What a member does: vote for, vote against, attend without voting either way, or stay away."""
 
     FOR = 0
     AGAINST = 1
@@ -34,13 +34,17 @@ class Stance(IntEnum):
 
 
 Counts = tuple[int, int, int]
-"""How many of a group are for, against, and there without either; the others of the group are away."""
+"""How many of a group vote for, vote against, and attend without doing either. The rest are away."""
 State = tuple[Counts, ...]
+"""A voting pattern: the counts of each group."""
 
 
 @dataclass(frozen=True, slots=True)
 class Trial:
-    """One class of decisions in one channel, and what becomes of it, for as many ways of voting as were asked."""
+    """Simulated votes on one class of decision in one channel.
+
+    `groups` holds the seats in interchangeable groups, and `known` caches the engine's outcomes.
+    """
 
     terms: Terms
     decision_class: str
@@ -49,20 +53,20 @@ class Trial:
     known: dict[State, Outcome]
 
     def outcome(self, state: State) -> Outcome:
-        """What becomes of it when the groups vote so."""
+        """Return the engine's outcome for a voting pattern."""
         if state not in self.known:
             self.known[state] = decide(self.terms, self.record(state))
         return self.known[state]
 
     def record(self, state: State) -> Record:
-        """The facts of these votes; signed and ratified, so that only the vote is open."""
-        there: set[str] = set()
+        """Build the record of a voting pattern. It is signed and ratified, so only the vote affects the result."""
+        present: set[str] = set()
         ballots: list[Ballot] = []
         voters = self.terms.voters
         for seats, counts in zip(self.groups, state, strict=True):
             if not any(counts):
                 continue
-            there.update(seats[: sum(counts)])
+            present.update(seats[: sum(counts)])
             start = 0
             for choice, number in zip(_CHOICES, counts, strict=True):
                 if choice is not Choice.ABSTAIN or self.channel is not Channel.MEETING:
@@ -72,22 +76,22 @@ class Trial:
         return Record(
             decision_class=self.decision_class,
             channel=self.channel,
-            present=frozenset(there) if self.channel is Channel.MEETING else frozenset(),
-            presiding=self.terms.chair if self.terms.chair in there else None,
+            present=frozenset(present) if self.channel is Channel.MEETING else frozenset(),
+            presiding=self.terms.chair if self.terms.chair in present else None,
             ballots=tuple(ballots),
             signed=True,
             ratified=True,
-            opened_at=None if silence is None else _OPENED,
-            closes_at=None if silence is None else _OPENED + timedelta(days=silence.after_days),
+            opened_at=None if silence is None else _OPENED_AT,
+            closes_at=None if silence is None else _OPENED_AT + timedelta(days=silence.after_days),
         )
 
     @property
     def everybody_for(self) -> State:
-        """Everybody there, and every vote for."""
+        """The state in which everyone attends and every voter is in favour."""
         return self.all_in({seat: Stance.FOR for seats in self.groups for seat in seats})
 
     def all_in(self, stances: Mapping[str, Stance]) -> State:
-        """The state in which these seats do so, and the others are away. A seat without a vote is there or away."""
+        """Build a state from each seat's stance. Unlisted seats are away, and a seat without a vote can only attend."""
         state = []
         for seats in self.groups:
             votes = seats[0] in self.terms.voters
@@ -100,7 +104,7 @@ class Trial:
         return tuple(state)
 
     def moved(self, state: State, group: int, to: Stance, away: Stance = Stance.AWAY) -> State | None:
-        """The state when one member of a group goes from `away` to `to`; None where there is no such member."""
+        """Return the state after one member of a group changes from `away` to `to`; None if no member can."""
         counts = list(state[group])
         if away is Stance.AWAY:
             if sum(counts) >= len(self.groups[group]):
@@ -114,7 +118,7 @@ class Trial:
 
     @property
     def movers(self) -> tuple[int, ...]:
-        """The groups one of whose members is tried at each step: all, or of many a few, the presiding among them."""
+        """The groups in which a change of stance is tried: all, or a sample that includes those who may preside."""
         every = range(len(self.groups))
         if len(every) <= _MAX_MOVERS:
             return tuple(every)
@@ -124,24 +128,26 @@ class Trial:
         return tuple(sorted({*presiding, *spread}))
 
     def voting(self, group: int) -> bool:
-        """Whether the seats of a group vote."""
+        """Return whether a group's seats have a vote."""
         return self.groups[group][0] in self.terms.voters
 
     def states(self) -> tuple[State, ...]:
-        """Every way of voting where that is few enough, else the corners; the fewest people first."""
-        choices = (2 if self.voting(i) else 1 for i in range(len(self.groups)))
-        ways = prod(comb(len(seats) + free, free) for seats, free in zip(self.groups, choices, strict=True))
-        found = self._every() if ways <= MAX_TRIALS else self._corners()
-        return tuple(sorted(set(found), key=lambda state: (sum(map(sum, state)), state)))
+        """Return every voting pattern, or only those near thresholds if there are too many, smallest first."""
+        free_choices = (2 if self.voting(i) else 1 for i in range(len(self.groups)))
+        total = prod(comb(len(seats) + free, free) for seats, free in zip(self.groups, free_choices, strict=True))
+        states = self._list_all_states() if total <= MAX_TRIALS else self._list_corner_states()
+        return tuple(sorted(set(states), key=lambda state: (sum(map(sum, state)), state)))
 
-    def _every(self) -> Iterator[State]:
-        yield from product(*(tuple(_splits(len(seats), votes=self.voting(i))) for i, seats in enumerate(self.groups)))
+    def _list_all_states(self) -> Iterator[State]:
+        yield from product(
+            *(tuple(_list_splits(len(seats), votes=self.voting(i))) for i, seats in enumerate(self.groups))
+        )
 
-    def _corners(self) -> Iterator[State]:
-        """So many for and so many against, by the numbers on which the terms turn, in several orders of the seats."""
+    def _list_corner_states(self) -> Iterator[State]:
+        """Yield patterns whose totals for and against are near a threshold, filling the seats in several orders."""
         seats = [seat for group in self.groups for seat in group]
-        best = self.outcome(self.everybody_for)
-        numbers = _turning_points(len(seats), best)
+        unanimous = self.outcome(self.everybody_for)
+        numbers = _list_turning_points(len(seats), unanimous)
         voting = [self.voting(group) for group in range(len(self.groups))]
         group_of = {seat: index for index, group in enumerate(self.groups) for seat in group}
         splits = [
@@ -151,7 +157,7 @@ class Trial:
             if 0 <= against <= len(seats) - votes_for
         ]
         lengths = {length for split in splits for length in split}
-        for order in _orders(seats, self.terms):
+        for order in _list_seat_orders(seats, self.terms):
             runs = [(group, len(list(run))) for group, run in groupby(order, group_of.__getitem__)]
             first = {length: _count_first(runs, length, len(self.groups)) for length in lengths}
             for votes_for, attending in splits:
@@ -176,67 +182,67 @@ def _make_ballot(seat: str, choice: Choice) -> Ballot:
     return Ballot(seat=seat, choice=choice)
 
 
-_OPENED = datetime(2001, 1, 1, tzinfo=UTC)
-"""When a matter was opened on which silence is assent; any day would do."""
+_OPENED_AT = datetime(2001, 1, 1, tzinfo=UTC)
+"""An arbitrary opening time, needed for decisions in which silence counts as assent."""
 _MAX_MOVERS = 12
 _CHOICES = (Choice.FOR, Choice.AGAINST, Choice.ABSTAIN)
 
 
 def trials(terms: Terms) -> Iterator[Trial]:
-    """A trial for each class in each channel in which members vote."""
+    """Yield a trial for each class of decision in each channel in which members vote on it."""
     groups = alike(terms)
     for name in terms.classes:
-        for channel, said in terms.channels.items():
-            if said.allowed and not said.alone and terms.classes[name].taken_in(channel):
+        for channel, settings in terms.channels.items():
+            if settings.allowed and not settings.alone and terms.classes[name].taken_in(channel):
                 yield Trial(terms, name, channel, groups, {})
 
 
-_NO_VOTE = frozenset({"meetings", "duties"})
-"""Parts of the terms that bear on no vote, whomever they name."""
+_FIELDS_UNRELATED_TO_VOTES = frozenset({"meetings", "duties"})
 
 
 def alike(terms: Terms) -> tuple[tuple[str, ...], ...]:
-    """The seats in groups, such that the terms make no difference between the seats of a group."""
+    """Group the seats that the terms treat identically."""
     mentions: dict[str, set[str]] = {seat.id: set() for seat in terms.seats}
-    for step, part in _inside(terms):
-        if step not in _NO_VOTE:
-            _mentions(part, step, mentions)
+    for key, part in _list_children(terms):
+        if key not in _FIELDS_UNRELATED_TO_VOTES:
+            _collect_mentions(part, key, mentions)
     groups: dict[tuple[object, ...], list[str]] = {}
     for seat in terms.seats:
-        groups.setdefault((_own(seat), frozenset(mentions[seat.id])), []).append(seat.id)
+        groups.setdefault((_describe_seat(seat), frozenset(mentions[seat.id])), []).append(seat.id)
     return tuple(tuple(group) for group in groups.values())
 
 
-def _own(seat: Seat) -> tuple[str, ...]:
-    return tuple(repr(getattr(seat, one.name)) for one in fields(seat) if one.name not in {"id", "title"})
+def _describe_seat(seat: Seat) -> tuple[str, ...]:
+    """Return a seat's attributes, apart from its ID and title."""
+    return tuple(repr(getattr(seat, field.name)) for field in fields(seat) if field.name not in {"id", "title"})
 
 
-def _mentions(part: object, path: str, found: dict[str, set[str]]) -> None:
-    """Note where in the terms each seat is named."""
+def _collect_mentions(part: object, path: str, mentions: dict[str, set[str]]) -> None:
+    """Add to `mentions` the path of each place in this part of the terms that names a seat."""
     if isinstance(part, str):
-        if part in found:
-            found[part].add(path)
+        if part in mentions:
+            mentions[part].add(path)
         return
-    for step, one in _inside(part):
-        if step in found:
-            found[step].add(f"{path}={one!r}")
+    for key, child in _list_children(part):
+        if key in mentions:
+            mentions[key].add(f"{path}={child!r}")
         # Look inside even then: the key may be a class or a field that only shares its name with a seat.
-        _mentions(one, f"{path}.{step}", found)
+        _collect_mentions(child, f"{path}.{key}", mentions)
 
 
-def _inside(part: object) -> Iterator[tuple[str, object]]:
-    """What a part of the terms consists of, by name; what stands in a list of names has none."""
+def _list_children(part: object) -> Iterator[tuple[str, object]]:
+    """Yield the children of a part of the terms, by key. Names in a list share an empty key, as order is irrelevant."""
     if isinstance(part, Mapping):
-        yield from ((str(key), one) for key, one in part.items())
+        yield from ((str(key), child) for key, child in part.items())
     elif isinstance(part, tuple | frozenset):
-        yield from (("" if isinstance(one, str) else str(index), one) for index, one in enumerate(part))
+        yield from (("" if isinstance(child, str) else str(index), child) for index, child in enumerate(part))
     else:
-        names = [one.name for one in fields(part)] if is_dataclass(part) else list(getattr(part, "__dict__", ()))
-        yield from ((name, getattr(part, name)) for name in names if name not in _APART)
+        names = [child.name for child in fields(part)] if is_dataclass(part) else list(getattr(part, "__dict__", ()))
+        yield from ((name, getattr(part, name)) for name in names if name not in _SKIPPED_FIELDS)
 
 
-def _splits(size: int, *, votes: bool) -> Iterator[Counts]:
-    """For, against and away of seats that vote; there or away of seats that do not."""
+def _list_splits(size: int, *, votes: bool) -> Iterator[Counts]:
+    """Yield every way a group can divide: for, against or away if it votes, and otherwise present or away."""
     if not votes:
         yield from ((0, 0, there) for there in range(size + 1))
         return
@@ -244,20 +250,22 @@ def _splits(size: int, *, votes: bool) -> Iterator[Counts]:
         yield from ((votes_for, against, 0) for against in range(size - votes_for + 1))
 
 
-def _turning_points(size: int, best: Outcome) -> Sequence[int]:
-    marks = {0, 1, 2, size // 3, size // 2, size - 1, size, best.quorum or 0, best.needed or 0}
+def _list_turning_points(size: int, unanimous: Outcome) -> Sequence[int]:
+    """Return the head counts at or next to a likely threshold. `unanimous` is the outcome when everyone is for."""
+    thresholds = {0, 1, 2, size // 3, size // 2, size - 1, size, unanimous.quorum or 0, unanimous.needed or 0}
     if size <= LARGE:
-        marks.update(range(size + 1))
-    around = {mark + step for mark in marks for step in (-1, 0, 1)}
-    return sorted(one for one in around if 0 <= one <= size)
+        thresholds.update(range(size + 1))
+    around = {threshold + step for threshold in thresholds for step in (-1, 0, 1)}
+    return sorted(number for number in around if 0 <= number <= size)
 
 
-def _orders(seats: list[str], terms: Terms) -> Iterator[list[str]]:
+def _list_seat_orders(seats: list[str], terms: Terms) -> Iterator[list[str]]:
+    """Yield orders in which to fill the seats, with those who may preside first or last."""
     may_preside = set(terms.may_preside)
-    held = [seat for seat in seats if seat in may_preside]
+    presiding = [seat for seat in seats if seat in may_preside]
     rest = [seat for seat in seats if seat not in may_preside]
-    yield held + rest
-    yield rest + held
+    yield presiding + rest
+    yield rest + presiding
     if len(seats) <= LARGE:
-        yield rest[::-1] + held
-        yield rest[::2] + rest[1::2] + held
+        yield rest[::-1] + presiding
+        yield rest[::2] + rest[1::2] + presiding
