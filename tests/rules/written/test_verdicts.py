@@ -65,9 +65,10 @@ SEATS = [
     {"id": "member", "number": 2, "organisations": ["south"], "weights": {"shares": 2}},
     {"id": "observer", "votes": False},
 ]
-JOINT_POST = [*SEATS[:3], {"id": "joint", "organisations": ["north", "south"]}]
+JOINT_POST = [SEATS[0], {"id": "joint", "organisations": ["north", "south"]}, *SEATS[1:3]]
 OF_STAFF = {**MAJORITY, "who": {"classes": ["staff"]}, "of_who": {"classes": ["staff"]}}
 OF_PRESENT = {"count": "for", "more_than": "1/2", "of": "present"}
+REFERRED = {"casting_vote": False, "otherwise": "referred"}
 REMOTE = {"remote": {"allowed": True, "opened_by": ["member"]}}
 FALLBACK = {
     "to_meet": {"clause": "1", "rule": {"count": "present", "at_least": 5}},
@@ -84,13 +85,14 @@ SMALL = {
     "chair votes on a tie only": make_terms(SEATS, tie={"casting_vote": True, "only_vote": True}),
     "tie is lost": make_terms(SEATS, tie={"casting_vote": False}),
     "tie is carried": make_terms(SEATS, make_class(OF_PRESENT), tie={"casting_vote": False, "otherwise": "carried"}),
-    "tie is referred": make_terms(SEATS, tie={"casting_vote": False, "otherwise": "referred"}),
+    "tie is referred": make_terms(SEATS, tie=REFERRED),
     "two majorities": make_terms(SEATS, make_class({"all": [MAJORITY, OF_STAFF]})),
-    "few against": make_terms(SEATS, make_class({"count": "against", "at_most": 1})),
+    "two majorities, tie is referred": make_terms(SEATS, make_class({"all": [MAJORITY, OF_STAFF]}), tie=REFERRED),
+    "few against": make_terms(SEATS, make_class({"count": "against", "at_most": 1}), tie={"casting_vote": False}),
     "weights": make_terms(SEATS, ballots={"by": "shares"}),
     "own electorate": make_terms(SEATS, make_class(voters={"classes": ["staff"]})),
     "between meetings": make_terms(SEATS, channels=REMOTE),
-    "fallback": make_terms(SEATS) | {"quorum": FALLBACK},
+    "fallback": make_terms(SEATS, tie=REFERRED) | {"quorum": FALLBACK},
     "settled in the plan": make_terms(
         SEATS,
         make_class(ratification_only=True),
@@ -151,7 +153,7 @@ def test_other_bodies_get_the_engines_verdicts(path):
 
 def test_a_class_named_like_a_seat_still_tells_seats_apart():
     rule = {"count": "for", "who": {"seats": ["clerk"]}, "at_least": 1}
-    seats = [{"id": name} for name in ("chair", "officer", "member", "clerk")]
+    seats = [{"id": name} for name in ("chair", "officer", "reader", "clerk")]
     assert ("clerk",) in alike(read_terms(make_terms(seats, make_class(rule, name="officer"))))
 
 
