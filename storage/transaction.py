@@ -9,17 +9,20 @@ from typing import Any
 from storage.proof.erasing import ErasureQueries
 from storage.queries import inbox, outbox
 from storage.queries.bodies import BodyQueries
+from storage.queries.budgets import BudgetQueries
 from storage.queries.channels import ChannelQueries
 from storage.queries.digests import DigestQueries
-from storage.queries.duties import DutyQueries, PetitionQueries
+from storage.queries.duties import DutyQueries
 from storage.queries.feeds import FeedQueries
 from storage.queries.interests import InterestQueries
+from storage.queries.petitions import PetitionQueries
 from storage.queries.stating import StatementQueries
 
 
 class Transaction(
     FeedQueries,
     StatementQueries,
+    BudgetQueries,
     PetitionQueries,
     BodyQueries,
     InterestQueries,

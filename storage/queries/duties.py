@@ -1,4 +1,4 @@
-"""Duties said done, what a body keeps coming back to, how its meetings stand, and what members ask for together."""
+"""Duties said done, what a body keeps coming back to, and how its meetings stand."""
 
 from __future__ import annotations
 
@@ -11,14 +11,12 @@ from storage.database.connection import Prepared
 from storage.facts.duties import DutyDone
 from storage.facts.matters import Marked, SubGroup
 from storage.facts.meetings import ActionPoint, Sitting
-from storage.facts.petitions import Backing, Petition
 from storage.queries.meetings import ACTIONS, SITTINGS
 from storage.queries.outcomes import MEETINGS
 from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 from storage.tables.duties import DutiesDone
 from storage.tables.matters import Marks, SubGroups
-from storage.tables.petitions import Backings, Petitions
 
 DONE = RowMapper(DutyDone, DutiesDone)
 _d, _s = DONE.table.c, SITTINGS.table.c
@@ -46,15 +44,6 @@ _earlier = select(MEETINGS.table.c.id).where(
     MEETINGS.table.c.team == _s.team, MEETINGS.table.c.id == _s.meeting, MEETINGS.table.c.earlier.is_not(None)
 )
 _SITTINGS = Prepared(SITTINGS.select().where(_s.body == bindparam("body"), ~_earlier.exists()))
-
-PETITIONS, BACKINGS = RowMapper(Petition, Petitions), RowMapper(Backing, Backings)
-_pt, _bk = PETITIONS.table.c, BACKINGS.table.c
-_ASKED = Prepared(
-    PETITIONS.select()
-    .where(_pt.body == bindparam("body"), text("answered_at IS NULL"))
-    .order_by(_pt.asked_at, _pt.id)
-)  # fmt: skip
-_BACKINGS = Prepared(BACKINGS.select().where(_bk.petition == bindparam("petition")).order_by(_bk.at, _bk.id))
 
 
 class DutyQueries(TransactionScope):
@@ -111,28 +100,3 @@ class DutyQueries(TransactionScope):
 
     def update_sub_group(self, group: str, **changes: Any) -> None:
         GROUPS.update(self._link, self.team, group, changes)
-
-
-class PetitionQueries(TransactionScope):
-    """The part of a transaction that knows what members ask for together."""
-
-    def add_petition(self, petition: Petition) -> None:
-        self._add(PETITIONS, petition)
-
-    def petition(self, petition: str) -> Petition | None:
-        return self._find(PETITIONS, petition)
-
-    def petitions_open(self, body: str) -> tuple[Petition, ...]:
-        """What was asked for in a body and not answered, the earliest first."""
-        return self._all(PETITIONS, _ASKED, body=body)
-
-    def update_petition(self, petition: str, **changes: Any) -> None:
-        PETITIONS.update(self._link, self.team, petition, changes)
-
-    def add_backing(self, backing: Backing) -> None:
-        """One for each seat."""
-        self._add(BACKINGS, backing)
-
-    def backings(self, petition: str) -> tuple[Backing, ...]:
-        """Who asks for it, in the order in which they did."""
-        return self._all(BACKINGS, _BACKINGS, petition=petition)

@@ -1,29 +1,24 @@
-"""What is said on a decision besides ballots, the chair's steps on it, votes taken down, and budgets."""
+"""What is said on a decision besides ballots, the chair's steps on it, and votes taken down."""
 
 from __future__ import annotations
 
 from datetime import datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import bindparam, select, text, union_all, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.guidance import Guidance
-from storage.facts.money import Budget, Funding
 from storage.facts.proposals import Proposal
 from storage.facts.stating import MoneyWord, RecordedVote, Statement, Step
 from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
-if TYPE_CHECKING:
-    from storage.facts.decisions import Decision
-
 STATEMENTS = RowMapper(Statement, t.Statements)
 STEPS = RowMapper(Step, t.Steps, by="decision")
 RECORDED = RowMapper(RecordedVote, t.RecordedVotes, by="ballot")
 MONEY = RowMapper(MoneyWord, t.MoneyWords)
-BUDGETS, FUNDINGS = RowMapper(Budget, t.Budgets), RowMapper(Funding, t.Fundings, by="decision")
 PROPOSALS, GUIDANCE = RowMapper(Proposal, t.Proposals), RowMapper(Guidance, t.Guidances)
 _m = MONEY.table.c
 _s, _p, _r = STATEMENTS.table.c, STEPS.table.c, RECORDED.table.c
@@ -73,12 +68,6 @@ _CARD_AT = Prepared(
     )
 )
 
-_b = BUDGETS.table.c
-_OF_BODY = Prepared(BUDGETS.select().where(_b.body == bindparam("body")).order_by(_b.number))
-_USING = Prepared(
-    FUNDINGS.select().where(FUNDINGS.table.c.budget == bindparam("budget")).order_by(FUNDINGS.table.c.decision)
-)
-
 _GUIDANCE = Prepared(
     GUIDANCE.select().where(GUIDANCE.table.c.body == bindparam("body")).order_by(GUIDANCE.table.c.number)
 )
@@ -90,7 +79,7 @@ _PROPOSED = Prepared(
 
 
 class StatementQueries(TransactionScope):
-    """The part of a transaction that knows statements, steps, recorded votes and budgets."""
+    """The part of a transaction that knows statements, steps and recorded votes."""
 
     def add_statement(self, statement: Statement) -> None:
         """One of a kind stands for a seat (a position: for an organisation): end the one before first."""
@@ -143,27 +132,6 @@ class StatementQueries(TransactionScope):
     def withdraw_objection(self, decision: str, ballot: str, at: datetime) -> None:
         """Keep that the member takes the objection back, once and for good."""
         self._link.change(_WITHDRAW, by_team=self.team, by_decision=decision, by_ballot=ballot, withdrawn_at=at)
-
-    def add_budget(self, budget: Budget) -> None:
-        self._add(BUDGETS, budget)
-
-    def budgets(self, body: str) -> tuple[Budget, ...]:
-        """A body's budgets and what was added to them, in the order in which they were entered."""
-        return self._all(BUDGETS, _OF_BODY, body=body)
-
-    def budget(self, budget: str) -> Budget | None:
-        return self._find(BUDGETS, budget)
-
-    def add_funding(self, funding: Funding) -> None:
-        self._add(FUNDINGS, funding)
-
-    def funding(self, decision: Decision) -> Funding | None:
-        """What a decision says of its money; of one without a sum nothing is asked."""
-        return self._find(FUNDINGS, decision.id) if decision.amount_pence else None
-
-    def fundings(self, budget: str) -> tuple[Funding, ...]:
-        """Every decision that names this budget."""
-        return self._all(FUNDINGS, _USING, budget=budget)
 
     def add_proposal(self, proposal: Proposal) -> None:
         self._add(PROPOSALS, proposal)

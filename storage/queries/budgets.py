@@ -1,0 +1,48 @@
+"""Queries for a body's budgets and for the decisions that are paid from them."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import bindparam
+
+from storage import tables as t
+from storage.database.connection import Prepared
+from storage.facts.money import Budget, Funding
+from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import TransactionScope
+
+if TYPE_CHECKING:
+    from storage.facts.decisions import Decision
+
+BUDGETS, FUNDINGS = RowMapper(Budget, t.Budgets), RowMapper(Funding, t.Fundings, by="decision")
+_b = BUDGETS.table.c
+_OF_BODY = Prepared(BUDGETS.select().where(_b.body == bindparam("body")).order_by(_b.number))
+_USING = Prepared(
+    FUNDINGS.select().where(FUNDINGS.table.c.budget == bindparam("budget")).order_by(FUNDINGS.table.c.decision)
+)
+
+
+class BudgetQueries(TransactionScope):
+    """Transaction methods for budgets and the funding of decisions."""
+
+    def add_budget(self, budget: Budget) -> None:
+        self._add(BUDGETS, budget)
+
+    def budgets(self, body: str) -> tuple[Budget, ...]:
+        """Return a body's budgets and their later adjustments, in the order they were entered."""
+        return self._all(BUDGETS, _OF_BODY, body=body)
+
+    def budget(self, budget: str) -> Budget | None:
+        return self._find(BUDGETS, budget)
+
+    def add_funding(self, funding: Funding) -> None:
+        self._add(FUNDINGS, funding)
+
+    def funding(self, decision: Decision) -> Funding | None:
+        """Return how a decision is funded. A decision without an amount needs no query."""
+        return self._find(FUNDINGS, decision.id) if decision.amount_pence else None
+
+    def fundings(self, budget: str) -> tuple[Funding, ...]:
+        """Return the funding of every decision that names this budget."""
+        return self._all(FUNDINGS, _USING, budget=budget)

@@ -1,0 +1,47 @@
+"""Queries for petitions: requests that take effect once enough members back them."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from sqlalchemy import bindparam, text
+
+from storage.database.connection import Prepared
+from storage.facts.petitions import Backing, Petition
+from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import TransactionScope
+from storage.tables.petitions import Backings, Petitions
+
+PETITIONS, BACKINGS = RowMapper(Petition, Petitions), RowMapper(Backing, Backings)
+_pt, _bk = PETITIONS.table.c, BACKINGS.table.c
+_ASKED = Prepared(
+    PETITIONS.select()
+    .where(_pt.body == bindparam("body"), text("answered_at IS NULL"))
+    .order_by(_pt.asked_at, _pt.id)
+)  # fmt: skip
+_BACKINGS = Prepared(BACKINGS.select().where(_bk.petition == bindparam("petition")).order_by(_bk.at, _bk.id))
+
+
+class PetitionQueries(TransactionScope):
+    """Transaction methods for petitions and their backers."""
+
+    def add_petition(self, petition: Petition) -> None:
+        self._add(PETITIONS, petition)
+
+    def petition(self, petition: str) -> Petition | None:
+        return self._find(PETITIONS, petition)
+
+    def petitions_open(self, body: str) -> tuple[Petition, ...]:
+        """Return a body's unanswered petitions, oldest first."""
+        return self._all(PETITIONS, _ASKED, body=body)
+
+    def update_petition(self, petition: str, **changes: Any) -> None:
+        PETITIONS.update(self._link, self.team, petition, changes)
+
+    def add_backing(self, backing: Backing) -> None:
+        """Record that a seat backs a petition. Each seat can do so once."""
+        self._add(BACKINGS, backing)
+
+    def backings(self, petition: str) -> tuple[Backing, ...]:
+        """Return a petition's backers, in the order they joined."""
+        return self._all(BACKINGS, _BACKINGS, petition=petition)
