@@ -28,7 +28,7 @@ from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.meetings.ratification import PromptRatification, prompt_ratification
 from bot.services.other_bodies.referring import settle_and_refer
 from bot.services.other_bodies.vetoes import EndVeto, end_veto
-from bot.services.reminders.next_check import Look, LookAt, Looked, look, look_again, looked
+from bot.services.reminders.next_check import Look, LookAt, Looked, find_due_work, record_check, retry_check
 from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
@@ -116,17 +116,17 @@ async def _look_at(store: Store, team: str, ident: str) -> None:
     """Find out what there is to do, do it, and note when to look again. After a failure all of it is tried again."""
     asked = LookAt(act=_act(team), body=ident)
     try:
-        found = await store.read(look, asked)
+        found = await store.read(find_due_work, asked)
     except Exception:  # logged under a number; it is tried again
         log.exception("sweep", incident=secrets.token_hex(4), step="look")
-        await _step(store, look_again, asked)
+        await _step(store, retry_check, asked)
         return
     if found is None:
         return
     if await _do(store, asked.act, found):
-        await _step(store, looked, Looked(act=asked.act, look=found))
+        await _step(store, record_check, Looked(act=asked.act, look=found))
     else:
-        await _step(store, look_again, asked)
+        await _step(store, retry_check, asked)
 
 
 async def _do(store: Store, act: Act, found: Look) -> bool:

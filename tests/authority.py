@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.services.common.permissions import TABLE
+from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Authority, Role, State, When
-from bot.services.common.visibility import SIGHT
+from bot.services.common.visibility import VISIBILITY
 from bot.services.reminders.notification_policy import TABLE as TOLD
 
 DOCS = Path(__file__).parents[1] / "docs"
@@ -27,7 +27,7 @@ HEARD = ("what happened", "who is told", "when", "for who wants less")
 
 def table() -> str:
     """One row an act: who may, in which states, what anybody else is told, and what it is to those of other bodies."""
-    return _rows(HEADINGS, [_row(act, row) for act, row in TABLE.items()])
+    return _rows(HEADINGS, [_row(act, row) for act, row in PERMISSIONS.items()])
 
 
 def _row(act: str, row: Authority) -> tuple[str, ...]:
@@ -44,7 +44,7 @@ def _row(act: str, row: Authority) -> tuple[str, ...]:
 
 def sight() -> str:
     """One row for each thing that there is to see."""
-    shown = [(one.value, ", ".join(role.value for role in Role if role in roles)) for one, roles in SIGHT.items()]
+    shown = [(one.value, ", ".join(role.value for role in Role if role in roles)) for one, roles in VISIBILITY.items()]
     return _rows(SEEN, shown)
 
 

@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 
 from bot.cases.form import DecisionCase
 from bot.rules.conduct.periods import voting_begins
-from bot.rules.conduct.votes import open_long_enough
-from bot.rules.decision.missed import Missed, lapses, without_lapsed
+from bot.rules.conduct.votes import check_voting_period
+from bot.rules.decision.missed import Missed, exclude_lapsed, find_lapses
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Proxy, Record
@@ -36,7 +36,9 @@ def _span(terms: Terms, record: Record) -> Finding | None:
     if opened is None or closed is None or record.channel is Channel.MEETING or said.alone or not said.allowed:
         return None
     kind = terms.decision_class(record.decision_class)
-    found = open_long_enough(terms, kind, record.channel, (opened, closed), bank_holidays(terms.holidays, opened.year))
+    found = check_voting_period(
+        terms, kind, record.channel, (opened, closed), bank_holidays(terms.holidays, opened.year)
+    )
     in_time = (
         found.code in {"open-too-short", "open-few-hours"}
         and may_close_early(terms, record, closed, pending=record.unruled).met
@@ -93,4 +95,4 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         ratified=case.ratified,
     )
     missed = {seat: Missed(**one.model_dump()) for seat, one in case.missed.items()}
-    return told if terms is None else without_lapsed(told, lapses(terms, missed))
+    return told if terms is None else exclude_lapsed(told, find_lapses(terms, missed))

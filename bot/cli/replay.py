@@ -12,7 +12,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import Record
 from bot.rules.terms.parts import Terms
-from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.rules_input import build_record, load_facts
 from bot.terms.reading import read_terms_document, terms_of
 from bot.terms.strict_yaml import Document, ReadingError
 from bot.text import Words, words
@@ -96,7 +96,7 @@ def history(tx: Transaction, query: PastQuery) -> History | None:
         Past(
             ref=decision.ref,
             title=decision.title,
-            record=record_of(load_facts(tx, decision), at_close=True),
+            record=build_record(load_facts(tx, decision), at_close=True),
             announced=decision.outcome,
         )
         for decision in reversed(shown)

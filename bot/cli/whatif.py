@@ -17,7 +17,7 @@ from bot.rules.facts.findings import Outcome
 from bot.rules.facts.problems import near
 from bot.rules.facts.record import Ballot, Capacity, Choice, Record
 from bot.rules.terms.parts import Terms
-from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.rules_input import build_record, load_facts
 from bot.terms.strict_yaml import ReadingError
 from bot.text import Words, words
 from bot.text.naming import title_of, titles_of
@@ -123,7 +123,7 @@ def stored(tx: Transaction, query: WhatIfQuery) -> Stored | None:
     facts = load_facts(tx, decision)
     terms = tx.terms_on(decision)
     secret = decision.state is not DecisionState.CLOSED or terms.ballots.shown == "never"
-    record = record_of(replace(facts, ballots=(), proxies=()) if secret else facts, at_close=True)
+    record = build_record(replace(facts, ballots=(), proxies=()) if secret else facts, at_close=True)
     return Stored(ref=decision.ref, terms=terms, record=record, secret=secret)
 
 

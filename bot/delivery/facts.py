@@ -13,7 +13,7 @@ from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.views.meeting_messages import AT_MEETINGS
-from bot.views.messages import BY_NAME, OF_DAYS, WITHOUT_OUTLOOK
+from bot.views.messages import KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -28,12 +28,12 @@ async def facts_of(store: Store, parcel: OutboxMessage) -> tuple[About | DigestB
     """What the message is about as it stands now, and the language of whoever reads it."""
     person = parcel.to if parcel.to[0] not in "CG" else ""
     act = Act(team=parcel.team, person=person, request="", via="delivery")
-    if parcel.kind in OF_DAYS:
+    if parcel.kind in RENDER_DAILY:
         told = await store.read(digest, digest_query(act, parcel.data))
         return told, await store.read(language_of, LanguageQuery(act=act))
     about: About | None = None
     if parcel.decision:
-        reckon, by_name = parcel.kind not in WITHOUT_OUTLOOK, parcel.kind in BY_NAME
+        reckon, by_name = parcel.kind not in KINDS_WITHOUT_FORECAST, parcel.kind in KINDS_NEEDING_NAMES
         query = BriefQuery(
             act=act, decision=parcel.decision, reader=person or None, outlook=reckon, names=by_name, owed=True
         )
@@ -42,7 +42,7 @@ async def facts_of(store: Store, parcel: OutboxMessage) -> tuple[About | DigestB
         held = str(parcel.data["meeting"])
         of = MeetingQuery(act=act, meeting=held, reader=person or None, owed=True)
         about = await store.read(meeting_brief, of)
-    elif parcel.kind in BY_NAME:
+    elif parcel.kind in KINDS_NEEDING_NAMES:
         about = await store.read(seated, SeatedQuery(act=act, body=parcel.body))
     if person:
         return about, await store.read(language_of, LanguageQuery(act=act))

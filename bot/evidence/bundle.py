@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from bot.evidence.one_file import verifier
-from bot.services.record.rules_input import load_facts, record_of, written
+from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from storage.facts import Act, DecisionState
 from storage.proof import phrases
 
@@ -126,7 +126,10 @@ def _electorates(tx: Transaction, decisions: Iterable[str], people: set[str]) ->
 def _records(tx: Transaction, older: Iterable[Decision]) -> Iterator[dict[str, object]]:
     """What the rules were told of decisions that closed before the log stood for that."""
     for one in older:
-        yield {"decision": one.id, "record": json.loads(written(record_of(load_facts(tx, one), at_close=True)))}
+        yield {
+            "decision": one.id,
+            "record": json.loads(serialize_record(build_record(load_facts(tx, one), at_close=True))),
+        }
 
 
 def _lines(file: ZipFile, name: str, each: Iterable[Mapping[str, object]]) -> None:

@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from babel.core import Locale, UnknownLocaleError
 
-from bot.rules.decision.who_counts import NOBODY, who_counts
+from bot.rules.decision.who_counts import DEFAULT_WHO_COUNTS, describe_who_counts
 from bot.rules.facts.findings import Finding, Outcome, Refusal, Waiting
 from bot.rules.facts.sets import SUM
 from bot.rules.terms.parts import Terms
@@ -59,7 +59,7 @@ class Words(Tongue):
         facts = facts_in_words(finding.facts, terms, self)
         facts["met"] = "unknown" if finding.met is None else "yes" if finding.met else "no"
         facts["may_change"] = "yes" if terms is None or terms.ballots.may_change else "no"
-        facts |= NOBODY if terms is None else who_counts(terms)
+        facts |= DEFAULT_WHO_COUNTS if terms is None else describe_who_counts(terms)
         if finding.code in {"floor", "ceiling"}:
             facts["of"] = of = str(finding.facts["of"])
             facts["sets"] = self.sets(of)

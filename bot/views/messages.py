@@ -59,14 +59,14 @@ def _naming(draw: Render) -> Render:
     return render_about
 
 
-WITHOUT_OUTLOOK = frozenset(
+KINDS_WITHOUT_FORECAST = frozenset(
     {
         *("receipt", "proxy-receipt", "refusal", "private-answer", "welcome", "interest-suggestion"),
         *("consensus-receipt", "statement-receipt", "recorded-receipt", "nudge"),
     }
 )
 """Kinds that say nothing of how a decision stands: many at once, after every vote."""
-BY_NAME = frozenset({"refusal"})
+KINDS_NEEDING_NAMES = frozenset({"refusal"})
 """Those of them that call people by name all the same."""
 RENDER: Mapping[str, Render] = {
     "card": _about(lambda brief, _data, words: urgent.announced(brief, words)),
@@ -164,10 +164,10 @@ RENDER: Mapping[str, Render] = {
 }
 
 
-OF_DAYS: Mapping[str, Render] = {"digest": lambda brief, _data, words: digest(brief, words)}
+RENDER_DAILY: Mapping[str, Render] = {"digest": lambda brief, _data, words: digest(brief, words)}
 """Messages about all that somebody owes on a day, looked up when they are sent."""
 
-SPENT = dict.fromkeys(("reminder", "nudge", "card-direct", "proxy-reminder"), _about(questions.spent))
+RENDER_EXPIRED = dict.fromkeys(("reminder", "nudge", "card-direct", "proxy-reminder"), _about(questions.spent))
 """What stands in the place of a message that was sent, once nothing more is asked of its reader."""
 
 
@@ -183,10 +183,10 @@ def render(
 
     `again`: it stands before its reader already, so that what asked for something must say that it does no more.
     """
-    draw = AT_MEETINGS.get(kind) or OF_DAYS.get(kind) or RENDER[kind]
+    draw = AT_MEETINGS.get(kind) or RENDER_DAILY.get(kind) or RENDER[kind]
     told = [draw(read_in(brief, words), data, words) for words in tongues]
-    if again and kind in SPENT and None in told:
-        told = [SPENT[kind](read_in(brief, words), data, words) for words in tongues]
+    if again and kind in RENDER_EXPIRED and None in told:
+        told = [RENDER_EXPIRED[kind](read_in(brief, words), data, words) for words in tongues]
     first, second = told[0], told[-1]
     if first is None or second is None or len(tongues) == 1:
         return first

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.rules.decision.franchise import roll, sets_of
+from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.facts.sets import HEADS, VOTES
 from bot.rules.terms.reading import read_terms
@@ -25,7 +25,7 @@ def sizes(channel):
         present=frozenset({*SEATS[:5], SEATS[7], "clerk"}) if channel is Channel.MEETING else frozenset(),
         ballots=tuple(Ballot(seat=seat, choice=choice) for seat, choice in zip(SEATS, CHOICES, strict=False)),
     )
-    sets = sets_of(terms, roll(terms, record))
+    sets = build_sets(terms, build_roll(terms, record))
     return {name: len(sets[name]) for name in (*HEADS, *VOTES)}
 
 

@@ -13,7 +13,7 @@ import pytest
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
-from bot.rules.facts.record import EDITION, FIRST, SECOND, Ballot, Channel, Choice, Record
+from bot.rules.facts.record import EDITION, FIRST_EDITION, SECOND_EDITION, Ballot, Channel, Choice, Record
 from bot.rules.terms.reading import canonical, read_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.docs.pages import ROOT
@@ -81,7 +81,7 @@ def compare(data, fill, seed, times):
     terms, draw = read_terms(data, fill), random.Random(seed)
     own, results = Terms(json.loads(canonical(terms))), Counter()
     for number in range(times):
-        one = replace(record(draw, terms), edition=draw.choice([FIRST, SECOND, EDITION]))
+        one = replace(record(draw, terms), edition=draw.choice([FIRST_EDITION, SECOND_EDITION, EDITION]))
         if number % 4 == 0:
             one = in_doubt(draw, one)
         theirs, ours = decide(terms, one), decided(own, written(one))
@@ -159,6 +159,6 @@ def test_a_tie_gives_a_majority_and_nothing_more_and_what_it_once_carried_stays(
     terms = read_terms(data)
     choices = zip(terms.seats, (Choice.FOR, Choice.AGAINST) * each_way, strict=False)
     ballots = tuple(Ballot(seat=seat.id, choice=one) for seat, one in choices)
-    for edition, result in ((FIRST, "carried"), (SECOND, "carried"), (EDITION, today)):
+    for edition, result in ((FIRST_EDITION, "carried"), (SECOND_EDITION, "carried"), (EDITION, today)):
         one = Record(decision_class=next(iter(terms.classes)), ballots=ballots, casting=Choice.FOR, edition=edition)
         assert decide(terms, one).result == decided(Terms(json.loads(canonical(terms))), written(one)).result == result

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 
 from bot.cases.outcomes import local, record_of
-from bot.rules.decision.missed import Missed, lapses
+from bot.rules.decision.missed import Missed, find_lapses
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
 from bot.services.people.room import Room
 from bot.services.record.facts import DecisionFacts
@@ -147,7 +147,7 @@ def on_record(terms, case):
         room=None if remote else _room(case, people, who, votes, acting),
         put_there=frozenset({presiding}) if case.stands_in else frozenset(),
         alone=about.by,
-        lapses=lapses(terms, {seat: Missed(**one.model_dump()) for seat, one in case.missed.items()}),
+        lapses=find_lapses(terms, {seat: Missed(**one.model_dump()) for seat, one in case.missed.items()}),
         wants_reasons=bool(case.without_reason),
     )
 

@@ -11,7 +11,7 @@ from fluent.syntax.visitor import Visitor
 from bot.cases.answers import record_of
 from bot.cases.form import DecisionCase
 from bot.cases.reading import read_case_file
-from bot.rules.decision.who_counts import NOBODY
+from bot.rules.decision.who_counts import DEFAULT_WHO_COUNTS
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import CODES as RULES
 from bot.rules.forecast.standing import outlook
@@ -21,7 +21,7 @@ from bot.text.catalogue import catalogue
 from tests.text.written import parsed
 
 CASES = sorted((Path(__file__).parent.parent / "rules" / "cases").glob("*.yaml"))
-DERIVED = {"sets", "alternate", "chair", "may_change", "met", "sum", *NOBODY}
+DERIVED = {"sets", "alternate", "chair", "may_change", "met", "sum", *DEFAULT_WHO_COUNTS}
 ENDINGS = ("-together", "-sum", "-seated", "-yours", "-presided")
 NAMES = [name for name, _ in catalogue("en").beginning("finding-")]
 AT_A_FIELD = re.compile(

@@ -8,14 +8,14 @@ from pathlib import Path
 
 from bot.services.reminders.notification_policy import TABLE
 from bot.services.reminders.reasons import KINDS
-from bot.views.messages import AT_MEETINGS, OF_DAYS, RENDER
+from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from tests.authority import MESSAGES, written
 from tests.views import every
 from tests.views.bodies import test_bodies
 from tests.views.meetings import test_around_meetings, test_meetings
 
 ROOT = Path(__file__).parents[2]
-DRAWN = {*RENDER, *AT_MEETINGS, *OF_DAYS}
+DRAWN = {*RENDER, *AT_MEETINGS, *RENDER_DAILY}
 
 
 def _owed():
@@ -83,5 +83,5 @@ def test_every_message_is_drawn_with_whatever_people_write():
     """But the digest, for which a brief of its own is needed: see `test_digest.py`."""
     places = (every, test_bodies, test_meetings, test_around_meetings)
     drawn = {name.partition(" (")[0] for place in places for name, _ in place.messages("Clinic")}
-    missing = [f"add {kind} to data() in tests/views/every.py" for kind in sorted(DRAWN - drawn - OF_DAYS.keys())]
+    missing = [f"add {kind} to data() in tests/views/every.py" for kind in sorted(DRAWN - drawn - RENDER_DAILY.keys())]
     assert not missing, "\n".join(["no test draws it", *missing])

@@ -16,7 +16,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.lint.remarks import Remark
 from bot.services.bodies.channels import reachable
 from bot.services.common.fields import FieldErrors
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.read_models.drafts import DraftBrief, DraftQuery, draft_brief, remarks_on
 from bot.services.setup.listed import ListQuery, listed
 from bot.terms.reading import SHIPPED, load_terms
@@ -50,7 +50,7 @@ async def view_of(desk: HandlerContext, tap: Interaction, draft: str, step: str)
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=draft))
     said = await desk.words(tap)
     if brief is None:
-        return pages.refusal(unknown("no-such-draft").finding, None, said)
+        return pages.refusal(refuse_unknown("no-such-draft").finding, None, said)
     if step == "list":
         return await list_view(desk, tap, draft) or await _draw(desk, brief, "people", said)
     return await _draw(desk, brief, step, said)

@@ -14,7 +14,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import privately
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
-from bot.services.common.refusals import TellUnseen, tell_unseen
+from bot.services.common.refusals import TellUnseen, notify_unseen_refusal
 from bot.services.people.looking_at_meetings import MayQuery, why_not
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
@@ -177,7 +177,7 @@ async def seen(desk: HandlerContext, tap: Interaction, result: object, *, shown:
     if isinstance(result, Refusal) and not shown:
         act = replace(tap.act, request=f"{tap.act.request}:unseen")
         meeting = str(tap.view.get("private_metadata", ""))
-        await desk.store.run(tell_unseen, TellUnseen(act=act, meeting=meeting, finding=result.finding))
+        await desk.store.run(notify_unseen_refusal, TellUnseen(act=act, meeting=meeting, finding=result.finding))
 
 
 def which_meeting(found: MeetingBrief, done: str, said: Words) -> str:

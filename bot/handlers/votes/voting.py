@@ -15,7 +15,7 @@ from bot.views.votes import statement_forms
 _CHOICES = {f"vote.{choice.value}": choice for choice in Choice}
 
 
-async def cast(desk: HandlerContext, tap: Interaction) -> Answer:
+async def on_vote_button(desk: HandlerContext, tap: Interaction) -> Answer:
     """A tap is a ballot; the receipt, or the clause that stands in the way, comes as a direct message.
 
     Where a vote against counts only with its reason, a form asks for that first.
@@ -27,17 +27,17 @@ async def cast(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-async def against(desk: HandlerContext, tap: Interaction) -> Answer:
+async def on_against_form(desk: HandlerContext, tap: Interaction) -> Answer:
     """A vote against with its reason, where the terms ask for one."""
     ballot = CastBallot(act=tap.act, decision=tap.value, choice=Choice.AGAINST, reason=tap.entered("reason"))
     return await after(desk, tap, await desk.run(cast_ballot, ballot), "against-done")
 
 
-async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+async def on_vote_command(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate vote`: the card, for whoever typed it; to "vote for" the buttons, and that nothing typed is a vote."""
     return await asking("nudge" if is_like_a_vote(tap.text) else "card")(desk, tap)
 
 
-ACTIONS = dict.fromkeys(_CHOICES, cast)
-VIEWS = {"vote.against": against}
-VERBS = {"vote": show}
+ACTIONS = dict.fromkeys(_CHOICES, on_vote_button)
+VIEWS = {"vote.against": on_against_form}
+VERBS = {"vote": on_vote_command}

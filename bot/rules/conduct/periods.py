@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.dates import DAY, after_clear_days, after_working_days, is_working, later
 from bot.rules.days.local_times import begins, moment_at
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import EDITION, FIRST, Channel, Record
+from bot.rules.facts.record import EDITION, FIRST_EDITION, Channel, Record
 from bot.rules.schema.period_slots import DiscussionForm, OpenFor
 from bot.rules.schema.slots import SilenceForm
 from bot.rules.terms.parts import DecisionClass, Terms
@@ -20,7 +20,7 @@ A_WEEK, AT_FIVE = 7, time(17)
 def assent(kind: DecisionClass, channel: Channel, edition: int = EDITION) -> SilenceForm | None:
     """What the terms say of silence as assent in this channel; None where it is none. Once it held in every channel."""
     silence = kind.silence
-    return silence if silence is None or edition == FIRST or channel in silence.channels else None
+    return silence if silence is None or edition == FIRST_EDITION or channel in silence.channels else None
 
 
 def open_for(terms: Terms, kind: DecisionClass, channel: Channel) -> OpenFor:

@@ -62,7 +62,7 @@ def may_open(
         return found
     if closes_at is not None and now is not None:
         span = voting_begins(terms, kind, channel, now, holidays), closes_at
-        return open_long_enough(terms, kind, channel, span, holidays)
+        return check_voting_period(terms, kind, channel, span, holidays)
     return IN_ORDER
 
 
@@ -75,7 +75,7 @@ def _no_opener(terms: Terms, by: str | None, channel: Channel) -> Finding:
     return not_met("may-not-open", said, by=by or "", channel=channel.value, who=named(said.opened_by))
 
 
-def open_long_enough(
+def check_voting_period(
     terms: Terms,
     kind: DecisionClass,
     channel: Channel,

@@ -7,8 +7,8 @@ from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.rules.decision.lodged import proxies
-from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT, Facts, counted_of, facts_of
+from bot.rules.decision.lodged import count_proxies
+from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT, Facts, build_facts, count_ballots
 from bot.rules.facts.record import Channel, Choice, Record
 from bot.rules.facts.sets import STANDING_IN, Sets
 from bot.rules.terms.parts import Terms
@@ -37,16 +37,16 @@ class Roll:
     """The seat of the member who counts as the chair, because the chair is away and has put them there."""
 
 
-def roll(terms: Terms, record: Record, closes_at: datetime | None = None) -> Roll:
+def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) -> Roll:
     """Work out the roll. Ballots handed in at or after `closes_at` are not counted."""
-    facts = facts_of(terms, record, closes_at)
+    facts = build_facts(terms, record, closes_at)
     in_post = terms.seat_ids - record.vacant if record.vacant else terms.seat_ids
     recused = (record.recused - facts.cleared) & in_post
-    counted = counted_of(facts)
+    counted = count_ballots(facts)
     present = _attending(facts, counted, in_post)
     if recused and not terms.conflicts.counts_as_present:
         present -= recused
-    proxied, replaced = proxies(facts, present, counted)
+    proxied, replaced = count_proxies(facts, present, counted)
     if terms.proxies is not None and terms.proxies.counts_as_present:
         present = present.union(proxied)
     in_base = terms.voters if terms.vacancies.stay_in_base or not record.vacant else in_post & terms.voters
@@ -77,7 +77,7 @@ def _standing_in(facts: Facts, present: frozenset[str]) -> frozenset[str]:
     return (present - facts.notified) & {facts.record.presiding}
 
 
-def sets_of(terms: Terms, roll: Roll) -> Sets:
+def build_sets(terms: Terms, roll: Roll) -> Sets:
     """What can be counted, by name."""
     votes = roll.votes.items()
     votes_for, against, abstain = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN

@@ -15,7 +15,7 @@ from bot.rules.decision.rights import (
 from bot.rules.facts.record import Choice, Proxy
 
 
-def proxies(
+def count_proxies(
     facts: Facts, present: frozenset[str], counted: dict[str, Choice]
 ) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Add the lodged votes that count to `counted`; the seats whose proxy counts, and those whose proxy gave way."""

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import NamedTuple
 
-from bot.rules.decision.quorum import beside, sum_of, why
+from bot.rules.decision.quorum import describe_share, explain_other_count, select_explanation
 from bot.rules.facts.comparing import Count, Op, Weighed
 from bot.rules.facts.conditions import weigh
 from bot.rules.facts.findings import Fact, Finding
-from bot.rules.facts.record import EDITION, FIRST, SECOND
+from bot.rules.facts.record import EDITION, FIRST_EDITION, SECOND_EDITION
 from bot.rules.facts.sets import Sets
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.requirements import Rule
@@ -27,14 +27,21 @@ class Majority(NamedTuple):
     findings: tuple[Finding, ...]
 
 
-def majority(terms: Terms, rule: Rule, sets: Sets, *, silence: bool = False, edition: int = EDITION) -> Majority:
+def evaluate_majority(
+    terms: Terms, rule: Rule, sets: Sets, *, silence: bool = False, edition: int = EDITION
+) -> Majority:
     """Weigh a vote. `silence`: it is assent, so nobody need vote for."""
-    fewest = 0 if silence and edition != FIRST else _ONE
+    fewest = 0 if silence and edition != FIRST_EDITION else _ONE
     answer = weigh(rule.condition, sets, "for")
-    found = [_in_each(one, rule, edition) or _finding(terms, one, rule, sets, fewest) for one in why(answer, edition)]
-    if edition != FIRST:
+    found = [
+        _in_each(one, rule, edition) or _finding(terms, one, rule, sets, fewest)
+        for one in select_explanation(answer, edition)
+    ]
+    if edition != FIRST_EDITION:
         found = [_as_counted(one) for one in found]
-    if edition > SECOND and not answer.met:  # that there were enough in each by another measure would only puzzle
+    if (
+        edition > SECOND_EDITION and not answer.met
+    ):  # that there were enough in each by another measure would only puzzle
         found = [one for one in found if one.code != "votes-in-each" or not one.met]
     met = answer.met
     if met and not sets["for"] and not silence:
@@ -65,7 +72,13 @@ def _as_counted(one: Finding) -> Finding:
 def _in_each(one: Weighed, rule: Rule, edition: int) -> Finding | None:
     """Of votes that are needed in each organisation, which fell short: no sum over all of them says that."""
     count = one.of
-    if edition == FIRST or count.groups is None or one.limit is None or count.what != "for" or not count.is_floor:
+    if (
+        edition == FIRST_EDITION
+        or count.groups is None
+        or one.limit is None
+        or count.what != "for"
+        or not count.is_floor
+    ):
         return None
     clause, reading = count.clause or rule.clause, count.reading or rule.reading
     return Finding(code="votes-in-each", clause=clause, met=one.met, facts={"lacking": one.lacking}, reading=reading)
@@ -77,10 +90,15 @@ def _finding(terms: Terms, one: Weighed, rule: Rule, sets: Sets, fewest: int) ->
     if one.limit is None:
         return Finding(code="blank-open", clause=clause, facts={"blank": count.blank}, reading=reading)
     if count.what != "for" or not count.is_floor:
-        return beside(one, clause, reading)
+        return explain_other_count(one, clause, reading)
     if count.measure is not None or count.narrowed:
         by = "" if count.measure is None else count.measure.by
-        found: dict[str, Fact] = {"count": one.counted, "needed": max(one.needed, fewest), "by": by, **sum_of(one)}
+        found: dict[str, Fact] = {
+            "count": one.counted,
+            "needed": max(one.needed, fewest),
+            "by": by,
+            **describe_share(one),
+        }
         code = "votes-weighed" if by else "votes-of-some"
         return Finding(code=code, clause=clause, met=one.met, facts=found, reading=reading)
     facts: dict[str, Fact] = {
@@ -90,7 +108,7 @@ def _finding(terms: Terms, one: Weighed, rule: Rule, sets: Sets, fewest: int) ->
         "needed": max(one.needed, fewest),
         "unit": terms.ballots.unit,
     }
-    facts.update(sum_of(one))
+    facts.update(describe_share(one))
     return Finding(code=_code(count), clause=clause, met=one.met, facts=facts, reading=reading)
 
 

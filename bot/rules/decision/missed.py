@@ -37,7 +37,7 @@ class Lapses:
 NO_LAPSES = Lapses()
 
 
-def reached(terms: Terms, missed: Missed) -> Iterator[MissedForm]:
+def find_triggered_rules(terms: Terms, missed: Missed) -> Iterator[MissedForm]:
     """What the terms say of somebody who has missed so much."""
     for one in terms.meetings.missed:
         much = missed.votes if one.votes else missed.without_word if one.without_word else missed.meetings
@@ -45,16 +45,16 @@ def reached(terms: Terms, missed: Missed) -> Iterator[MissedForm]:
             yield one
 
 
-def lapses(terms: Terms, missed: Mapping[str, Missed]) -> Lapses:
+def find_lapses(terms: Terms, missed: Mapping[str, Missed]) -> Lapses:
     """Whom the terms leave out."""
     found: dict[str, dict[str, str]] = {"not-counted": {}, "no-vote": {}, "taken-up": {}}
     for seat, one in missed.items():
-        for rule in reached(terms, one):
+        for rule in find_triggered_rules(terms, one):
             found[rule.then].setdefault(seat, rule.clause)
     return Lapses(uncounted=found["not-counted"], voteless=found["no-vote"])
 
 
-def without_lapsed(record: Record, lapsed: Lapses) -> Record:
+def exclude_lapsed(record: Record, lapsed: Lapses) -> Record:
     """The record with these seats left out as if nobody held them, but for members who have come, or may answer."""
     if lapsed == NO_LAPSES or record.channel is Channel.URGENT:  # there nobody votes
         return record

@@ -6,15 +6,15 @@ from dataclasses import replace
 from functools import lru_cache
 
 from bot.rules.conduct.actors import not_met
-from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.decision.majority import majority
+from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.majority import evaluate_majority
 from bot.rules.facts.comparing import Count
 from bot.rules.facts.findings import Fact, Finding, Outcome, Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.parts import DecisionClass, Terms
 
 
-def class_for_money(terms: Terms, *, opened_as: str, judged_as: str, channel: Channel) -> DecisionClass | Finding:
+def reclassify_as_money(terms: Terms, *, opened_as: str, judged_as: str, channel: Channel) -> DecisionClass | Finding:
     """The class that judges an open decision once a member says that it commits money, or why nothing changes.
 
     What was opened as agreed in the plan is judged so too: the member says that it is not in the plan.
@@ -23,13 +23,13 @@ def class_for_money(terms: Terms, *, opened_as: str, judged_as: str, channel: Ch
     if now.financial and not now.ratification_only:
         facts: dict[str, Fact] = {"class": now.id}
         return Finding(code="judged-as-money", clause=now.clause, met=False, facts=facts, reading=now.reading)
-    return money_class(terms, opened_as, channel) or not_met("no-money-class", terms.membership)
+    return find_money_class(terms, opened_as, channel) or not_met("no-money-class", terms.membership)
 
 
 _AFTERWARDS = frozenset({"ratification", "signature", "veto"})
 
 
-def money_class(terms: Terms, opened_as: str, channel: Channel) -> DecisionClass | None:
+def find_money_class(terms: Terms, opened_as: str, channel: Channel) -> DecisionClass | None:
     """The class by which a decision is judged that was opened under another and commits money.
 
     Of several, the one that asks for most: nobody knows the sum. What the plan agreed is none, for that needs its line.
@@ -42,7 +42,7 @@ def money_class(terms: Terms, opened_as: str, channel: Channel) -> DecisionClass
     return max(able, key=lambda kind: _asks(terms, kind, channel), default=None)
 
 
-def class_today(terms: Terms, own: DecisionClass) -> DecisionClass:
+def find_current_class(terms: Terms, own: DecisionClass) -> DecisionClass:
     """The class by which these terms judge at a meeting what was decided under another version's class.
 
     Where they have none of its name: of those about money, or about none, the one that asks for most; else of all.
@@ -62,12 +62,12 @@ def _asks(terms: Terms, kind: DecisionClass, channel: Channel) -> tuple[int, boo
         present=terms.seat_ids,
         ballots=tuple(Ballot(seat=seat.id, choice=Choice.FOR) for seat in terms.seats),
     )
-    line = majority(terms, kind.vote_in(channel), sets_of(terms, roll(terms, everybody)))
+    line = evaluate_majority(terms, kind.vote_in(channel), build_sets(terms, build_roll(terms, everybody)))
     return line.needed or 0, kind.needs_signature, kind.needs_ratification
 
 
 @lru_cache(maxsize=256)
-def covers(terms: Terms, money: str, own: str, channel: Channel) -> bool:
+def is_at_least_as_strict(terms: Terms, money: str, own: str, channel: Channel) -> bool:
     """Whether all that the class for money carries is surely carried by the own class too: then one is enough to try.
 
     That is said only of plain shares of the same members, with the same quorum. Without a vote for, nothing is carried.
@@ -85,7 +85,7 @@ def covers(terms: Terms, money: str, own: str, channel: Channel) -> bool:
     return all(for_own.holds(n, size) or not for_money.holds(n, size) for size in sizes for n in range(1, size + 1))
 
 
-def by_both(terms: Terms, record: Record, money: Outcome, own: Outcome) -> Outcome:
+def combine_outcomes(terms: Terms, record: Record, money: Outcome, own: Outcome) -> Outcome:
     """The outcome of what a member said commits money: carried where the class for money and its own both carry it.
 
     So nobody makes a decision easier by saying so. It waits for whatever either class asks for.

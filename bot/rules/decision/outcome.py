@@ -8,13 +8,13 @@ from typing import NamedTuple
 from bot.rules.conduct.actors import not_met
 from bot.rules.conduct.periods import assent, too_early
 from bot.rules.decision import stages
-from bot.rules.decision.franchise import Roll, roll, sets_of
-from bot.rules.decision.majority import Majority, majority
-from bot.rules.decision.money import by_both
-from bot.rules.decision.people import many_recused, people
-from bot.rules.decision.quorum import InForce, in_force
-from bot.rules.decision.tie import tie, unused
-from bot.rules.decision.without_a_vote import agreed_in_the_plan, alone, planned
+from bot.rules.decision.franchise import Roll, build_roll, build_sets
+from bot.rules.decision.majority import Majority, evaluate_majority
+from bot.rules.decision.money import combine_outcomes
+from bot.rules.decision.people import check_recusal_limit, explain_participation
+from bot.rules.decision.quorum import InForce, resolve_rules
+from bot.rules.decision.tie import evaluate_tie, explain_unused_casting_vote
+from bot.rules.decision.without_a_vote import decide_by_one_person, decide_planned, is_agreed_in_plan
 from bot.rules.facts.findings import Fact, Finding, Outcome, Result
 from bot.rules.facts.record import Channel, Choice, Record
 from bot.rules.facts.sets import Sets
@@ -47,23 +47,23 @@ def decide_certain(terms: Terms, record: Record) -> Outcome:
         elsewhere = Finding(code="class-not-here", clause=kind.clause, met=False, facts={"class": kind.id})
         return Outcome(result=Result.INQUORATE, findings=(elsewhere,))
     if record.channel is Channel.URGENT:
-        return alone(terms, record, kind)
+        return decide_by_one_person(terms, record, kind)
 
-    who = roll(terms, record, record.closes_at)
-    if agreed_in_the_plan(terms, record, kind, who):
-        return planned(terms, record, kind, who)
+    who = build_roll(terms, record, record.closes_at)
+    if is_agreed_in_plan(terms, record, kind, who):
+        return decide_planned(terms, record, kind, who)
 
-    sets = sets_of(terms, who)
-    rules = in_force(terms, kind, record, sets)
+    sets = build_sets(terms, who)
+    rules = resolve_rules(terms, kind, record, sets)
     quorum = rules.quorum
 
     silence = assent(kind, record.channel, record.edition) is not None
     agreement = terms.consensus is not None and record.objections is not None
-    line = None if agreement else majority(terms, rules.vote, sets, silence=silence, edition=record.edition)
+    line = None if agreement else evaluate_majority(terms, rules.vote, sets, silence=silence, edition=record.edition)
     case = _Case(terms, record, kind, who, sets, rules)
     result, why = _hindered(case) or (_by_consensus(case) if line is None else _by_vote(case, line))
 
-    result, waiting, later = stages.what_follows(terms, record, kind, result, ratify=rules.ratify)
+    result, waiting, later = stages.apply_later_stages(terms, record, kind, result, ratify=rules.ratify)
     return Outcome(
         result=result,
         waiting_for=waiting,
@@ -76,7 +76,13 @@ def decide_certain(terms: Terms, record: Record) -> Outcome:
         needed=None if line is None else line.needed,
         base=None if line is None else line.base,
         refused=who.refused,
-        findings=(*_put_to_the_group(terms, record, kind), *people(terms, record, who), *quorum.findings, *why, *later),
+        findings=(
+            *_put_to_the_group(terms, record, kind),
+            *explain_participation(terms, record, who),
+            *quorum.findings,
+            *why,
+            *later,
+        ),
     )
 
 
@@ -86,7 +92,7 @@ def _by_both_classes(terms: Terms, record: Record) -> Outcome:
         decide_certain(terms, replace(record, decision_class=name, opened_as=""))
         for name in (record.decision_class, record.opened_as)
     )
-    return by_both(terms, record, money, own)
+    return combine_outcomes(terms, record, money, own)
 
 
 def _put_to_the_group(terms: Terms, record: Record, kind: DecisionClass) -> tuple[Finding, ...]:
@@ -107,7 +113,7 @@ def _hindered(case: _Case) -> _Ended | None:
     terms, record, quorum = case.terms, case.record, case.rules.quorum
     if not terms.channels[record.channel].allowed or quorum.met is False:
         return Result.INQUORATE, _missed(case)
-    if (too_many := many_recused(terms, case.roll)) is not None:
+    if (too_many := check_recusal_limit(terms, case.roll)) is not None:
         return Result.INQUORATE, (too_many,)
     if quorum.met is None:
         return Result.UNDETERMINED, ()
@@ -129,14 +135,14 @@ def _missed(case: _Case) -> tuple[Finding, ...]:
     return (Finding(code="quorum-missed", clause=said.clause, facts=facts, reading=said.reading),)
 
 
-def goes_above(outcome: Outcome) -> bool:
+def is_referred_to_parent(outcome: Outcome) -> bool:
     """Whether the body above decides it instead."""
     return any(one.facts.get("then") == "above" for one in outcome.findings)
 
 
 def _by_consensus(case: _Case) -> _Ended:
     """Agreed, or open for a vote."""
-    found = stages.consensus(case.terms, case.record, case.roll, case.rules.vote)
+    found = stages.evaluate_consensus(case.terms, case.record, case.roll, case.rules.vote)
     return Result.CARRIED if found[0].met else Result.NO_CONSENSUS, found
 
 
@@ -147,9 +153,12 @@ def _by_vote(case: _Case, line: Majority) -> _Ended:
         return Result.UNDETERMINED, line.findings
     if line.met and (early := too_early(case.kind, record)) is not None:
         return Result.UNDETERMINED, (*line.findings, early)
-    level = None if line.met else tie(terms, record, case.sets, case.rules.vote)
+    level = None if line.met else evaluate_tie(terms, record, case.sets, case.rules.vote)
     if level is None:
-        return Result.CARRIED if line.met else Result.LOST, (*line.findings, *unused(terms, record))
+        return Result.CARRIED if line.met else Result.LOST, (
+            *line.findings,
+            *explain_unused_casting_vote(terms, record),
+        )
     found = (*line.findings, *level.findings)
     if not terms.tie.casting_vote:
         return Result.CARRIED if terms.tie.otherwise == "carried" else Result.REFERRED, found

@@ -15,13 +15,13 @@ from bot.rules.terms.parts import Terms
 _MANY = 3
 
 
-def people(terms: Terms, record: Record, roll: Roll) -> tuple[Finding, ...]:
+def explain_participation(terms: Terms, record: Record, roll: Roll) -> tuple[Finding, ...]:
     """The findings about people, in the order in which they bear on the numbers."""
     return tuple(_findings(terms, record, roll))
 
 
 def _findings(terms: Terms, record: Record, roll: Roll) -> Iterator[Finding]:
-    yield from recusals(terms, roll)
+    yield from explain_recusals(terms, roll)
     if empty := record.vacant - record.doubled - record.lapsed.keys():
         yield Finding(code="vacancies", facts={"seats": tuple(sorted(empty))}, reading=_vacancy(terms))
     if record.doubled:
@@ -38,11 +38,11 @@ def _findings(terms: Terms, record: Record, roll: Roll) -> Iterator[Finding]:
     for why in sorted(set(roll.refused.values())):
         if why != rights.RECUSED:
             seats = tuple(sorted(seat for seat, reason in roll.refused.items() if reason == why))
-            yield _said("not-counted", slot_of(terms, why), why=why, seats=seats)
+            yield _said("not-counted", find_section_for_reason(terms, why), why=why, seats=seats)
     yield from _absence(terms, record, roll)
 
 
-def slot_of(terms: Terms, why: str) -> Said | None:
+def find_section_for_reason(terms: Terms, why: str) -> Said | None:
     """The part of the terms that speaks of ballots that are not counted for this reason."""
     return {
         rights.NOT_ENTITLED: terms.attendance,
@@ -60,7 +60,7 @@ def slot_of(terms: Terms, why: str) -> Said | None:
     }.get(why)
 
 
-def recusals(terms: Terms, roll: Roll) -> Iterator[Finding]:
+def explain_recusals(terms: Terms, roll: Roll) -> Iterator[Finding]:
     """Who was recused, and whether they are more than a third."""
     recused = tuple(sorted(roll.recused))
     if not recused:
@@ -70,7 +70,7 @@ def recusals(terms: Terms, roll: Roll) -> Iterator[Finding]:
         yield _said("many-recused", terms.conflicts, recused=len(recused), in_post=len(roll.in_post))
 
 
-def many_recused(terms: Terms, roll: Roll) -> Finding | None:
+def check_recusal_limit(terms: Terms, roll: Roll) -> Finding | None:
     """The finding that more members are recused than the terms allow for any decision; None where they are not."""
     share = terms.conflicts.at_most
     if share is None:

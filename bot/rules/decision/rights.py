@@ -71,7 +71,7 @@ class Facts:
         return self.closes_at is not None and ballot.cast_at is not None and ballot.cast_at >= self.closes_at
 
 
-def recognised(terms: Terms, alternate: Alternate) -> bool:
+def is_recognised(terms: Terms, alternate: Alternate) -> bool:
     """Whether somebody may act in a seat instead of its holder: the terms provide for it, and notice was given."""
     rule = terms.alternates
     return rule is not None and (alternate.notified or not rule.must_be_notified)
@@ -82,15 +82,15 @@ def needs_reason(terms: Terms, what: Literal["against", "block"]) -> bool:
     return what in (terms.ballots.reasons or ())
 
 
-def may_act(terms: Terms, record: Record) -> tuple[list[Alternate], list[Alternate]]:
+def split_alternates(terms: Terms, record: Record) -> tuple[list[Alternate], list[Alternate]]:
     """The alternates who act at once, the first notified first, and those who are more than the terms allow."""
-    known = [one for one in record.alternates if recognised(terms, one)]
+    known = [one for one in record.alternates if is_recognised(terms, one)]
     most = None if terms.alternates is None else terms.alternates.at_most
     return known[:most], [] if most is None else known[most:]
 
 
-def facts_of(terms: Terms, record: Record, closes_at: datetime | None) -> Facts:
-    known, surplus = may_act(terms, record)
+def build_facts(terms: Terms, record: Record, closes_at: datetime | None) -> Facts:
+    known, surplus = split_alternates(terms, record)
     presiding = (record.presiding or terms.chair) if terms.tie.only_vote else None
     without = record.vacant | record.recused | (frozenset() if presiding is None else {presiding})
     if record.unreasoned:
@@ -110,7 +110,7 @@ def facts_of(terms: Terms, record: Record, closes_at: datetime | None) -> Facts:
     )
 
 
-def counted_of(facts: Facts) -> dict[str, Choice]:
+def count_ballots(facts: Facts) -> dict[str, Choice]:
     """The choice of every seat whose ballot counts; of the others the reason is noted."""
     own, plain, untimed = Capacity.SELF, facts.plain, facts.closes_at is None
     return {

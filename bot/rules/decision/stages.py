@@ -16,7 +16,7 @@ Judged = tuple[Result, frozenset[Waiting], tuple[Finding, ...]]
 """How a decision ends, what it waits for, and why."""
 
 
-def consensus(terms: Terms, record: Record, roll: Roll, vote: Rule) -> tuple[Finding, ...]:
+def evaluate_consensus(terms: Terms, record: Record, roll: Roll, vote: Rule) -> tuple[Finding, ...]:
     """Whether nobody in post objected. A ballot or a proxy against that counts at this stage is an objection too."""
     objecting = (record.objections or frozenset()) & roll.in_post - roll.recused
     if needs_reason(terms, "block"):
@@ -33,7 +33,7 @@ def consensus(terms: Terms, record: Record, roll: Roll, vote: Rule) -> tuple[Fin
     return (*found, Finding(code="vote-follows", clause=vote.clause)) if names else found
 
 
-def escalation(terms: Terms, record: Record) -> tuple[Result, tuple[Finding, ...]]:
+def escalate(terms: Terms, record: Record) -> tuple[Result, tuple[Finding, ...]]:
     """What becomes of a vote that was not carried."""
     failure = terms.failure
     if failure is None:
@@ -52,17 +52,17 @@ def needs_ratification(terms: Terms, record: Record, kind: DecisionClass, *, vot
     return elsewhere or kind.needs_ratification or (kind.ratification_only and not voted)
 
 
-def what_follows(terms: Terms, record: Record, kind: DecisionClass, result: Result, *, ratify: bool) -> Judged:
+def apply_later_stages(terms: Terms, record: Record, kind: DecisionClass, result: Result, *, ratify: bool) -> Judged:
     """What comes of the group's decision: it takes effect or waits, or goes another way where it was lost."""
     if result is Result.CARRIED:
-        return after(terms, record, kind, voted=True, ratify=ratify)
+        return apply_approvals(terms, record, kind, voted=True, ratify=ratify)
     if result is Result.LOST:
-        then, found = escalation(terms, record)
+        then, found = escalate(terms, record)
         return then, frozenset(), found
     return result, frozenset({Waiting.CASTING_VOTE} if result is Result.TIED else ()), ()
 
 
-def after(terms: Terms, record: Record, kind: DecisionClass, *, voted: bool, ratify: bool = False) -> Judged:
+def apply_approvals(terms: Terms, record: Record, kind: DecisionClass, *, voted: bool, ratify: bool = False) -> Judged:
     """What a carried decision comes to: ratified, refused or waiting; signed or waiting.
 
     `ratify`: the next meeting must agree, whatever class and channel say.
@@ -107,16 +107,16 @@ def _signature(said: SignatureForm, record: Record) -> list[Finding]:
     return found
 
 
-def consensus_first(terms: Terms, channel: Channel) -> bool:
+def is_consensus_first(terms: Terms, channel: Channel) -> bool:
     """Whether agreement is sought in this channel before a vote is held."""
     return terms.consensus is not None and channel in terms.consensus.before_a_vote
 
 
-def knows_block(terms: Terms) -> bool:
+def can_block(terms: Terms) -> bool:
     """Whether the terms tell a concern, which is noted, from a block, which stands in the way."""
     return terms.consensus is not None and terms.consensus.block
 
 
-def objections(terms: Terms, *, concerned: Collection[str], blocking: Collection[str]) -> frozenset[str]:
+def find_objectors(terms: Terms, *, concerned: Collection[str], blocking: Collection[str]) -> frozenset[str]:
     """The seats that stand in the way of agreement: those that block, or any with a concern where none can block."""
-    return frozenset(blocking) if knows_block(terms) else frozenset(blocking).union(concerned)
+    return frozenset(blocking) if can_block(terms) else frozenset(blocking).union(concerned)

@@ -9,7 +9,7 @@ from bot.rules.facts.record import Record
 from bot.rules.terms.parts import Terms
 
 
-def missing_facts(terms: Terms, record: Record) -> tuple[Finding, ...]:
+def find_missing_facts(terms: Terms, record: Record) -> tuple[Finding, ...]:
     """What keeps a decision from being determined; nothing when the facts are whole."""
     return tuple(
         Finding(code="record-incomplete", facts={"what": what, "names": tuple(sorted(names))})

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from fractions import Fraction
 
-from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT, NOT_NOTIFIED, may_act, recognised
+from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT, NOT_NOTIFIED, is_recognised, split_alternates
 from bot.rules.facts.comparing import Count
 from bot.rules.facts.conditions import AllOf, AnyOf, Condition, NotOf, counts, weigh
 from bot.rules.facts.findings import Fact, Finding
-from bot.rules.facts.record import EDITION, FIRST, SECOND, Choice, Record
+from bot.rules.facts.record import EDITION, FIRST_EDITION, SECOND_EDITION, Choice, Record
 from bot.rules.facts.sets import HEADS, SUM, VOTES, Sets
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.requirements import Rule
@@ -27,7 +27,7 @@ class Tie:
     findings: tuple[Finding, ...]
 
 
-def tie(terms: Terms, record: Record, sets: Sets, rule: Rule) -> Tie | None:
+def evaluate_tie(terms: Terms, record: Record, sets: Sets, rule: Rule) -> Tie | None:
     """The tie, if the vote is one that a casting vote may break: at least one vote each way, and as many.
 
     A casting vote is one vote more; where the rule asks for more than that, there is nothing to break.
@@ -41,10 +41,10 @@ def tie(terms: Terms, record: Record, sets: Sets, rule: Rule) -> Tie | None:
     in_all = terms.weight_of(sets["for"]) == terms.weight_of(sets["against"]) == votes
     code = "tie" if in_all else "tie-of-some"
     found = [Finding(code=code, clause=said.clause, facts=facts, reading=said.reading)]
-    if not by_one_more(terms, record.edition):
+    if not is_tie_broken_by_one_vote(terms, record.edition):
         return None if said.otherwise == "lost" else Tie(casting=None, findings=tuple(found))
     presiding = record.presiding or terms.chair
-    if not _breaks(with_casting(terms, rule.condition, presiding, record.edition), sets):
+    if not _breaks(add_casting_vote(terms, rule.condition, presiding, record.edition), sets):
         return None
     if record.casting is None or not said.casting_vote:
         return Tie(casting=None, findings=tuple(found))
@@ -59,21 +59,21 @@ def tie(terms: Terms, record: Record, sets: Sets, rule: Rule) -> Tie | None:
     return Tie(casting=breaks, findings=tuple(found))
 
 
-def by_one_more(terms: Terms, edition: int) -> bool:
+def is_tie_broken_by_one_vote(terms: Terms, edition: int) -> bool:
     """Whether a tie is one only where one vote more would carry it."""
-    return terms.tie.casting_vote or (terms.tie.otherwise == "carried" and edition > SECOND)
+    return terms.tie.casting_vote or (terms.tie.otherwise == "carried" and edition > SECOND_EDITION)
 
 
 def _level(terms: Terms, record: Record, sets: Sets, rule: Rule) -> int:
     """How many votes there are on either side, if they are as many; 0: it is no tie."""
-    judged = () if record.edition == FIRST else judging(rule.condition)
+    judged = () if record.edition == FIRST_EDITION else select_tie_comparisons(rule.condition)
     unmet = [one for one in judged if one.weigh(sets).met is not True]
     sides = [(one.size("for", sets), one.size("against", sets)) for one in unmet or judged]
     sides = sides or [(terms.weight_of(sets["for"]), terms.weight_of(sets["against"]))]
     return max(sides)[0] if all(one == other for one, other in sides) else 0
 
 
-def judging(condition: Condition) -> tuple[Count, ...]:
+def select_tie_comparisons(condition: Condition) -> tuple[Count, ...]:
     """The comparisons of a rule by which a tie is judged: those that ask for enough votes for.
 
     Of several it is those that are not met. Where there are none, a tie is as many votes for as against in the body.
@@ -81,15 +81,15 @@ def judging(condition: Condition) -> tuple[Count, ...]:
     return tuple(one for one in counts(condition) if one.what == "for" and one.is_floor and one.groups is None)
 
 
-def with_casting(terms: Terms, condition: Condition, presiding: str | None, edition: int = EDITION) -> Condition:
+def add_casting_vote(terms: Terms, condition: Condition, presiding: str | None, edition: int = EDITION) -> Condition:
     """The condition as it counts the casting vote: wherever it counts a vote of whoever presides, or every vote.
 
     Where the terms give it in one group only, wherever it counts votes of that group alone. A tie that is carried
     has it everywhere. It is no member, unless it is their only vote: it makes no larger share of them, and no turnout.
     """
-    if edition == FIRST:
+    if edition == FIRST_EDITION:
         return condition
-    second_vote, everybody = edition > SECOND and not terms.tie.only_vote, terms.unit_ids | terms.seat_ids
+    second_vote, everybody = edition > SECOND_EDITION and not terms.tie.only_vote, terms.unit_ids | terms.seat_ids
     seat = terms.seat_by_id.get(presiding or "")
     own = None if seat is None else seat.organisation if terms.ballots.unit == "organisation" else seat.id
     group = terms.casting_among
@@ -139,7 +139,7 @@ def with_one_more_vote(sets: Sets) -> Sets:
     return {name: sets[name] | {CASTING} if name in _ONE_MORE else sets[name] for name in (*HEADS, *VOTES)}
 
 
-def unused(terms: Terms, record: Record) -> tuple[Finding, ...]:
+def explain_unused_casting_vote(terms: Terms, record: Record) -> tuple[Finding, ...]:
     """What to say of a casting vote that was given where none is counted."""
     if record.casting is None:
         return ()
@@ -158,9 +158,9 @@ def _barred(terms: Terms, record: Record, presiding: str | None) -> str:
     if presiding in record.vacant:
         return "vacant"
     acting = next((one for one in record.alternates if one.seat == presiding), None)
-    if acting is not None and not recognised(terms, acting):
+    if acting is not None and not is_recognised(terms, acting):
         return NOT_NOTIFIED
-    if acting is not None and acting in may_act(terms, record)[1]:
+    if acting is not None and acting in split_alternates(terms, record)[1]:
         return ALTERNATE_OVER_LIMIT
     if presiding in record.recused and not (acting is not None and acting.cleared):
         return "recused"

@@ -10,14 +10,14 @@ from bot.rules.facts.sets import SUM
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.requirements import Quorums, Rule
 
-NOBODY: Mapping[str, str] = {"recused_in": "neither", "vacant_in": "no", "lodged_in": "no", "tie_is": ""}
+DEFAULT_WHO_COUNTS: Mapping[str, str] = {"recused_in": "neither", "vacant_in": "no", "lodged_in": "no", "tie_is": ""}
 """What is said where no terms are at hand."""
 _WITH_VACANT = frozenset({"seats", "vacant", "entitled"})
 _WITH_RECUSED = frozenset({"seats", "recused", "entitled"})
 
 
 @lru_cache(maxsize=256)
-def who_counts(terms: Terms) -> Mapping[str, str]:
+def describe_who_counts(terms: Terms) -> Mapping[str, str]:
     """Whether people who cannot vote count nevertheless: `recused_in` ("neither", "quorum" ...), `vacant_in`.
 
     `lodged_in`: whether a proxy counts towards the quorum. One rule of the terms that counts them is enough. And

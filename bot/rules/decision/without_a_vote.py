@@ -5,13 +5,13 @@ from __future__ import annotations
 from bot.rules.conduct.actors import not_met
 from bot.rules.decision import stages
 from bot.rules.decision.franchise import Roll
-from bot.rules.decision.rights import NO_RIGHT, may_act
+from bot.rules.decision.rights import NO_RIGHT, split_alternates
 from bot.rules.facts.findings import Fact, Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Record
 from bot.rules.terms.parts import DecisionClass, Terms
 
 
-def alone(terms: Terms, record: Record, kind: DecisionClass) -> Outcome:
+def decide_by_one_person(terms: Terms, record: Record, kind: DecisionClass) -> Outcome:
     """The outcome where one person decided for the group: it stands if the terms give them the power."""
     said = terms.channels[record.channel]
     if not said.allowed:
@@ -25,7 +25,7 @@ def alone(terms: Terms, record: Record, kind: DecisionClass) -> Outcome:
     power = Finding(code="urgent-authority", clause=said.clause, met=not why, facts=facts, reading=said.reading)
     if why:
         return Outcome(result=Result.INQUORATE, findings=(power,))
-    result, waiting, later = stages.after(terms, record, kind, voted=False)
+    result, waiting, later = stages.apply_approvals(terms, record, kind, voted=False)
     if Waiting.SIGNATURE in waiting and terms.signature is not None and terms.signature.alone.first:
         result = Result.UNDETERMINED
     return Outcome(result=result, waiting_for=waiting, findings=(power, *later))
@@ -42,20 +42,20 @@ def _no_power(terms: Terms, record: Record, office: str) -> str:
     acting = next((one for one in record.alternates if one.seat == by), None)
     if by in record.recused:
         return "recused"
-    if acting is not None and (channel.in_person or acting not in may_act(terms, record)[0]):
+    if acting is not None and (channel.in_person or acting not in split_alternates(terms, record)[0]):
         return "not-in-person"
     return ""
 
 
-def agreed_in_the_plan(terms: Terms, record: Record, kind: DecisionClass, who: Roll) -> bool:
+def is_agreed_in_plan(terms: Terms, record: Record, kind: DecisionClass, who: Roll) -> bool:
     """Whether the plan agreed it, and neither consensus nor a ballot that counts put it to the group anew."""
     if not kind.ratification_only or record.objections is not None or not terms.channels[record.channel].allowed:
         return False
     return all(who.refused.get(ballot.seat) in NO_RIGHT for ballot in record.ballots)
 
 
-def planned(terms: Terms, record: Record, kind: DecisionClass, who: Roll) -> Outcome:
+def decide_planned(terms: Terms, record: Record, kind: DecisionClass, who: Roll) -> Outcome:
     """The outcome of what the plan agreed already: all that it needs is ratification."""
     found = Finding(code="planned", clause=kind.clause, facts={"class": kind.id}, reading=kind.reading)
-    result, waiting, later = stages.after(terms, record, kind, voted=False)
+    result, waiting, later = stages.apply_approvals(terms, record, kind, voted=False)
     return Outcome(result=result, waiting_for=waiting, refused=who.refused, findings=(found, *later))

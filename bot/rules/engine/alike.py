@@ -7,7 +7,7 @@ from collections.abc import Callable, Hashable, Iterator, Sequence
 from itertools import product
 from typing import TypeVar
 
-from bot.rules.decision.quorum import comparisons
+from bot.rules.decision.quorum import list_comparisons
 from bot.rules.facts.comparing import Count, Measure
 from bot.rules.facts.record import Ballot, Channel, Record
 from bot.rules.terms.parts import Terms
@@ -15,7 +15,7 @@ from bot.rules.terms.parts import Terms
 T = TypeVar("T")
 
 
-def selections(items: Sequence[T], mark: Callable[[T], Hashable]) -> Iterator[tuple[T, ...]]:
+def enumerate_distinct_subsets(items: Sequence[T], mark: Callable[[T], Hashable]) -> Iterator[tuple[T, ...]]:
     """Every selection of these but for the exchange of those with the same mark: first none, then all."""
     groups: dict[Hashable, list[T]] = {}
     for one in items:
@@ -36,9 +36,9 @@ def _groups(terms: Terms, record: Record) -> Iterator[frozenset[str]]:
     yield terms.casting_among or frozenset()
 
 
-def marks(terms: Terms, record: Record) -> Callable[[str], Hashable]:
+def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
     """What the rules and the record say of a seat: exchanging two seats of the same mark changes no result."""
-    compared = () if record.channel is Channel.URGENT else tuple(comparisons(terms, record))
+    compared = () if record.channel is Channel.URGENT else tuple(list_comparisons(terms, record))
     sharing = Counter(name for seat in terms.seats for name in seat.organisations)
     alone = {record.presiding or terms.chair, record.decided_by}
     alone |= {seat for proxy in record.proxies for seat in (proxy.grantor, proxy.holder)}

@@ -15,9 +15,9 @@ from typing import Literal, NamedTuple
 
 from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.decision.outcome import decide_certain
-from bot.rules.decision.sufficiency import missing_facts
-from bot.rules.engine.alike import marks, selections
-from bot.rules.engine.ends import each_end_once
+from bot.rules.decision.sufficiency import find_missing_facts
+from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
+from bot.rules.engine.ends import make_cached_decider
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Alternate, Proxy, Record, Weighed
 from bot.rules.schema.basics import Said
@@ -42,12 +42,12 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
     """
     terms = in_edition(terms, record.edition)
     terms.decision_class(record.decision_class)  # an unknown class is an error, whatever else is missing
-    if gaps := missing_facts(terms, record):
+    if gaps := find_missing_facts(terms, record):
         return Outcome(result=Result.UNDETERMINED, findings=gaps)
     if not (record.unsure or record.unruled or record.alternates or record.proxies):
         outcome = decide_certain(terms, record)  # nobody of whom an answer could be missing
     else:
-        certain = each_end_once(terms)
+        certain = make_cached_decider(terms)
         outcome = _whatever_is_answered(terms, record, _QUESTIONS, _tries(terms, record, certain), certain)
     if record.closes_at is not None and at is not None and at < record.closes_at:
         found = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
@@ -55,13 +55,13 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
     return outcome
 
 
-def missing_answers(record: Record) -> int:
+def count_missing_answers(record: Record) -> int:
     """How many answers are missing on which the outcome may hang: rulings, and members' words on who was there."""
     unconfirmed = () if record.weighed is Weighed.APART else _unconfirmed(record)
     return len((*_unruled(record), *unconfirmed, *record.unsure))
 
 
-def however_ruled(terms: Terms, record: Record) -> Iterator[Record]:
+def enumerate_rulings(terms: Terms, record: Record) -> Iterator[Record]:
     """The record as each way of ruling on declared interests would leave it; first as if all took part."""
     return _ways(terms, record, _MAY_VOTE)
 
@@ -113,7 +113,7 @@ def _told(
 
 def _tries(terms: Terms, record: Record, certain: _Certain) -> _Tries:
     """How the missing answers are weighed. Of many, all ways end alike or nothing is claimed: as soon as two differ."""
-    if missing_answers(record) <= MAX_MISSING_ANSWERS:
+    if count_missing_answers(record) <= MAX_MISSING_ANSWERS:
         return "every"
     if record.weighed is not Weighed.ALL:
         return "none"
@@ -147,13 +147,13 @@ def _ways(terms: Terms, record: Record, question: _Question) -> Iterator[Record]
     if not doubted:
         yield question.answered_no(record, ())
         return
-    mark, of_seats = marks(terms, record), Counter(_seat(one) for one in doubted)
+    mark, of_seats = make_seat_key(terms, record), Counter(_seat(one) for one in doubted)
 
     def alike(one: _Doubted) -> Hashable:
         seat = _seat(one)
         return type(one), seat if of_seats[seat] > 1 else mark(seat)
 
-    for noes in selections(doubted, alike):
+    for noes in enumerate_distinct_subsets(doubted, alike):
         answered = question.answered_no(record, noes)
         yield answered
         if question is _WAS_SENT and asks_for_authority(terms):
@@ -163,7 +163,7 @@ def _ways(terms: Terms, record: Record, question: _Question) -> Iterator[Record]
 def _attending(terms: Terms, record: Record, sent: Collection[str]) -> Iterator[Record]:
     """The record as it is if some of those who were sent, and voted, were only to attend."""
     voted = tuple(one.seat for one in record.ballots if one.seat in sent)
-    for seats in selections(voted, marks(terms, record)):
+    for seats in enumerate_distinct_subsets(voted, make_seat_key(terms, record)):
         if seats:
             told = (replace(one, attends=one.attends or one.seat in seats) for one in record.alternates)
             yield replace(record, alternates=tuple(told), casting=None if record.presiding in seats else record.casting)

@@ -10,7 +10,7 @@ from bot.rules.facts.record import Record
 from bot.rules.terms.parts import Terms
 
 
-def each_end_once(terms: Terms) -> Callable[[Record], Outcome]:
+def make_cached_decider(terms: Terms) -> Callable[[Record], Outcome]:
     """Decides certain records, and keeps the first two: where much is in doubt, the two ends are asked for again."""
     ends: list[tuple[Record, Outcome]] = []
 

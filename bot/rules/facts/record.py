@@ -9,9 +9,9 @@ from enum import StrEnum
 
 EDITION = 3
 """The rules of counting that hold for what opens today. What opened before keeps those of its day."""
-SECOND = 2
+SECOND_EDITION = 2
 """Up to these a casting vote could make up a larger share or a turnout, and a tie that is carried carried anything."""
-FIRST = 1
+FIRST_EDITION = 1
 """The rules of counting of the first releases.
 
 There a tie was as many votes for as against in the body, whatever the rule counted; a rule that named no weight counted

@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from itertools import combinations_with_replacement
 from math import comb, prod
 
-from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.decision.quorum import comparisons
+from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.quorum import list_comparisons
 from bot.rules.engine.decide import decide
 from bot.rules.facts.comparing import Count
 from bot.rules.facts.findings import Result
@@ -55,11 +55,11 @@ def _by_numbers(terms: Terms, record: Record, ways: Ways) -> Tried:
     """Seats that add the same to everything that the rules count make no difference: only how many they are does."""
     asked = dict.fromkeys(choice for one in ways.values() for choice in one) or {None: None}
     rolls = {
-        choice: roll(terms, filled, filled.closes_at)
+        choice: build_roll(terms, filled, filled.closes_at)
         for choice in asked
         for filled in (_filled(record, dict.fromkeys(ways, choice)),)
     }
-    sets = {choice: sets_of(terms, one) for choice, one in rolls.items()}
+    sets = {choice: build_sets(terms, one) for choice, one in rolls.items()}
     reckoning = Reckoning(terms, record, next(iter(rolls.values())))
     rest, any_sets = terms.seat_by_id.keys() - ways.keys(), next(iter(sets.values()))
     quantities = reckoning.plan.quantities
@@ -145,7 +145,7 @@ def _filled(record: Record, chosen: Mapping[str, Choice | None]) -> Record:
 
 def _alike(terms: Terms, record: Record, ways: Ways) -> list[tuple[tuple[Choice | None, ...], list[str]]]:
     """Seats that no rule tells apart, with what each may do: which of them votes how makes no difference."""
-    compared = tuple(comparisons(terms, record))
+    compared = tuple(list_comparisons(terms, record))
     plain = not record.proxies and terms.ballots.unit == "seat"
     groups: dict[object, list[str]] = {}
     for seat, choices in ways.items():

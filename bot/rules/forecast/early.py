@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.rules.days.dates import later
-from bot.rules.decision.franchise import roll
+from bot.rules.decision.franchise import build_roll
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Choice, Record
@@ -50,7 +50,7 @@ def may_close_early(terms: Terms, record: Record, at: datetime, *, pending: Coll
 
 def still_to_come(terms: Terms, record: Record) -> tuple[str, ...]:
     """Seats that may vote and of which no vote is in, their own or a lodged one."""
-    facts = roll(terms, record)
+    facts = build_roll(terms, record)
     answered = {one.seat for one in record.ballots}.union(facts.proxied)
     presiding = (record.presiding or terms.chair) if terms.tie.only_vote else None
     able = (terms.voters & facts.in_post) - facts.recused - answered - {presiding}

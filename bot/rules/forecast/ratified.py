@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.conduct.actors import IN_ORDER, not_met
-from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide, however_ruled
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide, enumerate_rulings
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import EDITION, Alternate, Ballot, Capacity, Channel, Choice, MeetingVote, Record
 from bot.rules.terms.parts import Terms
@@ -28,7 +28,7 @@ def ratified_there(
     one that holds whichever way they go; where there is none, it waits for them. `opened_as`, `edition`: the record's.
     """
     put = replace(_put_there(decision_class, vote), opened_as=opened_as, edition=edition)
-    ways = however_ruled(terms, put) if len(vote.unruled) <= MAX_MISSING_ANSWERS else ()
+    ways = enumerate_rulings(terms, put) if len(vote.unruled) <= MAX_MISSING_ANSWERS else ()
     answers = [_answer(terms, _as_agreed(terms, one), vote, ratified=ratified) for one in ways]
     if len({one.met for one in answers}) == 1:
         return answers[0]

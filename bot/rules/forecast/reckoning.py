@@ -10,15 +10,15 @@ from functools import lru_cache
 
 from bot.rules.conduct.periods import assent, too_early
 from bot.rules.decision.franchise import Roll
-from bot.rules.decision.money import covers
-from bot.rules.decision.people import many_recused
-from bot.rules.decision.stages import escalation
-from bot.rules.decision.sufficiency import missing_facts
-from bot.rules.decision.tie import CASTING, by_one_more, judging, with_casting
+from bot.rules.decision.money import is_at_least_as_strict
+from bot.rules.decision.people import check_recusal_limit
+from bot.rules.decision.stages import escalate
+from bot.rules.decision.sufficiency import find_missing_facts
+from bot.rules.decision.tie import CASTING, add_casting_vote, is_tie_broken_by_one_vote, select_tie_comparisons
 from bot.rules.facts.comparing import Measure
 from bot.rules.facts.conditions import Condition
 from bot.rules.facts.findings import Result
-from bot.rules.facts.record import FIRST, Channel, Record
+from bot.rules.facts.record import FIRST_EDITION, Channel, Record
 from bot.rules.forecast.quantities import Gauge, Quantity, Scale, Test, Values, every
 from bot.rules.terms.parts import DecisionClass, Terms
 
@@ -63,7 +63,7 @@ def plan_of(
     fallback = None if instead is None else scale.test(instead.rule.condition)
 
     def judged(condition: Condition) -> Vote:
-        cast = with_casting(terms, condition, presiding, edition)
+        cast = add_casting_vote(terms, condition, presiding, edition)
         tied = terms.tie.casting_vote or terms.tie.otherwise != "lost"
         level = _level(terms, scale, condition, edition) if tied else None
         return Vote(carried=scale.test(condition), level=level, broken=scale.test(cast))
@@ -94,7 +94,7 @@ def _level(terms: Terms, scale: Scale, condition: Condition, edition: int) -> Te
     body = (scale.gauge("for", None, by_body), scale.gauge("against", None, by_body))
     sides = [
         (scale.test(one), (scale.gauge("for", one.among, one.measure), scale.gauge("against", one.among, one.measure)))
-        for one in (() if edition == FIRST else judging(condition))
+        for one in (() if edition == FIRST_EDITION else select_tie_comparisons(condition))
     ]
 
     def level(values: Values) -> bool:
@@ -116,8 +116,8 @@ def is_plain(terms: Terms, record: Record) -> bool:
     bare = bare and not (record.stands_in and terms.stand_in is not None)
     planned = kind.ratification_only and bool(record.proxies or record.objections is not None)
     own = record.opened_as
-    one_class = not own or covers(terms, record.decision_class, own, record.channel)
-    return voted and usual and bare and one_class and not planned and not missing_facts(terms, record)
+    one_class = not own or is_at_least_as_strict(terms, record.decision_class, own, record.channel)
+    return voted and usual and bare and one_class and not planned and not find_missing_facts(terms, record)
 
 
 class Reckoning:
@@ -132,11 +132,11 @@ class Reckoning:
         kind: DecisionClass = terms.decision_class(record.decision_class)
         fallback = terms.quorum_of(kind, record.channel).fallback
         self._falls_back = fallback is not None and fallback.holds_at(record.attempt, record.channel)
-        self._too_many = many_recused(terms, facts) is not None
+        self._too_many = check_recusal_limit(terms, facts) is not None
         self._silence = assent(kind, record.channel, record.edition) is not None
         self._early = too_early(kind, record) is not None
-        self._tie, self._by_one_more = terms.tie, by_one_more(terms, record.edition)
-        self._lost = escalation(terms, record)[0]
+        self._tie, self._by_one_more = terms.tie, is_tie_broken_by_one_vote(terms, record.edition)
+        self._lost = escalate(terms, record)[0]
 
     def result(self, values: Values) -> Result:
         """The result that `decide` gives when the plan's quantities have these values."""

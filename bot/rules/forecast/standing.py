@@ -9,11 +9,11 @@ from typing import Literal
 
 from bot.rules.conduct.own import Own, own_outlook
 from bot.rules.conduct.periods import assent
-from bot.rules.decision.franchise import Roll, roll, sets_of
-from bot.rules.decision.majority import majority
-from bot.rules.decision.people import recusals
-from bot.rules.decision.quorum import in_force, needs_of
-from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide, however_ruled, missing_answers
+from bot.rules.decision.franchise import Roll, build_roll, build_sets
+from bot.rules.decision.majority import evaluate_majority
+from bot.rules.decision.people import explain_recusals
+from bot.rules.decision.quorum import get_quorum_rules, resolve_rules
+from bot.rules.engine.decide import MAX_MISSING_ANSWERS, count_missing_answers, decide, enumerate_rulings
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Record
@@ -95,16 +95,16 @@ def outlook(
     terms = as_for(in_edition(terms, record.edition), record.decision_class, record.opened_as)
     until = at if record.closes_at is None or (at is not None and at < record.closes_at) else record.closes_at
     phase = _phase(record, at)
-    facts = roll(terms, record, until)
-    sets = sets_of(terms, facts)
-    needs = needs_of(terms, terms.decision_class(record.decision_class), record)
-    enough = in_force(terms, terms.decision_class(record.decision_class), record, sets).quorum
+    facts = build_roll(terms, record, until)
+    sets = build_sets(terms, facts)
+    needs = get_quorum_rules(terms, terms.decision_class(record.decision_class), record)
+    enough = resolve_rules(terms, terms.decision_class(record.decision_class), record, sets).quorum
     numbers = _numbers(terms, record, until)
     answered = tuple(sorted(one.seat for one in record.ballots if one.seat in facts.present))
     heads = [one for one in enough.findings if one.code == "quorum-office" and one.met is False]
     done = decide(terms, record, at) if phase == "closed" else None
     open_now = _counted(record, until)
-    taking_part = next(however_ruled(terms, open_now))
+    taking_part = next(enumerate_rulings(terms, open_now))
     return Outlook(
         present=enough.present,
         quorum=enough.needed,
@@ -115,7 +115,7 @@ def outlook(
         owed=tuple(one.id for one in terms.seats if _owes(terms, one.id, facts, {*answered, *facts.proxied})),
         needed=numbers.needed,
         base=numbers.base,
-        findings=(*recusals(terms, facts), *enough.findings),
+        findings=(*explain_recusals(terms, facts), *enough.findings),
         phase=phase,
         missing=() if enough.met else missing(needs, sets, _able(terms, record, facts)),
         can_come=0 if done is not None else _can_come(terms, taking_part),
@@ -152,13 +152,13 @@ def _owes(terms: Terms, seat: str, facts: Roll, done: set[str]) -> bool:
 
 def _numbers(terms: Terms, record: Record, until: datetime | None) -> Numbers:
     kind = terms.decision_class(record.decision_class)
-    facts = roll(terms, record, until)
-    sets = sets_of(terms, facts)
-    here = in_force(terms, kind, record, sets)
+    facts = build_roll(terms, record, until)
+    sets = build_sets(terms, facts)
+    here = resolve_rules(terms, kind, record, sets)
     enough, rule = here.quorum, here.vote
     fixed = all(one.base is None or FIXED.issuperset(one.base.split(SUM)) for one in counts(rule.condition))
     silence = assent(kind, record.channel, record.edition) is not None
-    line = majority(terms, rule, sets, silence=silence, edition=record.edition)
+    line = evaluate_majority(terms, rule, sets, silence=silence, edition=record.edition)
     return Numbers(
         present=enough.present,
         quorum=enough.needed,
@@ -166,7 +166,7 @@ def _numbers(terms: Terms, record: Record, until: datetime | None) -> Numbers:
         needed=line.needed if fixed else None,
         base=line.base if fixed else None,
         reachable=enough.met is not False
-        or not out_of_reach(missing(needs_of(terms, kind, record), sets, _able(terms, record, facts))),
+        or not out_of_reach(missing(get_quorum_rules(terms, kind, record), sets, _able(terms, record, facts))),
     )
 
 
@@ -212,8 +212,8 @@ def _can_change(terms: Terms, record: Record, sets: Sets) -> bool | None:
 
 def _nothing_more(terms: Terms, record: Record, until: datetime | None) -> bool:
     """Whether a decision carries if it is closed now, however unseen votes are cast and missing rulings go."""
-    return missing_answers(record) <= MAX_MISSING_ANSWERS and all(
-        _carries(terms, replace(one, closes_at=until)) for one in however_ruled(terms, record)
+    return count_missing_answers(record) <= MAX_MISSING_ANSWERS and all(
+        _carries(terms, replace(one, closes_at=until)) for one in enumerate_rulings(terms, record)
     )
 
 

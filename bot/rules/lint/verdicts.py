@@ -18,10 +18,10 @@ from operator import itemgetter
 from struct import Struct
 from typing import NamedTuple
 
-from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.decision.quorum import comparisons
+from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.quorum import list_comparisons
 from bot.rules.decision.rights import NO_RIGHT
-from bot.rules.decision.tie import judging, with_casting, with_one_more_vote
+from bot.rules.decision.tie import add_casting_vote, select_tie_comparisons, with_one_more_vote
 from bot.rules.facts.comparing import Count
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.findings import Result
@@ -97,8 +97,8 @@ class Judge:
     def _build_sets(self, state: State) -> Sets:
         """Ask the engine who is present and whose vote counts in this state."""
         record = self.trial.record(state)
-        who = roll(self._terms, record, record.closes_at)
-        sets = sets_of(self._terms, who)
+        who = build_roll(self._terms, record, record.closes_at)
+        sets = build_sets(self._terms, who)
         ballots = frozenset([ballot.seat for ballot in record.ballots if who.refused.get(ballot.seat) not in NO_RIGHT])
         return {name: sets[name] for name in (*HEADS, *VOTES)} | {_BALLOTS: ballots}
 
@@ -157,9 +157,11 @@ class _Scale:
         tied_votes = votes if ties_matter else []
 
         self._terms = terms
-        self._comparisons = list(comparisons(terms, record))
-        self._tie_sides = [count for vote in tied_votes for count in judging(vote)]
-        self._tie_breaks = [count for vote in tied_votes for count in counts(with_casting(terms, vote, terms.chair))]
+        self._comparisons = list(list_comparisons(terms, record))
+        self._tie_sides = [count for vote in tied_votes for count in select_tie_comparisons(vote)]
+        self._tie_breaks = [
+            count for vote in tied_votes for count in counts(add_casting_vote(terms, vote, terms.chair))
+        ]
         self._layout = Struct(f"<{2 * (2 + len(self._comparisons) + len(self._tie_sides) + len(self._tie_breaks))}Q")
         self._tests = [_make_test(count) for count in self._comparisons]
         self._tie_tests = [_make_test(count) for count in self._tie_breaks]

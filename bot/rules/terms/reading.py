@@ -12,7 +12,7 @@ from pydantic import ValidationError
 from bot.rules.days.ladder import Ladder
 from bot.rules.facts.conditions import weigh
 from bot.rules.facts.problems import Problem, problems_of
-from bot.rules.facts.record import EDITION, FIRST
+from bot.rules.facts.record import EDITION, FIRST_EDITION
 from bot.rules.schema.basics import BlankRef, Office
 from bot.rules.schema.blank_slots import BlankForm
 from bot.rules.schema.form import TermsForm
@@ -49,7 +49,7 @@ def read_terms(data: Mapping[str, Any], fill: Mapping[str, object] | None = None
     values = meant(bare, form, given)
     if problems := (*name_problems(form, values), *filling.fill_problems(form, values)):
         raise TermsError(problems)
-    return _assemble(form if edition == FIRST else weighed(form), _source(data, given), values, edition)
+    return _assemble(form if edition == FIRST_EDITION else weighed(form), _source(data, given), values, edition)
 
 
 def form_of(data: Mapping[str, Any], fill: Mapping[str, object]) -> TermsForm:

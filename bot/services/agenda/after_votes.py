@@ -9,8 +9,8 @@ from bot.services.agenda.agreement import ask_setters
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.items import enter_item, is_late
 from bot.services.agenda.leftovers import next_after
-from bot.services.common.permissions import unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.permissions import check_permission
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.at_meeting import refresh_panel
 from bot.services.people.in_body import roles_in
 from bot.services.record.outcomes import overtaken
@@ -50,9 +50,9 @@ def bring_to_meeting(tx: Transaction, command: BringToMeeting) -> Brought | Refu
     decision = tx.lock_decision(command.decision, exclusive=True)
     body = tx.body(decision.body) if decision else None
     if decision is None or body is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     terms, now = tx.terms_on(decision), tx.now()
-    finding = unfit(
+    finding = check_permission(
         "agenda-after-vote", roles_in(tx, body, command.act.person), decision=decision, terms=terms, now=now
     )
     if (finding := finding or overtaken(tx, decision, "meeting")) is not None:

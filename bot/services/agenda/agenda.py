@@ -16,7 +16,7 @@ from bot.services.agenda.items import is_late
 from bot.services.agenda.leftovers import bring
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.people.at_meeting import (
     actors_at,
@@ -98,7 +98,7 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
     """Enter an agenda item. One that comes late, or after the agenda was set, waits for those who set it."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "agenda-item", house, command.act.person)
     if finding is not None:
         return refuse_at(tx, "agenda-item", finding, house)
@@ -151,7 +151,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
     """Agree to the agenda as it stands. With the last agreement it is set, late items with it, and sent to all."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     person = command.act.person
     finding = _may_agree(tx, house, person) or out_of_phase(house, Phase.OPEN)
     if finding is not None:
@@ -219,7 +219,7 @@ def leave_out(tx: Transaction, command: LeaveOut) -> LeftOut | Refusal:
     house = load_meeting(tx, item.meeting) if item else None
     item = tx.item(command.item)
     if item is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = _may_agree(tx, house, command.act.person) or out_of_phase(house, Phase.OPEN)
     if finding is None and item.state not in (ItemState.PROPOSED, ItemState.ACCEPTED):
         finding = not_met(house.terms, "item-settled", "meeting", title=item.title)

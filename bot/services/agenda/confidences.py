@@ -6,9 +6,9 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import refresh_card, refresh_result, tell_the_members
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import unknown
+from bot.services.common.messages import refresh_card, refresh_result, send_confidential_copies
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase, Role
 from bot.services.people.at_meeting import (
     load_meeting,
@@ -53,11 +53,11 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     item = tx.item(command.item)
     house = load_meeting(tx, item.meeting) if item else None
     if item is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     roles = roles_at(tx, house, command.act.person)
     if item.proposed_by == command.act.person:
         roles |= {Role.OPENER}
-    finding = barred("confidence", roles, house.terms) or out_of_phase(house, Phase.WHENEVER)
+    finding = check_role("confidence", roles, house.terms) or out_of_phase(house, Phase.WHENEVER)
     if finding is not None:
         return refuse_at(tx, "confidence", finding, house)
     reason = clean_text(command.reason, lines=True)
@@ -84,7 +84,7 @@ def _decisions(tx: Transaction, item: AgendaItem, reason: str | None) -> None:
         refresh_card(tx, decision)
         if decision.state is DecisionState.CLOSED:
             refresh_result(tx, decision)
-        tell_the_members(tx, decision)
+        send_confidential_copies(tx, decision)
 
 
 def _redraw(tx: Transaction, house: MeetingFacts) -> None:

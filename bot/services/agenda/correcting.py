@@ -12,9 +12,9 @@ from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.services.common.fields import FieldErrors
-from bot.services.common.messages import announce, members_of, refresh_card, tell_the_members
-from bot.services.common.permissions import unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import announce, list_members, refresh_card, send_confidential_copies
+from bot.services.common.permissions import check_permission
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.opening import open_ready, ready_to_open
 from bot.services.decisions.reopening import tell_those_who_acted
@@ -63,7 +63,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     terms = tx.terms_on(decision)
     facts = load_facts(tx, decision)
     finding = _bar(tx, facts, terms, offices(tx, decision, terms, command.act.person))
@@ -91,7 +91,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
         announce(tx, "withdrawn", decision, told)
         tell_those_who_acted(tx, "withdrawn", decision, told)
     refresh_card(tx, decision)
-    tell_the_members(tx, decision, but=_ask_in_place(tx, before, opened.decision))
+    send_confidential_copies(tx, decision, but=_ask_in_place(tx, before, opened.decision))
     retire(tx, facts)
     return MistakeCorrected(decision=opened.decision, ref=opened.ref, was=decision.ref)
 
@@ -99,7 +99,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
 def _asked(tx: Transaction, decision: Decision) -> dict[str, str]:
     """By person: under which key they have the question, or a confidential decision whole."""
     if decision.confidential is not None:
-        return {person: f"matter-told:{decision.id}:{person}" for person in members_of(tx, decision.body)}
+        return {person: f"matter-told:{decision.id}:{person}" for person in list_members(tx, decision.body)}
     asked = asked_at_opening(tx, decision)
     return {one.person: reminder_key(one.kind, decision, one.about, OPENED) for one in asked}
 
@@ -119,7 +119,7 @@ def may_correct(tx: Transaction, facts: DecisionFacts, terms: Terms, roles: froz
 def _bar(tx: Transaction, facts: DecisionFacts, terms: Terms, roles: frozenset[Role]) -> Finding | None:
     """Why its words stay as they are."""
     decision = facts.decision
-    if (finding := unfit("mistake", roles, decision=decision, terms=terms, now=tx.now())) is not None:
+    if (finding := check_permission("mistake", roles, decision=decision, terms=terms, now=tx.now())) is not None:
         return finding
     if decision.channel is Channel.MEETING:
         return Finding(code="mistake-at-meeting", met=False, facts={"ref": decision.ref}, reading="state")

@@ -12,7 +12,7 @@ from bot.services.agenda.items import note_outcome
 from bot.services.common.crowds import told_alone
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.items_ahead import seat_at
 from bot.services.people.absent_partners import CAME
 from bot.services.people.at_meeting import load_meeting, members, refresh_panel, refuse_at, tell_at, unfit_at
@@ -54,7 +54,7 @@ def declare_nothing(tx: Transaction, command: DeclareNothing) -> DeclaredNothing
     """Record that a member has nothing to declare for a meeting. What they declare later stands beside it."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     person = command.act.person
     finding = unfit_at(tx, "nothing-declared", house, person)
     seat = seat_at(tx, house, person)

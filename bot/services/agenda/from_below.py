@@ -9,7 +9,7 @@ from bot.rules.parsing.letters import beginning
 from bot.services.agenda.items import enter_item, is_late
 from bot.services.agenda.reviews import ask_for_reviews, reviewed
 from bot.services.common.fields import TITLE_LIMIT
-from bot.services.common.messages import tell_in
+from bot.services.common.messages import notify_about_body
 from bot.services.people.places import in_charge
 from bot.services.record.outcomes import A_WORD, SETTLED, ended
 from storage.facts import DecisionState, ItemState, SittingState
@@ -76,7 +76,7 @@ def _answer(tx: Transaction, parent: Body, one: SentUp, item: AgendaItem) -> Non
     }
     chairs, secretariat = in_charge(tx, body.id, tx.terms(body.terms))
     for person in sorted({one.sent_by, *chairs, *secretariat} - {""}):
-        tell_in(tx, "report-answered", body, person, one.id, data=data)
+        notify_about_body(tx, "report-answered", body, person, one.id, data=data)
 
 
 def _last_taken(tx: Transaction, item: AgendaItem) -> Decision | None:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.conflicts.items_ahead import too_late
 from bot.services.people.at_meeting import (
@@ -73,7 +73,7 @@ def invite(tx: Transaction, command: Invite) -> Invited | Refusal:
     house = load_meeting(tx, item.meeting) if item else None
     item = tx.item(command.item)
     if item is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "invitation", house, command.act.person) or _cannot(tx, house, item, command.person)
     if finding is not None:
         return refuse_at(tx, "invitation", finding, house)
@@ -118,7 +118,7 @@ def take_back(tx: Transaction, command: TakeBack) -> TakenBack | Refusal:
     house = load_meeting(tx, given.meeting) if given else None
     item = tx.item(given.item) if given else None
     if given is None or house is None or item is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "invitation-end", house, command.act.person)
     if finding is None and all(one.id != given.id for one in tx.invitations(house.meeting.id)):
         finding = not_met(house.terms, "not-invited-now", "invitation", person=given.person)
@@ -163,7 +163,7 @@ def why_not_invite(tx: Transaction, query: MeetingQuery) -> Finding | None:
     """Why whoever asks cannot invite anybody to this meeting now, or None."""
     house = load_meeting(tx, query.meeting, lock=False)
     if house is None:
-        return unknown("no-such-meeting-here").finding
+        return refuse_unknown("no-such-meeting-here").finding
     return unfit_at(tx, "invitation", house, query.act.person)
 
 

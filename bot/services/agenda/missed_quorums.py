@@ -10,13 +10,13 @@ from zoneinfo import ZoneInfo
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
-from bot.services.common.messages import refresh_card, tell_the_members
+from bot.services.common.messages import refresh_card, send_confidential_copies
 from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft
 from bot.services.decisions.vote_reminders import ask_to_vote, owe_reminders
-from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -52,7 +52,7 @@ def _missed(tx: Transaction, decision: Decision) -> MissedQuorumForm | None:
     if said is None:
         return None
     facts = load_facts(tx, replace(decision, closed_at=decision.closes_at))
-    outcome = decide(terms, record_of(facts, at_close=True), at=decision.closes_at)
+    outcome = decide(terms, build_record(facts, at_close=True), at=decision.closes_at)
     return said if outcome.result is Result.INQUORATE and outcome.quorate is False else None
 
 
@@ -64,7 +64,7 @@ def _extend(tx: Transaction, decision: Decision, days: int) -> NotDue:
     data = {"ref": decision.ref, "days": days, "closes_at": closes.isoformat()}
     tx.log(decision.body, "clock:decision:extended", data, decision=decision.id)
     refresh_card(tx, later)
-    tell_the_members(tx, later)
+    send_confidential_copies(tx, later)
     tx.redraw(decision=decision.id)
     owe_reminders(tx, load_facts(tx, later), tx.terms_on(later), EXTENDED)
     return NotDue(decision=decision.id, state=decision.state.value, closes_at=closes.isoformat())

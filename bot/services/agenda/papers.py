@@ -12,8 +12,8 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import LINK_LIMIT, PAPERS_LIMIT, link_typed
 from bot.services.agenda.items import lies_ahead
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.permissions import TABLE, not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.permissions import PERMISSIONS, not_met
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.people.at_meeting import (
     change,
@@ -94,7 +94,7 @@ def add_paper(tx: Transaction, command: AddPaper) -> PaperAdded | Refusal | Fiel
     house = load_meeting(tx, item.meeting) if item else None
     item = tx.item(command.item)
     if item is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "agenda-item", house, command.act.person)
     if finding is None and not _may_add(tx, house, item, command.act.person):
         title = item_told(tx, item, command.act.person).title
@@ -132,14 +132,14 @@ def _may_add(tx: Transaction, house: MeetingFacts, item: AgendaItem, person: str
 
 def _runs(tx: Transaction, house: MeetingFacts, person: str) -> bool:
     """Whether somebody runs the body's meetings: the secretariat, or who may preside."""
-    return not roles_at(tx, house, person).isdisjoint(TABLE["item"].roles)
+    return not roles_at(tx, house, person).isdisjoint(PERMISSIONS["item"].roles)
 
 
 def send_papers(tx: Transaction, command: SendPapers) -> PapersSent | Refusal:
     """Record that agenda and papers are out, and post them; after the day that the terms name it is said to be late."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "agenda-item", house, command.act.person) or out_of_phase(house, Phase.AHEAD)
     if finding is None and not _runs(tx, house, command.act.person):
         finding = not_met(house.terms, "not-running-it", "meeting")

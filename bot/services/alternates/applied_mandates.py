@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_give_proxy
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import nominations_for, proxies_of
-from bot.services.common.looking import ALIVE
-from bot.services.common.messages import refresh_card, tell
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import notify, refresh_card
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.at_meeting import lasts
 from bot.services.people.on_decision import sitting_in
@@ -111,7 +111,7 @@ def _wanted(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
         return False
     if any(one.mandate is None and one.state is OfferState.ACCEPTED for one in nominations_for(tx, decision, seat)):
         return False
-    return all(one.holder != seat or one.state not in ALIVE for one in tx.proxies(decision.id))
+    return all(one.holder != seat or one.state not in LIVE_OFFER_STATES for one in tx.proxies(decision.id))
 
 
 def _carry(
@@ -138,7 +138,7 @@ def _alternates(
     tx: Transaction, decision: Decision, sitting: Mapping[str, str | None], lasting: list[Mandate], at: datetime
 ) -> list[Mandate]:
     """In the order in which they are asked; nobody in two seats, nor twice in one."""
-    asked = {n.person for n in tx.nominations(decision=decision.id) if n.state in ALIVE}
+    asked = {n.person for n in tx.nominations(decision=decision.id) if n.state in LIVE_OFFER_STATES}
     taken: dict[str, str] = {}
     carried = []
     for mandate in sorted(lasting, key=lambda one: one.rank):
@@ -165,7 +165,7 @@ def _alternates(
         tx.add_nomination(nomination)
         if not nomination.standing and mandate.authority is not False:
             data = {"nomination": nomination.id, "accepted": True}
-            tell(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
+            notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         carried.append(mandate)
     return carried
 
@@ -174,7 +174,7 @@ def _proxies(tx: Transaction, decision: Decision, terms: Terms, lasting: list[Ma
     """One a seat, and to each holder as many as the terms allow, in the order in which they were given."""
     carried: list[Mandate] = []
     for mandate in sorted(lasting, key=lambda one: (one.given_at, one.id)):
-        holder, given = mandate.holder or "", [one for one in tx.proxies(decision.id) if one.state in ALIVE]
+        holder, given = mandate.holder or "", [one for one in tx.proxies(decision.id) if one.state in LIVE_OFFER_STATES]
         has = sum(proxy.holder == holder for proxy in given)
         in_order = may_give_proxy(terms, by=mandate.seat, holder=holder, holder_has=has)
         gave = any(proxy.grantor == mandate.seat for proxy in given)
@@ -196,6 +196,6 @@ def _proxies(tx: Transaction, decision: Decision, terms: Terms, lasting: list[Ma
         )
         tx.add_proxy(proxy)
         if proxy.instruction is None:
-            tell(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
+            notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
         carried.append(mandate)
     return carried

@@ -9,8 +9,8 @@ from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.offers import end_nomination, nominations_for
 from bot.services.alternates.votes_for_members import ask_for_vote, let_act
-from bot.services.common.looking import ALIVE
-from bot.services.common.messages import redraw_receipt, tell
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import notify, refresh_receipt
 from bot.services.common.permissions import not_met
 from bot.services.people.at_meeting import after_votes, lasts, named_for, open_at, tell_at
 from bot.services.people.came import sent_enough
@@ -116,7 +116,11 @@ def _named(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> bool
     if tx.act.person == member or seat in named_for(tx, house, person):
         return True
     sent = (one for decision in open_at(tx, house.meeting.id) for one in tx.nominations(decision=decision.id))
-    return any((one.seat, one.person, one.nominated_by) == (seat, person, member) for one in sent if one.state in ALIVE)
+    return any(
+        (one.seat, one.person, one.nominated_by) == (seat, person, member)
+        for one in sent
+        if one.state in LIVE_OFFER_STATES
+    )
 
 
 def gives_way(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> bool:
@@ -176,9 +180,9 @@ def only_to_attend(tx: Transaction, house: MeetingFacts, seat: str, person: str)
     for decision in _open_locked(tx, house):
         ballot = _void(tx, decision, seat, person, "attends")
         if ballot is not None:
-            redraw_receipt(tx, ballot)
+            refresh_receipt(tx, ballot)
             data = {"ballot": ballot.id, "seat": seat, "why": "attends"}
-            tell(tx, "ballot-void", decision, person, f"{decision.id}:{ballot.id}", data=data)
+            notify(tx, "ballot-void", decision, person, f"{decision.id}:{ballot.id}", data=data)
 
 
 def _open_locked(tx: Transaction, house: MeetingFacts) -> Iterator[Decision]:

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.findings import Finding
 from bot.services.alternates.nominations import seat_settled
-from bot.services.common.looking import ALIVE
-from bot.services.common.permissions import not_met, untimely
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.permissions import check_timing, not_met
 from bot.services.people.names import plain_name
 from bot.services.people.on_decision import seat_held
 from bot.services.people.places import offices_of
@@ -44,7 +44,7 @@ def who_can_be_sent(tx: Transaction, query: CandidatesQuery) -> People | Finding
     seat = seat_held(tx, decision, terms, person)
     if isinstance(seat, Finding):
         return seat
-    barred = untimely("nomination", decision, tx.now()) or seat_settled(tx, decision, terms, seat)
+    barred = check_timing("nomination", decision, tx.now()) or seat_settled(tx, decision, terms, seat)
     if barred is not None or not (barred := may_nominate_alternate(terms, by=seat, person="anybody")).met:
         return barred
     ruled = recusals_on(tx, decision.id)
@@ -75,5 +75,5 @@ def candidates(tx: Transaction, body: str, seat: str, busy: Collection[str | Non
 def _busy(tx: Transaction, decision: Decision, terms: Terms, seat: str) -> set[str | None]:
     """Who sat here at the opening, acts for another member, or is to rule on a conflict of this seat."""
     sat = {one.person for one in tx.electorate(decision.id) if one.seat in terms.seat_by_id}
-    acting = {n.person for n in tx.nominations(decision=decision.id) if n.seat != seat and n.state in ALIVE}
+    acting = {n.person for n in tx.nominations(decision=decision.id) if n.seat != seat and n.state in LIVE_OFFER_STATES}
     return sat | acting | {one.asked for one in tx.conflicts(decision.id) if one.seat == seat}

@@ -11,10 +11,10 @@ from bot.services.alternates.mandate_messages import tell_mandate
 from bot.services.alternates.mandate_spans import meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry
 from bot.services.alternates.offers import end_nomination, end_proxy
-from bot.services.common.looking import ALIVE
+from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import refresh_card
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState
 from storage.queries.inbox import answerable
@@ -74,11 +74,11 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
     """Accept or decline. An accepted one holds for each decision of its time: what is open then, and what is opened."""
     both = found_mandate(tx, command.mandate)
     if both is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     mandate, body = both
     now, terms = tx.now(), tx.terms(body.terms)
     roles = frozenset({Role.NOMINEE} if mandate.person == command.act.person else ())
-    finding = barred("mandate-answer", roles, terms)
+    finding = check_role("mandate-answer", roles, terms)
     if finding is None and mandate.state is not OfferState.OFFERED:
         ended = mandate.state is OfferState.ENDED
         code = "offer-ended" if ended else "already-answered"
@@ -108,14 +108,14 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
     """End it: the member who gave it (or a successor), or whoever was given it. Votes that were cast stand."""
     both = found_mandate(tx, command.mandate)
     if both is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     mandate, body = both
     terms, person = tx.terms(body.terms), command.act.person
     gave = person in (mandate.given_by, tx.holders(body.id).get(mandate.seat))
     is_so = {Role.GRANTOR: gave, Role.NOMINEE: person == mandate.person}
     roles = frozenset(role for role, holds in is_so.items() if holds)
-    finding = barred("mandate-end", roles, terms)
-    if finding is None and mandate.state not in ALIVE:
+    finding = check_role("mandate-end", roles, terms)
+    if finding is None and mandate.state not in LIVE_OFFER_STATES:
         finding = not_met(terms, "offer-ended", _rule(mandate), state=mandate.state.value)
     if finding is not None:
         return refuse_in(tx, "mandate-end", finding, body=body.id)
@@ -151,14 +151,14 @@ def _end_on(tx: Transaction, decision: Decision, mandate: Mandate, why: str) -> 
     """On one open decision: an alternate who has voted stays the one who voted, and a proxy ends at any time."""
     touched = False
     for nomination in tx.nominations(decision=decision.id):
-        if nomination.mandate != mandate.id or nomination.state not in ALIVE:
+        if nomination.mandate != mandate.id or nomination.state not in LIVE_OFFER_STATES:
             continue
         live = tx.live_ballot(decision.id, nomination.seat)
         if live is None or live.cast_by != nomination.person:
             end_nomination(tx, decision, nomination, why)
             touched = True
     for proxy in tx.proxies(decision.id):
-        if proxy.mandate == mandate.id and proxy.state in ALIVE:
+        if proxy.mandate == mandate.id and proxy.state in LIVE_OFFER_STATES:
             end_proxy(tx, decision, proxy, why)
             touched = True
     if touched:

@@ -15,7 +15,7 @@ from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.at_meeting import days_off
 from bot.services.people.came import sent_enough
 from bot.services.people.on_decision import actor_without_seat
@@ -76,7 +76,7 @@ def name_alternate(tx: Transaction, command: NameAlternate) -> MandateGiven | St
     """
     body = tx.body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     tx.lock_mandates(body.id)
     now, terms = tx.now(), tx.terms(body.terms)
     seat = seat_in(tx, body, terms, command.act.person, command.seat)
@@ -122,7 +122,7 @@ def give_standing_proxy(tx: Transaction, command: GiveStandingProxy) -> MandateG
     """Ask a member to carry one's vote at a meeting or for a period; an earlier one for the same time ends."""
     body = tx.body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     tx.lock_mandates(body.id)
     now, terms = tx.now(), tx.terms(body.terms)
     seat = seat_in(tx, body, terms, command.act.person, command.seat)

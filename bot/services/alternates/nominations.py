@@ -10,10 +10,10 @@ from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
 from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
-from bot.services.common.looking import ALIVE
-from bot.services.common.messages import refresh_card, retell, tell
-from bot.services.common.permissions import not_met, unfit, untimely
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import notify, refresh_card, refresh_notification
+from bot.services.common.permissions import check_permission, check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.on_decision import seat_held
@@ -76,7 +76,7 @@ def nominate_alternate(tx: Transaction, command: NominateAlternate) -> Alternate
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
     seat = seat_held(tx, decision, terms, command.act.person)
@@ -93,7 +93,7 @@ def nominate_alternate(tx: Transaction, command: NominateAlternate) -> Alternate
         nominated_at=now,
         authority=command.authority if asks_for_authority(terms) else None,
     )
-    finding = untimely("nomination", decision, now) or _unsuitable(tx, decision, terms, nomination)
+    finding = check_timing("nomination", decision, now) or _unsuitable(tx, decision, terms, nomination)
     if finding is not None:
         return refuse(tx, "nomination", finding, decision)
     for earlier in nominations_for(tx, decision, seat):
@@ -101,7 +101,7 @@ def nominate_alternate(tx: Transaction, command: NominateAlternate) -> Alternate
     tx.add_nomination(nomination)
     data = {"nomination": nomination.id, "seat": seat, "person": command.person}
     tx.log(decision.body, "slack:alternate:nominated", data, decision=decision.id)
-    tell(tx, "alternate-offer", decision, command.person, nomination.id, data=data)
+    notify(tx, "alternate-offer", decision, command.person, nomination.id, data=data)
     refresh_card(tx, decision)
     return AlternateNominated(
         nomination=nomination.id,
@@ -125,7 +125,7 @@ def _unsuitable(tx: Transaction, decision: Decision, terms: Terms, nomination: N
     others = tuple(
         n.seat
         for n in tx.nominations(decision=decision.id)
-        if n.person == person and n.seat != seat and n.state in ALIVE
+        if n.person == person and n.seat != seat and n.state in LIVE_OFFER_STATES
     )
     held = tx.elector_seats(decision.id, person)
     now_held = tuple(name for body, name in tx.seats_of(person) if body == decision.body)
@@ -164,11 +164,11 @@ def answer_nomination(tx: Transaction, command: AnswerNomination) -> NominationA
     decision = tx.lock_decision(nomination.decision, exclusive=True) if nomination and nomination.decision else None
     nomination = tx.nomination(command.nomination)
     if nomination is None or decision is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     now = tx.now()
     terms = tx.terms_on(decision)
     roles = frozenset({Role.NOMINEE} if nomination.person == command.act.person else ())
-    finding = unfit("nomination-answer", roles, decision=decision, terms=terms, now=now)
+    finding = check_permission("nomination-answer", roles, decision=decision, terms=terms, now=now)
     if finding is None and nomination.state is not OfferState.OFFERED:
         ended = nomination.state is OfferState.ENDED
         code = "offer-ended" if ended else "already-answered"
@@ -198,10 +198,10 @@ def _answered(tx: Transaction, decision: Decision, nomination: Nomination, *, ac
         "person": nomination.person,
         "accepted": accept,
     }
-    tell(tx, "alternate-answered", decision, nomination.nominated_by, nomination.id, data=data)
-    retell(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
+    notify(tx, "alternate-answered", decision, nomination.nominated_by, nomination.id, data=data)
+    refresh_notification(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
     if accept:
         end_proxies(tx, decision, nomination.seat, "alternate-acts")
-        tell(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
+        notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         suggest_to_alternate(tx, decision, nomination.person, tx.now())
     refresh_card(tx, decision)

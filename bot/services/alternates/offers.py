@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.looking import ALIVE
-from bot.services.common.messages import retell, tell
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import notify, refresh_notification
 from storage.facts import OfferState
 
 if TYPE_CHECKING:
@@ -15,12 +15,12 @@ if TYPE_CHECKING:
 
 def nominations_for(tx: Transaction, decision: Decision, seat: str) -> tuple[Nomination, ...]:
     """Nominations for a seat that are offered or accepted."""
-    return tuple(n for n in tx.nominations(decision=decision.id) if n.seat == seat and n.state in ALIVE)
+    return tuple(n for n in tx.nominations(decision=decision.id) if n.seat == seat and n.state in LIVE_OFFER_STATES)
 
 
 def proxies_of(tx: Transaction, decision: Decision, seat: str) -> tuple[LodgedProxy, ...]:
     """Proxies that a seat has given and that are offered or accepted."""
-    return tuple(p for p in tx.proxies(decision.id) if p.grantor == seat and p.state in ALIVE)
+    return tuple(p for p in tx.proxies(decision.id) if p.grantor == seat and p.state in LIVE_OFFER_STATES)
 
 
 def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, why: str) -> None:
@@ -30,9 +30,9 @@ def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, 
     on_record = {**data, "of_seat": nomination.seat}
     tx.log(decision.body, "slack:alternate:ended", on_record, decision=decision.id)
     told = {**data, "seat": nomination.seat, "was": nomination.state.value}
-    tell(tx, "alternate-ended", decision, nomination.person, nomination.id, data=told)
+    notify(tx, "alternate-ended", decision, nomination.person, nomination.id, data=told)
     if nomination.mandate is None:
-        retell(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
+        refresh_notification(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
 
 
 def end_proxies(tx: Transaction, decision: Decision, seat: str, why: str) -> None:
@@ -44,7 +44,7 @@ def end_proxies(tx: Transaction, decision: Decision, seat: str, why: str) -> Non
 def end_proxies_by(tx: Transaction, decision: Decision, person: str, why: str) -> None:
     """End every proxy that somebody has given, from whatever seat: nobody has two votes."""
     for proxy in tx.proxies(decision.id):
-        if proxy.lodged_by == person and proxy.state in ALIVE:
+        if proxy.lodged_by == person and proxy.state in LIVE_OFFER_STATES:
             end_proxy(tx, decision, proxy, why)
 
 
@@ -56,7 +56,7 @@ def end_choices_of(tx: Transaction, decision: Decision, person: str, why: str) -
     chosen = {vote.proxy for vote in tx.proxy_votes(decision.id) if vote.live}
     for proxy in tx.proxies(decision.id):
         waits = proxy.state is OfferState.OFFERED or (proxy.instruction is None and proxy.id not in chosen)
-        if proxy.holder_person == person and proxy.state in ALIVE and waits:
+        if proxy.holder_person == person and proxy.state in LIVE_OFFER_STATES and waits:
             end_proxy(tx, decision, proxy, why)
 
 
@@ -68,12 +68,12 @@ def end_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, why: str)
     data = {"proxy": proxy.id, "why": why}
     tx.log(decision.body, "slack:proxy:ended", {**data, "grantor": proxy.grantor}, decision=decision.id)
     for person in sorted({proxy.holder_person, proxy.lodged_by} - {tx.act.person}):
-        tell(tx, "proxy-void", decision, person, proxy.id, data={**data, "seat": proxy.grantor})
+        notify(tx, "proxy-void", decision, person, proxy.id, data={**data, "seat": proxy.grantor})
     if proxy.state is OfferState.ACCEPTED and proxy.instruction is None:
-        retell(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
+        refresh_notification(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
     if proxy.mandate is not None:
         return
-    retell(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
+    refresh_notification(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
     if proxy.state is OfferState.ACCEPTED:
         said = {"proxy": proxy.id, "accepted": True}
-        retell(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data=said)
+        refresh_notification(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data=said)

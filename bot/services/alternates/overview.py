@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Finding
 from bot.services.alternates.candidates import People, candidates
 from bot.services.alternates.mandate_spans import MeetingLine, meetings_ahead
 from bot.services.alternates.mandates import seat_in
-from bot.services.common.looking import sees_of
+from bot.services.common.looking import can_see_in_body
 from bot.services.common.permissions import not_met
 from bot.services.common.visibility import Shown
 from storage.facts import Act, MandateKind, OfferState
@@ -127,7 +127,7 @@ def _asked(tx: Transaction, query: ActingQuery) -> Body | None:
     person = query.act.person
     named = tx.body(query.body) if query.body else tx.body_by_key(query.key) if query.key else None
     if named is not None or query.body:
-        return named if named and sees_of(tx, Shown.PEOPLE, named.id, person, query.channel) else None
+        return named if named and can_see_in_body(tx, Shown.PEOPLE, named.id, person, query.channel) else None
     here = tx.body_in_channel(query.channel) if query.channel else None
     own = {body for body, _ in tx.seats_of(person)} | {mandate.body for mandate in tx.mandates_of(person)}
     return here or next((body for body in tx.bodies() if body.id in own), None)

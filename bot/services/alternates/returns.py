@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.mandate_messages import tell_mandate
 from bot.services.alternates.mandates import seat_in
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.at_meeting import after_votes, load_meeting, refresh_panel
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState, Presence, PresenceState
@@ -60,7 +60,7 @@ def ask_to_return(tx: Transaction, command: AskToReturn) -> ReturnAsked | Refusa
     """Ask whoever presides for leave to take one's seat again; the alternate acts until it is given."""
     both = _at_the_meeting(tx, command.mandate)
     if both is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     mandate, body, meeting = both
     terms = tx.terms(body.terms)
     seat = seat_in(tx, body, terms, command.act.person, mandate.seat)
@@ -83,12 +83,14 @@ def answer_return(tx: Transaction, command: AnswerReturn) -> ReturnAnswered | Re
     """Give leave, or not now. With leave the member sits again, and the alternate has left; what was voted stands."""
     both = _at_the_meeting(tx, command.mandate)
     if both is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     mandate, body, meeting = both
     terms, back = tx.terms(body.terms), tx.holders(body.id).get(mandate.seat) or mandate.given_by
     asked = presiding_at(tx, body, terms, meeting, but=back)
     roles = frozenset({Role.PRESIDING} if asked == command.act.person else ())
-    finding = barred("return-answer", roles, terms) or _out_of_place(tx, terms, mandate, meeting, agree=command.agree)
+    finding = check_role("return-answer", roles, terms) or _out_of_place(
+        tx, terms, mandate, meeting, agree=command.agree
+    )
     if finding is not None:
         return refuse_in(tx, "return-answer", finding, body=body.id)
 

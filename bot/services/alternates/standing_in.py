@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import (
     after_votes,
     change,
@@ -48,7 +48,7 @@ def name_stand_in(tx: Transaction, command: NameStandIn) -> StandInNamed | Refus
     """Put a member in the chair for one meeting; whoever was named before is needed no more."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     seat = next(iter(house.seats_of(command.person)), "")
     finding = unfit_at(tx, "standing-in", house, command.act.person) or _cannot(tx, house, seat, command.person)
     if finding is not None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import tell
+from bot.services.common.messages import notify
 from bot.services.people.at_meeting import lasts
 from storage.facts import MandateKind, Nomination, OfferState
 
@@ -30,7 +30,7 @@ def let_those_there_act(
 def ask_for_vote(tx: Transaction, house: MeetingFacts, decision: Decision, seat: str, person: str) -> None:
     """Whoever votes in a member's seat may not be in the body's channel, where the vote is."""
     if seat in house.terms.voters and _authority(tx, decision, seat, person) is not False:
-        tell(tx, "reminder", decision, person, f"{decision.id}:{seat}", data={"seat": seat, "here": True})
+        notify(tx, "reminder", decision, person, f"{decision.id}:{seat}", data={"seat": seat, "here": True})
 
 
 def let_act(tx: Transaction, decision: Decision, seat: str, person: str, now: datetime) -> None:

@@ -22,8 +22,8 @@ from bot.services.bodies.holders import (
     today,
 )
 from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.signature import ask_anew
 from bot.services.imports.rosters import may_sit
 from bot.services.people.places import places_of, roles_in
@@ -210,13 +210,13 @@ def _entry(tx: Transaction, command: Appoint | EndAppointment) -> tuple[Body, Te
     """The body, locked, if whoever asks may appoint in it, or end an appointment."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
 
     terms, by = tx.terms(body.terms), command.asked_by or command.act.person
     if is_signatory(terms, command.place):
         bar = bar_to_naming(tx, body, terms, by=by, person=command.person if isinstance(command, Appoint) else "")
     else:
-        bar = barred("appointment", roles_in(tx, body.id, terms, by), terms)
+        bar = check_role("appointment", roles_in(tx, body.id, terms, by), terms)
     return (body, terms) if bar is None else refuse_in(tx, "appointment", bar, body=body.id)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.bodies.newcomers import what_waits
-from bot.services.common.messages import about_body, tell_channel, tell_in
+from bot.services.common.messages import describe_body, notify_about_body, notify_channel
 from bot.services.meetings.calling import tell_newcomer
 from storage.facts import AppointmentState, PlaceKind
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 def _about(body: Body, terms: Terms, one: Appointment) -> dict[str, object]:
     titles = {seat.id: seat.title for seat in terms.seats} | {place.id: place.title for place in terms.attendees}
     return {
-        **about_body(body, terms),
+        **describe_body(body, terms),
         "person": one.person,
         "kind": one.kind.value,
         "place": one.place,
@@ -36,8 +36,8 @@ def tell_appointed(tx: Transaction, body: Body, terms: Terms, one: Appointment, 
     about = f"{one.id}:{'begun' if began else 'made'}"
     seated = one.kind is PlaceKind.SEAT and not data["coming"]
     waits = what_waits(tx, body, one.person) if seated else {}
-    tell_in(tx, "appointed", body, one.person, about, data={**data, **waits})
-    tell_channel(tx, "members-changed", body, about, {**data, "ended": False})
+    notify_about_body(tx, "appointed", body, one.person, about, data={**data, **waits})
+    notify_channel(tx, "members-changed", body, about, {**data, "ended": False})
     if seated:
         tell_newcomer(tx, body, one.person)
 
@@ -45,5 +45,5 @@ def tell_appointed(tx: Transaction, body: Body, terms: Terms, one: Appointment, 
 def tell_ended(tx: Transaction, body: Body, terms: Terms, one: Appointment, since: str) -> None:
     """Whoever leaves a place hears of it, and the channel."""
     data = {**_about(body, terms, one), "by": tx.act.person, "since": since}
-    tell_in(tx, "appointment-over", body, one.person, one.id, data=data)
-    tell_channel(tx, "members-changed", body, f"{one.id}:ended", {**data, "ended": True})
+    notify_about_body(tx, "appointment-over", body, one.person, one.id, data=data)
+    notify_channel(tx, "members-changed", body, f"{one.id}:ended", {**data, "ended": True})

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.bodies.appointments_told import tell_appointed, tell_ended
 from bot.services.bodies.holders import Place, Term, current, enrol, first_day, leave, today
-from bot.services.common.messages import about_body, tell_in
+from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.people.parents import parent_here
 from bot.services.people.places import in_charge
 from storage.facts import AppointmentState, PlaceKind
@@ -40,10 +40,10 @@ def follow_chair(tx: Transaction, body: Body, made: Appointment) -> None:
     data = {"appointment": follows.id, "kind": "seat", "place": seat, "person": made.person, "follows": body.id}
     tx.log(above.id, "slack:appointment:made", data)
     tell_appointed(tx, above, own, follows)
-    told = {**about_body(above, own), "person": made.person, "title": own.seat(seat).title, "since": since}
+    told = {**describe_body(above, own), "person": made.person, "title": own.seat(seat).title, "since": since}
     told |= {"of": body.name, "before": before[0].person if before else ""}
     for person in sorted(frozenset().union(*in_charge(tx, above.id, own)) - {made.person}):
-        tell_in(tx, "seat-follows", above, person, follows.id, data=told)
+        notify_about_body(tx, "seat-follows", above, person, follows.id, data=told)
 
 
 def _seat_of(tx: Transaction, above: Body, body: Body, made: Appointment) -> str | None:

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.bodies.holders import today
-from bot.services.common.looking import seen_as
-from bot.services.common.messages import about_body, refresh_card, tell, tell_channel
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.looking import get_viewer_roles
+from bot.services.common.messages import describe_body, notify, notify_channel, refresh_card
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import bodies_of
 from bot.services.people.places import roles_in, tell_those_in_charge
 from bot.services.record.owing_votes import owing
@@ -139,7 +139,7 @@ def channel_back(tx: Transaction, command: ChannelBack) -> ChannelHeard:
             terms = tx.terms(body.terms)
             tx.log(body.id, "slack:channel:back", {"channel": body.channel})
             about = tx.act.request or tx.new_id()
-            tell_those_in_charge(tx, "channel-back", body, about, about_body(body, terms))
+            tell_those_in_charge(tx, "channel-back", body, about, describe_body(body, terms))
     return ChannelHeard(bodies=len(bodies))
 
 
@@ -181,12 +181,12 @@ def person_left(tx: Transaction, person: Person) -> int:
 def move_body(tx: Transaction, command: MoveBody) -> BodyMoved | Refusal:
     """The body meets in another channel from now on; the cards of its open decisions are posted there."""
     known = tx.body_by_key(command.key)
-    exists = known is not None and bool(seen_as(tx, known.id, command.act.person, command.channel))
+    exists = known is not None and bool(get_viewer_roles(tx, known.id, command.act.person, command.channel))
     body = tx.lock_body(known.id) if known and exists else None
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = barred("channel-move", roles_in(tx, body.id, terms, command.act.person), terms)
+    finding = check_role("channel-move", roles_in(tx, body.id, terms, command.act.person), terms)
     other = tx.body_in_channel(command.channel)
     if finding is None and other is not None:
         code = "channel-same" if other.id == body.id else "channel-taken"
@@ -198,7 +198,9 @@ def move_body(tx: Transaction, command: MoveBody) -> BodyMoved | Refusal:
     for decision in tx.decisions(body=body.id, state=DecisionState.OPEN):
         refresh_card(tx, decision)
     moved = tx.body(body.id) or body
-    tell_channel(tx, "body-moved", moved, f"{body.id}:{tx.new_id()}", {**about_body(moved, terms), "by": tx.act.person})
+    notify_channel(
+        tx, "body-moved", moved, f"{body.id}:{tx.new_id()}", {**describe_body(moved, terms), "by": tx.act.person}
+    )
     return BodyMoved(body=body.id, name=body.name, channel=command.channel)
 
 
@@ -209,7 +211,7 @@ def _meeting_in(tx: Transaction, channel: str) -> list[Body]:
 def _alert(tx: Transaction, body: Body, why: str) -> None:
     """Tell those in charge that the channel is out of reach: once a day for the same trouble, until it is back."""
     terms = tx.terms(body.terms)
-    data = {**about_body(body, terms), "key": body.key, "why": why}
+    data = {**describe_body(body, terms), "key": body.key, "why": why}
     tx.log(body.id, "slack:channel:trouble", {"channel": body.channel, "why": why})
     about = f"{body.id}:{why}:{today(tx.now(), terms)}:{tx.channel_news(body.id).back}"
     tell_those_in_charge(tx, "channel-alert", body, about, data)
@@ -218,7 +220,7 @@ def _alert(tx: Transaction, body: Body, why: str) -> None:
 def _alert_message(tx: Transaction, body: Body, command: Undelivered) -> None:
     """Tell those in charge of one message that does not go through, once a day for its kind and the same reason."""
     terms = tx.terms(body.terms)
-    data = {**about_body(body, terms), "to": command.to, "code": command.why, "number": command.number}
+    data = {**describe_body(body, terms), "to": command.to, "code": command.why, "number": command.number}
     tx.log(body.id, "slack:message:undelivered", {"kind": command.kind, "why": command.why, "number": command.number})
     about = f"{body.id}:{command.kind}:{command.why}:{today(tx.now(), terms)}"
     tell_those_in_charge(tx, "message-alert", body, about, data)
@@ -228,7 +230,7 @@ def _unreachable(tx: Transaction, body: Body, person: str) -> bool:
     terms = tx.terms(body.terms)
     titles = {seat.id: seat.title for seat in terms.seats}
     seats = [titles.get(seat, seat) for of, seat in tx.seats_of(person) if of == body.id]
-    data = {**about_body(body, terms), "person": person, "seats": seats, "key": body.key}
+    data = {**describe_body(body, terms), "person": person, "seats": seats, "key": body.key}
     tx.log(body.id, "slack:person:unreachable", {"person": person})
     about = f"{body.id}:{person}:{today(tx.now(), terms)}"
     return tell_those_in_charge(tx, "person-alert", body, about, data) > 0
@@ -240,11 +242,11 @@ def _directly(tx: Transaction, decision: Decision) -> None:
         return
     for elector in tx.electorate(decision.id):
         if elector.person is not None:
-            tell(tx, "result-notice", decision, elector.person, f"{decision.id}:direct")
+            notify(tx, "result-notice", decision, elector.person, f"{decision.id}:direct")
 
 
 def _card_directly(tx: Transaction, decision: Decision) -> None:
     """Whoever still owes a vote gets its buttons in a direct message, once a decision."""
     for _, person in owing(tx.terms_on(decision), load_facts(tx, decision)):
         if person is not None:
-            tell(tx, "card-direct", decision, person, decision.id)
+            notify(tx, "card-direct", decision, person, decision.id)

@@ -10,8 +10,8 @@ from bot.rules.parsing.addresses import email_typed
 from bot.services.bodies.adoption import NAME_LIMIT
 from bot.services.bodies.appointments import AGREED_LIMIT
 from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import offices_of, roles_in
 from storage.facts import Act, Contact
 from storage.queries.inbox import answerable
@@ -56,9 +56,9 @@ def keep_contact(tx: Transaction, command: KeepContact) -> ContactKept | FieldEr
     """Enter somebody outside, change how they are known, or end their office; an entry is never overwritten."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := barred("contact", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_role("contact", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "contact", bar, body=body.id)
     there = {one.id: one for one in tx.contacts(body.id)}
     before = there.get(command.contact)

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.findings import Finding
 from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import bodies_for
 from bot.services.people.places import roles_in
 from storage.facts import Act
@@ -51,9 +51,9 @@ def erase(tx: Transaction, command: Erase) -> WordsErased | FieldErrors | Refusa
     """Erase wherever it is kept and shown. The log keeps who did it and why, and of the words only a mark."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms, by = tx.terms(body.terms), command.act.person
-    if by and (bar := barred("erasure", roles_in(tx, body.id, terms, by), terms)) is not None:
+    if by and (bar := check_role("erasure", roles_in(tx, body.id, terms, by), terms)) is not None:
         return refuse_in(tx, "erasure", bar, body=body.id)
     words, reason = clean_text(command.words, lines=True), clean_text(command.reason)
     if (wrong := _wrong(tx, words, command.person, reason)) is not None:

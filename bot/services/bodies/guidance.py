@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import roles_in
 from storage.facts import Act
 from storage.facts.guidance import Guidance
@@ -41,9 +41,9 @@ def enter_guidance(tx: Transaction, command: EnterGuidance) -> GuidanceEntered |
     """Enter it in place of what was there before under this title."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := barred("guidance", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_role("guidance", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "guidance", bar, body=body.id)
     title, words = clean_text(command.title), clean_text(command.words, lines=True)
     errors = {

@@ -17,9 +17,9 @@ from bot.services.bodies.appointments import (
 )
 from bot.services.bodies.holders import Place, current
 from bot.services.common.fields import FieldErrors
-from bot.services.common.messages import about_body, tell_in
+from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import in_charge
 from bot.services.people.seats import signing_office
@@ -72,7 +72,7 @@ def change_places(
     wrong = wrong_in(tx, command)
     body = tx.body(command.body)
     if wrong is not None or body is None:
-        return unknown("no-such-body") if wrong is None else wrong
+        return refuse_unknown("no-such-body") if wrong is None else wrong
     terms = tx.terms(body.terms)
     leaving = _leaving(tx, body, command)
     asked = _seconders(tx, body, terms, command, leaving)
@@ -121,7 +121,7 @@ def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswere
     body = tx.lock_body(one.body) if one is not None else None
     one = tx.handover(command.handover)
     if one is None or body is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     terms, person, asked = tx.terms(body.terms), command.act.person, seconders(tx, one)
     if one.state is not HandoverState.ASKED:
         return refuse_in(tx, "handover", Finding(code="already-answered", met=False, reading="state"), body=body.id)
@@ -145,19 +145,19 @@ def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswere
         _ask(tx, body, to, _about(body, terms, answered, leaving))
     if person != one.asked_by:
         data = _about(body, terms, answered, leaving)
-        tell_in(tx, "handover-answered", body, one.asked_by, one.id, data=data)
+        notify_about_body(tx, "handover-answered", body, one.asked_by, one.id, data=data)
     return HandoverAnswered(handover=one.id, agreed=command.agree)
 
 
 def _ask(tx: Transaction, body: Body, person: str, data: dict[str, object]) -> None:
     """Owe somebody the question, or draw it anew once it was answered."""
-    tell_in(tx, "handover-asked", body, person, str(data["handover"]), data=data, anew=True)
+    notify_about_body(tx, "handover-asked", body, person, str(data["handover"]), data=data, anew=True)
 
 
 def _about(body: Body, terms: Terms, one: Handover, leaving: tuple[str, ...]) -> dict[str, object]:
     kind, _, place = one.place.partition(":")
     return {
-        **about_body(body, terms),
+        **describe_body(body, terms),
         "handover": one.id,
         "by": one.asked_by,
         "leaves": one.leaves,

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.services.common.messages import refresh_card
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import roles_in
 from storage.facts import Act, DecisionState, Person
 from storage.queries.inbox import answerable
@@ -107,9 +107,9 @@ def set_channel_language(tx: Transaction, command: SetChannelLanguage) -> Channe
     """From now on the body's channel reads so; the cards of its open decisions are drawn anew."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = barred("channel-language", roles_in(tx, body.id, terms, command.act.person), terms)
+    finding = check_role("channel-language", roles_in(tx, body.id, terms, command.act.person), terms)
     if finding is not None:
         return refuse_in(tx, "channel-language", finding, body=body.id)
     if body.language != command.language.value:
@@ -126,7 +126,7 @@ def languages_of(tx: Transaction, query: LanguagesQuery) -> LanguagesBrief:
     body = tx.body_in_channel(query.channel) if query.channel else None
     if body is not None:
         terms = tx.terms(body.terms)
-        if barred("channel-language", roles_in(tx, body.id, terms, query.act.person), terms) is not None:
+        if check_role("channel-language", roles_in(tx, body.id, terms, query.act.person), terms) is not None:
             body = None
     return LanguagesBrief(language=known.language if known else ENGLISH, body=body)
 

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.messages import tell_in
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.confidence import item_told, marks_told
 from bot.services.people.in_body import bodies_for, body_asked, roles_in
 from storage.facts import Act, ItemKind
@@ -85,7 +85,7 @@ def matters(tx: Transaction, query: MattersQuery) -> MattersBrief | None:
         body=body,
         marks=marks_told(tx, tx.marks_open(body.id), query.act.person),
         items=tuple(item_told(tx, item, query.act.person) for item in items),
-        may_close=barred("matter-closing", roles_in(tx, body, query.act.person), tx.terms(body.terms)) is None,
+        may_close=check_role("matter-closing", roles_in(tx, body, query.act.person), tx.terms(body.terms)) is None,
     )
 
 
@@ -93,9 +93,9 @@ def mark_matter(tx: Transaction, command: MarkMatter) -> MatterKept | Refusal | 
     """Keep it, and tell whoever it is for, where that is somebody of the workspace."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := barred("matter-marking", roles_in(tx, body, command.act.person), terms)) is not None:
+    if (bar := check_role("matter-marking", roles_in(tx, body, command.act.person), terms)) is not None:
         return refuse_in(tx, "matter-marking", bar, body=body.id)
     item = tx.item(command.item) if command.item else None
     item = item if item is not None and item.body == body.id else None
@@ -126,7 +126,7 @@ def mark_matter(tx: Transaction, command: MarkMatter) -> MatterKept | Refusal | 
     if mark.person and mark.person != command.act.person:
         told = marks_told(tx, (mark,), mark.person)[0].title
         data = {"title": told, "calls": mark.calls.value, "by": command.act.person, "body": body.name}
-        tell_in(tx, "matter-marked", body, mark.person, mark.id, data=data)
+        notify_about_body(tx, "matter-marked", body, mark.person, mark.id, data=data)
     return MatterKept(mark=mark.id, title=title, closed=False)
 
 
@@ -136,9 +136,9 @@ def close_matter(tx: Transaction, command: CloseMatter) -> MatterKept | Refusal 
     body = tx.lock_body(mark.body) if mark is not None else None
     mark = tx.mark(command.mark)
     if mark is None or body is None:
-        return unknown("no-such-matter")
+        return refuse_unknown("no-such-matter")
     terms = tx.terms(body.terms)
-    finding = barred("matter-closing", roles_in(tx, body, command.act.person), terms)
+    finding = check_role("matter-closing", roles_in(tx, body, command.act.person), terms)
     if finding is None and mark.closed_at is not None:
         finding = not_met(terms, "matter-closed", "membership")
     if finding is not None:

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.services.bodies.guidance import guidance_of
 from bot.services.bodies.holders import chair_since
-from bot.services.common.looking import sees_of
-from bot.services.common.permissions import barred
-from bot.services.common.visibility import Shown, sees
+from bot.services.common.looking import can_see_in_body
+from bot.services.common.permissions import check_role
+from bot.services.common.visibility import Shown, can_see
 from bot.services.people.in_body import bodies_of
 from bot.services.people.parents import above
 from bot.services.people.places import owe_alternates, places_of, roles_in
@@ -81,7 +81,7 @@ def members(tx: Transaction, query: MembersQuery) -> tuple[MembersBrief, ...]:
     return tuple(
         _brief(tx, one, person)
         for one in asked
-        if sees_of(tx, Shown.PEOPLE, one.id, person, query.channel) or names_for(tx, one, person)
+        if can_see_in_body(tx, Shown.PEOPLE, one.id, person, query.channel) or names_for(tx, one, person)
     )
 
 
@@ -95,12 +95,12 @@ def _brief(tx: Transaction, body: Body, person: str) -> MembersBrief:
         body=body,
         terms=terms,
         places=places,
-        contacts=outside if sees(Shown.ADDRESSES, roles) else tuple(replace(one, email="") for one in outside),
+        contacts=outside if can_see(Shown.ADDRESSES, roles) else tuple(replace(one, email="") for one in outside),
         chair_since=chair_since(tx, body, terms),
         coming=tuple(version for version in tx.versions(body.id) if version.holds_from > now),
         guidance=guidance_of(tx, body.id),
         above="" if (parent := above(tx, body)) is None else parent.name,
-        may_appoint=barred("appointment", roles, terms) is None,
+        may_appoint=check_role("appointment", roles, terms) is None,
         names_signatory=names_for(tx, body, person),
         names={known.id: known.name for known in tx.people(p for one in places for p in one.people).values()},
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import about_body, tell_in
+from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
@@ -41,6 +41,6 @@ def welcome_members(tx: Transaction, body: Body, terms: Terms) -> None:
     for seat in terms.seats:
         person = holders.get(seat.id)
         if person is not None:
-            data = {**about_body(body, terms), "body_id": body.id, "title": seat.title, "votes": seat.votes}
+            data = {**describe_body(body, terms), "body_id": body.id, "title": seat.title, "votes": seat.votes}
             data["chair"] = chair if chair != person else ""
-            tell_in(tx, "body-joined", body, person, body.id, data=data)
+            notify_about_body(tx, "body-joined", body, person, body.id, data=data)

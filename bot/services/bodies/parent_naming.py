@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.addresses import email_typed
 from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.parents import above, parent_here
 from bot.services.people.places import roles_in
 from storage.facts import Act, Body
@@ -75,7 +75,7 @@ def parent_brief(tx: Transaction, query: ParentQuery) -> ParentBrief | None:
     if body is None:
         return None
     terms = tx.terms(body.terms)
-    if barred("parent-naming", roles_in(tx, body.id, terms, query.act.person), terms) is not None:
+    if check_role("parent-naming", roles_in(tx, body.id, terms, query.act.person), terms) is not None:
         return None
     return ParentBrief(body=body, now=above(tx, body), others=possible_parents(tx, body.id))
 
@@ -89,9 +89,9 @@ def name_parent(tx: Transaction, command: NameParent) -> NamedParent | FieldErro
     """Keep it; what was sent to an earlier one stays there."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := barred("parent-naming", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_role("parent-naming", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "parent-naming", bar, body=body.id)
     given = {"parent": command.parent, "name": command.name, "email": command.email}
     read = read_parent(tx, given, body.id)

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.form import actors
 from bot.services.decisions.proposals import may_open_some
 from bot.services.people.on_decision import doubled_seats
@@ -64,7 +64,7 @@ def begin_practice(tx: Transaction, command: BeginPractice) -> Practised | Refus
     here = tx.body_in_channel(command.channel) if command.channel else None
     body = tx.lock_body(here.id) if here else None
     if body is None:
-        return unknown("practice-elsewhere")
+        return refuse_unknown("practice-elsewhere")
     terms, person = tx.terms(body.terms), command.act.person
     allowed = [
         may_open_some(terms, actor, way)
@@ -74,7 +74,7 @@ def begin_practice(tx: Transaction, command: BeginPractice) -> Practised | Refus
     if not any(finding.met for finding in allowed):
         return Refusal(finding=allowed[0])
     if tx.practice_in(body.id) is not None:
-        return unknown("practice-held")
+        return refuse_unknown("practice-held")
     one = Practice(team=tx.team, id=tx.new_id(), body=body.id, begun_by=person, ends_at=tx.now() + LASTS)
     tx.add_practice(one)
     _show(tx, body, one)
@@ -86,7 +86,7 @@ def try_vote(tx: Transaction, command: TryVote) -> Practised | Refusal:
     one = tx.lock_practice(command.practice)
     body = tx.body(one.body) if one else None
     if one is None or body is None or tx.now() >= one.ends_at:
-        return unknown("practice-over")
+        return refuse_unknown("practice-over")
     person = command.act.person
     one = replace(one, answers={**one.answers, person: command.choice.value})
     tx.update_practice(one.id, one.answers)
@@ -110,7 +110,7 @@ def end_practice(tx: Transaction, command: EndPractice) -> Practised | Refusal:
     one = tx.lock_practice(command.practice)
     body = tx.body(one.body) if one else None
     if one is None or body is None:
-        return unknown("practice-over")
+        return refuse_unknown("practice-over")
     if tx.now() < one.ends_at and command.act.person != one.begun_by:
         by = {"by": one.begun_by, "ends_at": one.ends_at.isoformat()}
         return Refusal(finding=Finding(code="not-your-practice", met=False, facts=by, reading="state"))

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
 from storage.facts import Act
@@ -46,9 +46,9 @@ def set_public(tx: Transaction, command: SetPublic) -> PublicSet | Refusal:
     """Said twice it is no fault."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = barred("publishing", roles_in(tx, body.id, terms, command.act.person), terms)
+    finding = check_role("publishing", roles_in(tx, body.id, terms, command.act.person), terms)
     if finding is not None:
         return refuse_in(tx, "publishing", finding, body=body.id)
     if body.public != command.public:
@@ -66,4 +66,4 @@ def to_publish(tx: Transaction, query: PublicQuery) -> tuple[Body, ...]:
 
 def _may(tx: Transaction, body: Body, person: str) -> bool:
     terms = tx.terms(body.terms)
-    return barred("publishing", roles_in(tx, body.id, terms, person), terms) is None
+    return check_role("publishing", roles_in(tx, body.id, terms, person), terms) is None

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.bodies.holders import today
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
 from storage.facts import Act
@@ -83,7 +83,7 @@ def sub_groups(tx: Transaction, query: SubGroupsQuery) -> SubGroupsBrief | None:
         return None
     body = found[0]
     terms = tx.terms(body.terms)
-    may = barred("sub-group", roles_in(tx, body.id, terms, query.act.person), terms) is None
+    may = check_role("sub-group", roles_in(tx, body.id, terms, query.act.person), terms) is None
     return SubGroupsBrief(body=body, groups=tx.sub_groups(body.id), chosen=chosen, may_keep=may)
 
 
@@ -92,11 +92,11 @@ def keep_sub_group(tx: Transaction, command: KeepSubGroup) -> SubGroupKept | Ref
     body = tx.lock_body(command.body)
     before = tx.sub_group(command.group) if command.group else None
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     if command.group and (before is None or before.body != body.id):
-        return unknown("no-such-sub-group")
+        return refuse_unknown("no-such-sub-group")
     terms = tx.terms(body.terms)
-    if (bar := barred("sub-group", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_role("sub-group", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "sub-group", bar, body=body.id)
     name, purpose = clean_text(command.name), clean_text(command.purpose, lines=True)
     errors = {
@@ -127,9 +127,9 @@ def end_sub_group(tx: Transaction, command: EndSubGroup) -> SubGroupKept | Refus
     body = tx.lock_body(group.body) if group is not None else None
     group = tx.sub_group(command.group)
     if group is None or body is None:
-        return unknown("no-such-sub-group")
+        return refuse_unknown("no-such-sub-group")
     terms = tx.terms(body.terms)
-    finding = barred("sub-group", roles_in(tx, body.id, terms, command.act.person), terms)
+    finding = check_role("sub-group", roles_in(tx, body.id, terms, command.act.person), terms)
     if finding is None and group.ended_at is not None:
         finding = not_met(terms, "sub-group-ended", "membership")
     if finding is not None:

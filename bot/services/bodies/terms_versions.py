@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import begins as day_begins
 from bot.services.alternates.mandate_answers import end_for_later
 from bot.services.bodies.holders import Place, SettlePlaces, Term, enrol, leave, places_due
-from bot.services.common.messages import about_body, tell_channel
+from bot.services.common.messages import describe_body, notify_channel
 from bot.services.decisions.signature import ask_anew
 from bot.services.people.at_meeting import open_at
 from bot.services.people.meeting_hours import dispersed
@@ -62,7 +62,7 @@ def add_version(tx: Transaction, body: Body, new: NewVersion) -> Version:
     data = {"version": version.version, "terms": sha, "holds_from": begins, "agreed": tx.text(new.agreed)}
     tx.log(body.id, "setup:terms:agreed", data)
     if begins > tx.now() or _voting(tx, body):
-        tell_channel(tx, "terms-coming", body, f"{body.id}:{version.version}", _about(tx, body, version))
+        notify_channel(tx, "terms-coming", body, f"{body.id}:{version.version}", _about(tx, body, version))
     else:
         _put_in_force(tx, body, version)
     return version
@@ -125,7 +125,7 @@ def _put_in_force(tx: Transaction, body: Body, version: Version) -> None:
     _go_on(tx, left, new)
     tx.log(body.id, "setup:terms:in-force", {"version": version.version, "terms": version.terms})
     tx.checkpoint(body.id)
-    tell_channel(tx, "terms-in-force", body, f"{body.id}:{version.version}", _about(tx, body, version))
+    notify_channel(tx, "terms-in-force", body, f"{body.id}:{version.version}", _about(tx, body, version))
     if signing_office(before) != signing_office(after):
         ask_anew(tx, body)
 
@@ -143,7 +143,7 @@ def _go_on(tx: Transaction, left: list[Appointment], new: list[Seat]) -> None:
 def _about(tx: Transaction, body: Body, version: Version) -> dict[str, object]:
     terms = tx.terms(version.terms)
     return {
-        **about_body(body, terms),
+        **describe_body(body, terms),
         "version": version.version,
         "holds_from": version.holds_from.isoformat(),
         "agreed": version.agreed,

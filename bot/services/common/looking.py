@@ -6,17 +6,17 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.references import decision_typed
 from bot.services.common.roles import Role
-from bot.services.common.visibility import Shown, sees
+from bot.services.common.visibility import Shown, can_see
 from storage.facts import OfferState
 
 if TYPE_CHECKING:
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
-ALIVE = frozenset({OfferState.OFFERED, OfferState.ACCEPTED})
+LIVE_OFFER_STATES = frozenset({OfferState.OFFERED, OfferState.ACCEPTED})
 
 
-def seen_as(tx: Transaction, body: str, person: str, channel: str = "") -> frozenset[Role]:
+def get_viewer_roles(tx: Transaction, body: str, person: str, channel: str = "") -> frozenset[Role]:
     """What somebody who asks in `channel` is to a body; empty for a stranger.
 
     One who was asked to act on a single decision has no part in the body: they know of that decision only.
@@ -37,24 +37,24 @@ def seen_as(tx: Transaction, body: str, person: str, channel: str = "") -> froze
     return frozenset(role for role, so in is_so.items() if so)
 
 
-def sees_of(tx: Transaction, shown: Shown, body: str, person: str, channel: str = "") -> bool:
+def can_see_in_body(tx: Transaction, shown: Shown, body: str, person: str, channel: str = "") -> bool:
     """Whether a body shows this to somebody who asks in `channel`."""
-    return sees(shown, seen_as(tx, body, person, channel))
+    return can_see(shown, get_viewer_roles(tx, body, person, channel))
 
 
-def lasting(tx: Transaction, body: str, person: str, roles: frozenset[Role]) -> frozenset[Role]:
+def drop_one_off_alternate_role(tx: Transaction, body: str, person: str, roles: frozenset[Role]) -> frozenset[Role]:
     """The same roles without that of an alternate for those who act on a single decision, and see no more of a body."""
-    return roles if Role.ALTERNATE in seen_as(tx, body, person) else roles - {Role.ALTERNATE}
+    return roles if Role.ALTERNATE in get_viewer_roles(tx, body, person) else roles - {Role.ALTERNATE}
 
 
-def bodies_showing(tx: Transaction, shown: Shown, person: str, channel: str = "") -> tuple[Body, ...]:
+def list_visible_bodies(tx: Transaction, shown: Shown, person: str, channel: str = "") -> tuple[Body, ...]:
     """The body that meets in the channel, or else every body, as far as it shows this to whoever asks."""
     here = tx.body_in_channel(channel) if channel else None
     asked = (here,) if here else tx.bodies()
-    return tuple(body for body in asked if sees_of(tx, shown, body.id, person, channel))
+    return tuple(body for body in asked if can_see_in_body(tx, shown, body.id, person, channel))
 
 
-def known_to(tx: Transaction, named: str, person: str, channel: str = "") -> Decision | None:
+def find_visible_decision(tx: Transaction, named: str, person: str, channel: str = "") -> Decision | None:
     """The decision of this id, reference or card's address, if it exists for whoever asks; "" is the program itself.
 
     Whoever was invited for an agenda item knows of what was put under it, and of nothing else. The same is asked of the
@@ -67,15 +67,18 @@ def known_to(tx: Transaction, named: str, person: str, channel: str = "") -> Dec
     tabled = tx.tabled(ident)
     part = {
         found.opened_by if found else "",
-        *(one.person for one in tx.nominations(decision=ident) if one.state in ALIVE),
-        *(one.holder_person for one in tx.proxies(ident) if one.state in ALIVE),
+        *(one.person for one in tx.nominations(decision=ident) if one.state in LIVE_OFFER_STATES),
+        *(one.holder_person for one in tx.proxies(ident) if one.state in LIVE_OFFER_STATES),
         *(one.cast_by for one in tx.ballots(ident, live_only=False)),
     }
     guests = tx.invitations(tabled.meeting if tabled else "")
     item = tabled.item if tabled else ""
     invited = {Role.INVITED} if any((one.item, one.person) == (item, person) for one in guests) else set()
     involved = {Role.INVOLVED} if tx.elector_seats(ident, person) or person in part else set()
-    shown = sees(Shown.DECISION, seen_as(tx, body, person, channel) | involved), sees(Shown.ITEM, frozenset(invited))
+    shown = (
+        can_see(Shown.DECISION, get_viewer_roles(tx, body, person, channel) | involved),
+        can_see(Shown.ITEM, frozenset(invited)),
+    )
     return found if any(shown) else None
 
 

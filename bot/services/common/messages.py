@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def body_of(tx: Transaction, decision: Decision) -> Body:
+def get_body(tx: Transaction, decision: Decision) -> Body:
     """The body that a decision is of. LookupError never happens: the database holds them together."""
     body = tx.body(decision.body)
     if body is None:
@@ -23,7 +23,7 @@ def body_of(tx: Transaction, decision: Decision) -> Body:
     return body
 
 
-def members_of(tx: Transaction, body: str) -> tuple[str, ...]:
+def list_members(tx: Transaction, body: str) -> tuple[str, ...]:
     """Everybody who holds a seat now, each once."""
     return tuple(dict.fromkeys(person for person in tx.holders(body).values() if person is not None))
 
@@ -44,7 +44,7 @@ def refresh_card(tx: Transaction, decision: Decision) -> None:
         tx.post(
             "meeting-panel",
             body=decision.body,
-            to=body_of(tx, decision).channel,
+            to=get_body(tx, decision).channel,
             key=f"meeting-panel:{tabled.meeting}",
             data={"meeting": tabled.meeting},
             share=True,
@@ -59,13 +59,13 @@ def announce(
     What is said of a confidential one besides how it ended goes to each member instead.
     """
     if decision.confidential is not None and kind != "result":
-        for person in members_of(tx, decision.body):
-            tell(tx, kind, decision, person, about or decision.id, data=data)
+        for person in list_members(tx, decision.body):
+            notify(tx, kind, decision, person, about or decision.id, data=data)
         return
     _to_channel(tx, kind, decision, about or decision.id, data=data)
 
 
-def tell(
+def notify(
     tx: Transaction,
     kind: str,
     decision: Decision,
@@ -90,7 +90,7 @@ def tell(
     )
 
 
-def retell(
+def refresh_notification(
     tx: Transaction,
     kind: str,
     decision: Decision,
@@ -100,32 +100,32 @@ def retell(
     data: Mapping[str, object] | None = None,
 ) -> None:
     """A message that `tell` owed is to be drawn anew."""
-    tell(tx, kind, decision, person, about, data=data, anew=True)
+    notify(tx, kind, decision, person, about, data=data, anew=True)
 
 
-def tell_the_members(tx: Transaction, decision: Decision, *, but: Collection[str] = ()) -> None:
+def send_confidential_copies(tx: Transaction, decision: Decision, *, but: Collection[str] = ()) -> None:
     """Owe each member a confidential decision whole, or have it drawn anew: the channel has it without its words.
 
     `but`: who has something else in its place.
     """
     if decision.confidential is not None:
-        for person in (one for one in members_of(tx, decision.body) if one not in but):
-            tell(tx, "matter-told", decision, person, decision.id, anew=True)
+        for person in (one for one in list_members(tx, decision.body) if one not in but):
+            notify(tx, "matter-told", decision, person, decision.id, anew=True)
 
 
-def redraw_receipt(tx: Transaction, ballot: CastBallotFact) -> None:
+def refresh_receipt(tx: Transaction, ballot: CastBallotFact) -> None:
     """What became of a vote since stands in its receipt."""
     tx.redraw(key=f"receipt:{ballot.decision}:{ballot.id}:{ballot.cast_by}")
 
 
-def tell_in(
+def notify_about_body(
     tx: Transaction, kind: str, body: Body, person: str, about: str, *, data: Mapping[str, object], anew: bool = False
 ) -> None:
     """Owe one person a message about a body, and not about one of its decisions."""
     tx.post(kind, body=body.id, to=person, key=f"{kind}:{about}:{person}", data=dict(data), share=anew)
 
 
-def taken_alone(tx: Transaction, decision: Decision) -> bool:
+def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
     """Whether one person takes it alone: the channel then has one message of it, its card, and no result besides."""
     return tx.terms_on(decision).channels[decision.channel].alone
 
@@ -133,9 +133,9 @@ def taken_alone(tx: Transaction, decision: Decision) -> bool:
 def refresh_result(tx: Transaction, decision: Decision) -> None:
     """The result is to be drawn anew, in the channel and where members were told alone: something followed since."""
     secretariat = tx.officers(decision.body, Role.SECRETARIAT)
-    for person in {decision.opened_by, *members_of(tx, decision.body), *secretariat}:
+    for person in {decision.opened_by, *list_members(tx, decision.body), *secretariat}:
         tx.redraw(key=f"result-notice:{decision.id}:{person}")
-    if taken_alone(tx, decision):
+    if is_decided_alone(tx, decision):
         tx.redraw(key=f"result:{decision.id}")  # earlier versions posted one
         return
     _to_channel(tx, "result", decision, decision.id, share=True)
@@ -150,7 +150,7 @@ def _to_channel(
     data: Mapping[str, object] | None = None,
     share: bool = False,
 ) -> None:
-    body = body_of(tx, decision)
+    body = get_body(tx, decision)
     tx.post(
         kind,
         body=body.id,
@@ -162,11 +162,11 @@ def _to_channel(
     )
 
 
-def about_body(body: Body, terms: Terms) -> dict[str, object]:
+def describe_body(body: Body, terms: Terms) -> dict[str, object]:
     """What every such message says of the body: its name, its channel, its own words for chair and alternate."""
     return {"body_name": body.name, "channel": body.channel, "words": dict(terms.words), "zone": terms.time_zone}
 
 
-def tell_channel(tx: Transaction, kind: str, body: Body, about: str, data: Mapping[str, object]) -> None:
+def notify_channel(tx: Transaction, kind: str, body: Body, about: str, data: Mapping[str, object]) -> None:
     """One message in the body's channel, once for what it is `about`."""
     tx.post(kind, body=body.id, to=body.channel, key=f"{kind}:{about}", data=dict(data))

@@ -30,7 +30,7 @@ def _at(
     return Authority(roles=frozenset(roles), when=phase, otherwise=otherwise, rule=rule, matter=matter)
 
 
-RULES: Mapping[str, Callable[[Terms], Said | None]] = {
+TERMS_SECTIONS: Mapping[str, Callable[[Terms], Said | None]] = {
     "membership": lambda terms: terms.membership,
     "opening": lambda terms: terms.channels.get(Channel.REMOTE),
     "conflicts": lambda terms: terms.conflicts,
@@ -59,7 +59,7 @@ RULES: Mapping[str, Callable[[Terms], Said | None]] = {
 _RUNNING = (Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT)
 _SETTING = (Role.CHAIR, Role.VICE_CHAIR, Role.AGENDA_SETTER)
 _BELONGING = (*_RUNNING, Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE)
-TABLE: Mapping[str, Authority] = {
+PERMISSIONS: Mapping[str, Authority] = {
     "withdrawal": _row(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "mistake": _row(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "reminding": _row(When.RUNNING, "not-reminding", "opening", Role.PRESIDING, Role.OPENER, Role.SECRETARIAT),
@@ -166,28 +166,28 @@ TABLE: Mapping[str, Authority] = {
 alone say who may (`may_open`, `may_call`, ...). Closing a decision has none either: its deadline does that."""
 
 
-def unfit(
+def check_permission(
     act: str, roles: frozenset[Role], *, decision: Decision, terms: Terms, now: datetime, **facts: Fact
 ) -> Finding | None:
     """Why somebody in these roles may not do this now, or None; `facts` go with a refusal for lack of right."""
-    row = TABLE[act]
+    row = PERMISSIONS[act]
     if roles.isdisjoint(row.roles):
         return not_met(terms, row.otherwise, row.rule, **facts)
-    return untimely(act, decision, now)
+    return check_timing(act, decision, now)
 
 
-def barred(act: str, roles: frozenset[Role], terms: Terms, **facts: Fact) -> Finding | None:
+def check_role(act: str, roles: frozenset[Role], terms: Terms, **facts: Fact) -> Finding | None:
     """Why somebody in these roles may not do what is about the body and not about one of its decisions, or None."""
-    row = TABLE[act]
+    row = PERMISSIONS[act]
     return not_met(terms, row.otherwise, row.rule, **facts) if roles.isdisjoint(row.roles) else None
 
 
-def untimely(act: str, decision: Decision, now: datetime) -> Finding | None:
+def check_timing(act: str, decision: Decision, now: datetime) -> Finding | None:
     """Why the act has no place at this point of the decision's life, or None.
 
     The deadline counts from its very instant, whether or not the close has been recorded yet.
     """
-    when = TABLE[act].when
+    when = PERMISSIONS[act].when
     closes = decision.closes_at
     past = closes is not None and now >= closes
     match decision.state:
@@ -209,7 +209,7 @@ def not_met(terms: Terms, code: str, rule: str, **facts: Fact) -> Finding:
 
     Where the terms have no such part, the clause on membership stands for all that members do.
     """
-    said = RULES[rule](terms) or terms.membership
+    said = TERMS_SECTIONS[rule](terms) or terms.membership
     return Finding(code=code, clause=said.clause, met=False, facts=facts, reading=said.reading)
 
 

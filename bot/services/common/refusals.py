@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.looking import known_to
-from bot.services.common.permissions import TABLE
+from bot.services.common.looking import find_visible_decision
+from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.visibility import WITHHELD
 from storage.facts import Act
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-ON_THE_CARD = frozenset({"not-a-voting-member", "money-by-members"})
+CARD_REFUSAL_CODES = frozenset({"not-a-voting-member", "money-by-members"})
 """How those are answered who tap what stands on a card, and do not vote."""
 
 
@@ -32,7 +32,7 @@ class TellUnseen:
     finding: Finding
 
 
-def finding_data(finding: Finding) -> dict[str, object]:
+def serialize_finding(finding: Finding) -> dict[str, object]:
     """A finding as plain JSON data, for a parcel or an audit event."""
     facts = {name: list(fact) if isinstance(fact, tuple) else fact for name, fact in finding.facts.items()}
     return {
@@ -44,7 +44,7 @@ def finding_data(finding: Finding) -> dict[str, object]:
     }
 
 
-def unknown(code: str, **facts: Fact) -> Refusal:
+def refuse_unknown(code: str, **facts: Fact) -> Refusal:
     """The answer to an act upon something that is not in this workspace: there is no log to write it to."""
     return Refusal(finding=Finding(code=code, met=False, facts=facts, reading="register"))
 
@@ -74,7 +74,7 @@ def refuse_in(tx: Transaction, act: str, finding: Finding, *, body: str, decisio
 def _is_outsider(tx: Transaction, decision: Decision) -> bool:
     """Whether the decision does not exist for whoever acts, nor ever did: those who were asked to act on it knew it."""
     person = tx.act.person
-    if tx.elector_seats(decision.id, person) or known_to(tx, decision.id, person) is not None:
+    if tx.elector_seats(decision.id, person) or find_visible_decision(tx, decision.id, person) is not None:
         return False
     asked = {one.person for one in tx.nominations(decision=decision.id)}
     return person not in asked | {one.holder_person for one in tx.proxies(decision.id)}
@@ -85,13 +85,13 @@ def _to_outsider(act: str, finding: Finding) -> Finding:
 
     An answer that names anybody or anything of the body is the one for what does not exist.
     """
-    row = TABLE.get(act)
-    if row is None or not finding.facts or row.otherwise in ON_THE_CARD:
+    row = PERMISSIONS.get(act)
+    if row is None or not finding.facts or row.otherwise in CARD_REFUSAL_CODES:
         return finding
-    return unknown(row.matter).finding
+    return refuse_unknown(row.matter).finding
 
 
-def tell_unseen(tx: Transaction, command: TellUnseen) -> None:
+def notify_unseen_refusal(tx: Transaction, command: TellUnseen) -> None:
     """Owe the message after all: the page was closed, or shows something else."""
     meeting = tx.meeting(command.meeting)
     if meeting is not None:
@@ -105,5 +105,5 @@ def _tell(tx: Transaction, finding: Finding, body: str, decision: str | None, ab
         to=tx.act.person,
         key=f"refusal:{tx.act.request or tx.new_id()}",
         decision=decision,
-        data={"finding": finding_data(finding), **about},
+        data={"finding": serialize_finding(finding), **about},
     )

@@ -41,21 +41,21 @@ class Readers(StrEnum):
     PUBLIC = "public"
 
 
-OF_THE_BODY = (Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE, Role.SECRETARIAT, Role.SIGNATORY, Role.OFFICER)
+BODY_ROLES = (Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE, Role.SECRETARIAT, Role.SIGNATORY, Role.OFFICER)
 _IN_CHARGE = (Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT)
 
-SIGHT: Mapping[Shown, frozenset[Role]] = {
-    Shown.DECISION: frozenset({*OF_THE_BODY, Role.INVOLVED, Role.IN_CHANNEL}),
-    Shown.MEETING: frozenset({*OF_THE_BODY, Role.INVITED, Role.IN_CHANNEL}),
-    Shown.AGENDA: frozenset({*OF_THE_BODY, Role.IN_CHANNEL}),
-    Shown.ITEM: frozenset({*OF_THE_BODY, Role.INVITED, Role.IN_CHANNEL}),
+VISIBILITY: Mapping[Shown, frozenset[Role]] = {
+    Shown.DECISION: frozenset({*BODY_ROLES, Role.INVOLVED, Role.IN_CHANNEL}),
+    Shown.MEETING: frozenset({*BODY_ROLES, Role.INVITED, Role.IN_CHANNEL}),
+    Shown.AGENDA: frozenset({*BODY_ROLES, Role.IN_CHANNEL}),
+    Shown.ITEM: frozenset({*BODY_ROLES, Role.INVITED, Role.IN_CHANNEL}),
     Shown.CONFIDENTIAL: frozenset({Role.HOLDER, Role.ALTERNATE, Role.SECRETARIAT, Role.SIGNATORY, Role.INVOLVED}),
-    Shown.PEOPLE: frozenset({*OF_THE_BODY, Role.IN_CHANNEL}),
-    Shown.MINUTES: frozenset(OF_THE_BODY),
+    Shown.PEOPLE: frozenset({*BODY_ROLES, Role.IN_CHANNEL}),
+    Shown.MINUTES: frozenset(BODY_ROLES),
     Shown.INTERESTS: frozenset({Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE, Role.SECRETARIAT, Role.SIGNATORY}),
     Shown.NOTES: frozenset(_IN_CHARGE),
     Shown.ADDRESSES: frozenset(_IN_CHARGE),
-    Shown.BUDGETS: frozenset(OF_THE_BODY),
+    Shown.BUDGETS: frozenset(BODY_ROLES),
     Shown.DUTIES: frozenset(_IN_CHARGE),
     Shown.ATTENDANCE: frozenset({Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}),
     Shown.EVIDENCE: frozenset({Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}),
@@ -71,6 +71,6 @@ WITHHELD = Title("A confidential matter", {"cy": "Mater cyfrinachol"})
 """What others read in place of the title of what is confidential."""
 
 
-def sees(shown: Shown, roles: frozenset[Role]) -> bool:
+def can_see(shown: Shown, roles: frozenset[Role]) -> bool:
     """Whether somebody in these roles may see it."""
-    return not roles.isdisjoint(SIGHT[shown])
+    return not roles.isdisjoint(VISIBILITY[shown])

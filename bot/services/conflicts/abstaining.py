@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.messages import body_of
+from bot.services.common.messages import get_body
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.conflicts.abstention_told import called, called_item, tell_abstention
 from bot.services.conflicts.on_decisions import not_his_to_rule
 from bot.services.conflicts.on_items import copied, not_to_rule, open_under
@@ -57,7 +57,9 @@ def ask_to_abstain(tx: Transaction, command: AskToAbstain) -> AskedToAbstain | R
         return _on_decision(tx, command)
     house = load_meeting(tx, item.meeting)
     item = tx.item(command.about)
-    return unknown("no-such-meeting-here") if house is None or item is None else _on_item(tx, command, house, item)
+    return (
+        refuse_unknown("no-such-meeting-here") if house is None or item is None else _on_item(tx, command, house, item)
+    )
 
 
 def _errors(terms: Terms, command: AskToAbstain, person: str | None, barred: frozenset[str]) -> FieldErrors | None:
@@ -72,7 +74,7 @@ def _errors(terms: Terms, command: AskToAbstain, person: str | None, barred: fro
 def _on_decision(tx: Transaction, command: AskToAbstain) -> AskedToAbstain | Refusal | FieldErrors:
     decision = tx.lock_decision(command.about, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now, terms, room = tx.now(), tx.terms_on(decision), room_of(tx, decision)
     member = next((one.person for one in tx.electorate(decision.id) if one.seat == command.seat), None)
     person = member if room is None else room.there.get(command.seat, member)
@@ -97,7 +99,7 @@ def _on_decision(tx: Transaction, command: AskToAbstain) -> AskedToAbstain | Ref
     data = {"conflict": conflict.id, "of_seat": conflict.seat, "reason": tx.text(conflict.nature)}
     tx.log(decision.body, "slack:conflict:abstention-asked", data, decision=decision.id)
     carry_out_ruling(tx, decision, conflict, Ruling.SPEAK, by=tx.act.person, at=now, told=conflict.declared_by)
-    tell_abstention(tx, body_of(tx, decision), terms, conflict, called(decision))
+    tell_abstention(tx, get_body(tx, decision), terms, conflict, called(decision))
     return AskedToAbstain(about=decision.id, seat=conflict.seat, person=conflict.declared_by)
 
 

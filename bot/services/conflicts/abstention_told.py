@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import tell_in
+from bot.services.common.messages import notify_about_body
 from bot.services.common.visibility import WITHHELD
 from storage.facts import ItemConflict
 
@@ -31,7 +31,7 @@ def tell_abstention(
     for person in dict.fromkeys((conflict.declared_by, conflict.raised_by)):
         if person is not None:
             mine = person == conflict.raised_by
-            tell_in(tx, "abstention-asked", body, person, conflict.id, data={**said, "mine": mine}, anew=over)
+            notify_about_body(tx, "abstention-asked", body, person, conflict.id, data={**said, "mine": mine}, anew=over)
 
 
 def called_item(item: AgendaItem) -> str:

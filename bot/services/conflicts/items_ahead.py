@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Phase
-from bot.services.common.visibility import Shown, sees
+from bot.services.common.visibility import Shown, can_see
 from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.confidence import item_told
 from bot.services.people.in_body import acting_in, bodies_for
@@ -83,7 +83,7 @@ def items_to_declare_on(tx: Transaction, query: ItemsQuery) -> tuple[ItemToDecla
 
 
 def _may_declare(tx: Transaction, house: MeetingFacts, person: str, channel: str) -> bool:
-    return sees(Shown.AGENDA, seen_at(tx, house, person, channel)) and seat_at(tx, house, person) is not None
+    return can_see(Shown.AGENDA, seen_at(tx, house, person, channel)) and seat_at(tx, house, person) is not None
 
 
 def open_items(tx: Transaction, bodies: Iterable[Body]) -> Iterator[tuple[MeetingFacts, AgendaItem]]:

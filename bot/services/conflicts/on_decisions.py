@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Ruling
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import body_of, refresh_card, retell, tell
-from bot.services.common.permissions import not_met, unfit, untimely
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import get_body, notify, refresh_card, refresh_notification
+from bot.services.common.permissions import check_permission, check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.conflicts.abstention_told import called, tell_abstention
 from bot.services.conflicts.own_rulings import rule_for_oneself
@@ -86,12 +86,12 @@ def declare_conflict(tx: Transaction, command: DeclareConflict) -> ConflictDecla
     """Record an interest and ask whoever presides to rule; until the ruling it bars nothing."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now, terms = tx.now(), tx.terms_on(decision)
     right = right_to_vote(tx, decision, terms, command.act.person, None)
     if isinstance(right, Finding):
         return refuse(tx, "conflict", right, decision)
-    if (late := untimely("conflict", decision, now)) is not None:
+    if (late := check_timing("conflict", decision, now)) is not None:
         return refuse(tx, "conflict", late, decision)
     nature = clean_text(command.nature, lines=True)
     if (errors := _errors(command.kind, nature)) is not None:
@@ -142,7 +142,7 @@ def enter_conflict(tx: Transaction, decision: Decision, conflict: Conflict) -> C
     redraw_receipts(tx, decision, conflict)
     if presiding.person is not None:
         asked = {**facts, "as": presiding.as_what}
-        tell(tx, "conflict-ruling", decision, presiding.person, conflict.id, data=asked)
+        notify(tx, "conflict-ruling", decision, presiding.person, conflict.id, data=asked)
     refresh_card(tx, decision)
     return ConflictDeclared(
         conflict=conflict.id,
@@ -163,7 +163,7 @@ def rule_on_conflict(tx: Transaction, command: RuleOnConflict) -> ConflictRuled 
     conflict = tx.conflict(command.conflict)
     decision = tx.lock_decision(conflict.decision, exclusive=True) if conflict else None
     if conflict is None or decision is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     now = tx.now()
     finding = not_his_to_rule(tx, decision, conflict, now)
     if finding is not None:
@@ -179,11 +179,13 @@ def rule_on_conflict(tx: Transaction, command: RuleOnConflict) -> ConflictRuled 
         data = {"conflict": conflict.id, "ruling": command.ruling.value, "voided": list(voided)}
         data["ballot"] = next(iter(cast.intersection(voided)), "")
         about = f"{conflict.id}:{now.isoformat()}"
-        tell(tx, "conflict-ruled", decision, conflict.declared_by, about, data={**data, "seat": conflict.seat})
+        notify(tx, "conflict-ruled", decision, conflict.declared_by, about, data={**data, "seat": conflict.seat})
         if conflict.raised_by is None:
-            retell(tx, "conflict-ruling", decision, command.act.person, conflict.id, data={"conflict": conflict.id})
+            refresh_notification(
+                tx, "conflict-ruling", decision, command.act.person, conflict.id, data={"conflict": conflict.id}
+            )
         elif not command.ruling.recuses:
-            tell_abstention(tx, body_of(tx, decision), tx.terms_on(decision), conflict, called(decision), over=True)
+            tell_abstention(tx, get_body(tx, decision), tx.terms_on(decision), conflict, called(decision), over=True)
     return ConflictRuled(
         conflict=conflict.id,
         decision=decision.id,
@@ -203,5 +205,5 @@ def not_his_to_rule(tx: Transaction, decision: Decision, conflict: Conflict, now
     presiding = presiding_over(tx, decision, terms, conflict)
     roles = frozenset({Role.PRESIDING}) if person == presiding.person else frozenset()
     facts = {"presiding": presiding.person or "", "as_what": presiding.as_what}
-    finding = unfit("ruling", roles, decision=decision, terms=terms, now=now, **facts)
+    finding = check_permission("ruling", roles, decision=decision, terms=terms, now=now, **facts)
     return finding or too_late_to_rule(tx, decision, conflict, now)

@@ -9,9 +9,9 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import KINDS
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import tell_in
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.abstention_told import called_item, tell_abstention
@@ -77,7 +77,7 @@ def declare_on_item(tx: Transaction, command: DeclareOnItem) -> ItemConflictDecl
     house = load_meeting(tx, item.meeting) if item else None
     item = tx.item(command.item)
     if item is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     now = tx.now()
     seat = seat_at(tx, house, command.act.person)
     if seat is None:
@@ -132,7 +132,7 @@ def _declared(tx: Transaction, house: MeetingFacts, item: AgendaItem, conflict: 
     data = {"conflict": conflict.id, "item": item.id, "of_seat": conflict.seat, "kind": conflict.kind, "asked": asked}
     tx.log(house.body.id, "slack:item-conflict:declared", {**data, "nature": tx.text(conflict.nature)})
     if asked is not None:
-        tell_in(tx, "item-ruling", house.body, asked, conflict.id, data=_told(house, item, conflict))
+        notify_about_body(tx, "item-ruling", house.body, asked, conflict.id, data=_told(house, item, conflict))
     for decision in open_under(tx, house, item):
         enter_conflict(tx, decision, copied(tx, decision, conflict))
     redraw_invited(tx, house, conflict.declared_by)
@@ -145,7 +145,7 @@ def rule_on_item(tx: Transaction, command: RuleOnItem) -> ItemConflictRuled | Re
     house = load_meeting(tx, conflict.meeting) if conflict else None
     item = tx.item(conflict.item) if conflict else None
     if conflict is None or house is None or item is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     now = tx.now()
     finding = not_to_rule(tx, house, item, conflict)
     if finding is not None:
@@ -157,11 +157,11 @@ def rule_on_item(tx: Transaction, command: RuleOnItem) -> ItemConflictRuled | Re
 
     told = {**_told(house, item, conflict), "ruling": command.ruling.value, "by": command.act.person}
     if conflict.raised_by is None:
-        tell_in(tx, "item-ruling", house.body, command.act.person, conflict.id, data=told, anew=True)
+        notify_about_body(tx, "item-ruling", house.body, command.act.person, conflict.id, data=told, anew=True)
     elif not command.ruling.recuses:
         tell_abstention(tx, house.body, house.terms, conflict, called_item(item), over=True)
     withheld = {} if item.confidential is None else {"title": WITHHELD}
-    tell_in(
+    notify_about_body(
         tx, "item-ruled", house.body, conflict.declared_by, f"{conflict.id}:{now.isoformat()}", data=told | withheld
     )
     for decision in open_under(tx, house, item):
@@ -199,8 +199,8 @@ def not_to_rule(tx: Transaction, house: MeetingFacts, item: AgendaItem, conflict
     roles = frozenset({Role.PRESIDING} if person == asked else ())
     facts = {"presiding": asked or "", "as_what": "presiding"}
     if item.kind is ItemKind.RATIFICATION and tx.ratification(item.decision) is None:
-        return barred("item-ruling", roles, house.terms, **facts)  # what the meeting said may be recorded after it
-    return barred("item-ruling", roles, house.terms, **facts) or too_late(house, item)
+        return check_role("item-ruling", roles, house.terms, **facts)  # what the meeting said may be recorded after it
+    return check_role("item-ruling", roles, house.terms, **facts) or too_late(house, item)
 
 
 def open_under(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> tuple[Decision, ...]:

@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
 from bot.services.alternates.offers import end_nomination, end_proxy
-from bot.services.common.looking import ALIVE
-from bot.services.common.messages import announce, redraw_receipt, refresh_card, refresh_result, tell
-from bot.services.common.permissions import untimely
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import announce, notify, refresh_card, refresh_receipt, refresh_result
+from bot.services.common.permissions import check_timing
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.recusals import Recusals, recusals_on
 from bot.services.record.awaited_rulings import awaited, redraw_ruling, redraw_rulings
-from bot.services.record.facts import CONSENSUS
+from bot.services.record.facts import CONSENSUS_ANSWERS
 from bot.services.record.outcomes import outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState
@@ -51,7 +51,7 @@ def redraw_receipts(tx: Transaction, decision: Decision, conflict: Conflict) -> 
     """Have the receipts drawn anew that say whether a vote may still fall with the ruling."""
     for ballot in tx.ballots(decision.id):
         if ballot.cast_by == conflict.declared_by or ballot.seat == conflict.seat:
-            redraw_receipt(tx, ballot)
+            refresh_receipt(tx, ballot)
 
 
 def withhold(tx: Transaction, decision: Decision, told: str = "") -> tuple[str, ...]:
@@ -62,10 +62,14 @@ def withhold(tx: Transaction, decision: Decision, told: str = "") -> tuple[str, 
     ruled = recusals_on(tx, decision.id)
     voided = _ballots(tx, decision, ruled, told)
     for statement in tx.statements(decision.id):
-        if statement.kind in CONSENSUS and statement.person in ruled.people and statement.seat not in ruled.seats:
+        if (
+            statement.kind in CONSENSUS_ANSWERS
+            and statement.person in ruled.people
+            and statement.seat not in ruled.seats
+        ):
             tx.end_statement(statement.id, "recused")
     for proxy in tx.proxies(decision.id):
-        if proxy.state in ALIVE and (why := _against(proxy, ruled)):
+        if proxy.state in LIVE_OFFER_STATES and (why := _against(proxy, ruled)):
             end_proxy(tx, decision, proxy, why)
     _alternates(tx, decision, ruled)
     return voided
@@ -78,10 +82,10 @@ def _ballots(tx: Transaction, decision: Decision, ruled: Recusals, told: str) ->
         if ballot.seat not in ruled.barred({ballot.seat: ballot.cast_by}, acting=acting):
             continue
         tx.void_ballots(decision.id, ballot.seat, "recused")
-        redraw_receipt(tx, ballot)
+        refresh_receipt(tx, ballot)
         if ballot.cast_by != told:
             data = {"ballot": ballot.id, "seat": ballot.seat, "why": "recused"}
-            tell(tx, "ballot-void", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=data)
+            notify(tx, "ballot-void", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=data)
         voided.append(ballot.id)
     return tuple(voided)
 
@@ -98,13 +102,13 @@ def _alternates(tx: Transaction, decision: Decision, ruled: Recusals) -> None:
     """A seat that keeps its vote must not lose it in silence with its alternate: its member hears of it."""
     shut, holders = ruled.seats - ruled.for_alternates, tx.holders(decision.body)
     for one in tx.nominations(decision=decision.id):
-        if one.state not in ALIVE or not (one.seat in shut or one.person in ruled.people):
+        if one.state not in LIVE_OFFER_STATES or not (one.seat in shut or one.person in ruled.people):
             continue
         end_nomination(tx, decision, one, "recused")
         member = holders.get(one.seat)
         if one.seat not in shut and member is not None and tx.live_ballot(decision.id, one.seat) is None:
             data = {"nomination": one.id, "why": "recused", "seat": one.seat}
-            tell(tx, "alternate-ended", decision, member, one.id, data=data)
+            notify(tx, "alternate-ended", decision, member, one.id, data=data)
 
 
 def too_late_to_rule(tx: Transaction, decision: Decision, conflict: Conflict, now: datetime) -> Finding | None:
@@ -112,7 +116,7 @@ def too_late_to_rule(tx: Transaction, decision: Decision, conflict: Conflict, no
 
     One that was given stands.
     """
-    late = untimely("ballot", decision, now)
+    late = check_timing("ballot", decision, now)
     if late is None or decision.state is not DecisionState.CLOSED:
         return late
     if conflict.ruling is None and (gone := overtaken(tx, decision, "conflicts")) is not None:
@@ -133,7 +137,7 @@ def rule_after_close(tx: Transaction, decision: Decision, conflict: Conflict, ru
     tx.log(decision.body, "slack:conflict:ruled-after-close", {**data, **follows}, decision=decision.id)
     told = {**data, "by": tx.act.person}
     announce(tx, "ruling-given", decision, told, about=conflict.id)
-    tell(tx, "ruled-after-close", decision, conflict.declared_by, conflict.id, data=told)
+    notify(tx, "ruled-after-close", decision, conflict.declared_by, conflict.id, data=told)
     redraw_rulings(tx, facts)
     refresh_card(tx, decision)
     refresh_result(tx, decision)

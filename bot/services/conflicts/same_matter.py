@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.money import money_class
+from bot.rules.decision.money import find_money_class
 from bot.services.conflicts.on_decisions import enter_conflict
 from bot.services.conflicts.ruling_effects import carry_out_ruling
 from bot.services.decisions.money import judge_as
@@ -22,7 +22,7 @@ def bring_along(tx: Transaction, earlier: Decision, decision: Decision) -> None:
         copy = replace(one, id=tx.new_id(), decision=decision.id, ruling=None, ruled_by=None, ruled_at=None)
         bring_conflict(tx, decision, copy, one, after=earlier.id)
 
-    kind = money_class(terms, decision.decision_class, decision.channel) if earlier.said_money else None
+    kind = find_money_class(terms, decision.decision_class, decision.channel) if earlier.said_money else None
     if kind is not None:
         said = replace(tx.money_words(earlier.id)[-1], id=tx.new_id(), decision=decision.id, at=tx.now())
         judge_as(tx, decision, terms, kind, said)

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, parse_amount, read_day
-from bot.services.common.looking import sees_of
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.looking import can_see_in_body
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.visibility import Shown
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.places import roles_in
@@ -77,13 +77,13 @@ def budgets_shown(tx: Transaction, query: BudgetsQuery) -> tuple[BudgetsBrief, .
     person = query.act.person
     asked = (here,) if here else bodies_of(tx, person)
     return tuple(
-        _brief(tx, body, person) for body in asked if sees_of(tx, Shown.BUDGETS, body.id, person, query.channel)
+        _brief(tx, body, person) for body in asked if can_see_in_body(tx, Shown.BUDGETS, body.id, person, query.channel)
     )
 
 
 def _brief(tx: Transaction, body: Body, person: str) -> BudgetsBrief:
     terms = tx.terms(body.terms)
-    may = barred("budget", roles_in(tx, body.id, terms, person), terms) is None
+    may = check_role("budget", roles_in(tx, body.id, terms, person), terms) is None
     return BudgetsBrief(body=body, terms=terms, budgets=budgets_of(tx, body), may_enter=may)
 
 
@@ -91,9 +91,9 @@ def enter_budget(tx: Transaction, command: EnterBudget) -> BudgetEntered | Field
     """Enter a budget, or more or less of one. An entry is never changed: a wrong one is put right by another."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := barred("budget", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_role("budget", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "budget", bar, body=body.id)
     before = next((one for one in budgets_of(tx, body) if one.budget.id == command.adds_to), None)
     budget = _read(tx, command, before)

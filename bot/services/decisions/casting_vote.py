@@ -9,9 +9,9 @@ from bot.rules.conduct.meetings import may_give_casting_vote
 from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, refresh_card, refresh_result, retell, tell
-from bot.services.common.permissions import not_met, unfit, untimely
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
+from bot.services.common.permissions import check_permission, check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
@@ -79,7 +79,7 @@ def not_asked(tx: Transaction, query: PresiderQuery) -> Refusal | None:
     """Why the step is not asked of this person now; None: it is."""
     decision = tx.decision(query.decision)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     facts, presiding = load_facts(tx, decision), presider(tx, decision, tx.terms_on(decision))
     why = _no_casting if query.kind is StepKind.CASTING else _no_confirmation
     finding = why(tx, facts, presiding, tx.now())
@@ -92,9 +92,9 @@ def ask_presider(tx: Transaction, decision: Decision, terms: Terms, outcome: Out
     if presiding is None:
         return
     if Waiting.CASTING_VOTE in outcome.waiting_for:
-        tell(tx, "casting-request", decision, presiding.person, decision.id)
+        notify(tx, "casting-request", decision, presiding.person, decision.id)
     elif wants_confirmation(terms, outcome):
-        tell(tx, "confirmation-request", decision, presiding.person, decision.id)
+        notify(tx, "confirmation-request", decision, presiding.person, decision.id)
 
 
 def wants_confirmation(terms: Terms, outcome: Outcome | None) -> bool:
@@ -106,7 +106,7 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     """Break an exact tie. What was announced stays on record; the outcome follows from it and from this step."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
     facts = load_facts(tx, decision)
@@ -123,9 +123,9 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     outcome = outcome_now(tx, after)
 
     announce(tx, "casting-given", decision, {**data, "by": command.act.person})
-    retell(tx, "casting-request", decision, command.act.person, decision.id)
+    refresh_notification(tx, "casting-request", decision, command.act.person, decision.id)
     if wants_confirmation(terms, outcome) and confirmation_of(after) is None:
-        retell(tx, "confirmation-request", decision, command.act.person, decision.id)
+        refresh_notification(tx, "confirmation-request", decision, command.act.person, decision.id)
     refresh_card(tx, decision)
     refresh_result(tx, decision)
     ask_signatories(tx, after)
@@ -140,7 +140,7 @@ def _no_casting(tx: Transaction, facts: DecisionFacts, presiding: Presider | Non
     """Why there is nothing to break, or not by this person: nobody hears of another who is asked where none is."""
     decision = facts.decision
     terms = tx.terms_on(decision)
-    if (early := untimely("casting", decision, now)) is not None:
+    if (early := check_timing("casting", decision, now)) is not None:
         return early
     if facts.casting is not None:
         given = facts.casting.choice
@@ -161,7 +161,7 @@ def confirm_result(tx: Transaction, command: ConfirmResult) -> Confirmed | Refus
     """Record that whoever presides answers for how the vote was taken; it changes no result."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
     facts = load_facts(tx, decision)
@@ -179,7 +179,7 @@ def confirm_result(tx: Transaction, command: ConfirmResult) -> Confirmed | Refus
     data = {"seat": presiding.seat, "note": tx.text(note) if note else None}
     tx.log(decision.body, "slack:result:confirmed", data, decision=decision.id)
 
-    retell(tx, "confirmation-request", decision, command.act.person, decision.id)
+    refresh_notification(tx, "confirmation-request", decision, command.act.person, decision.id)
     refresh_card(tx, decision)
     refresh_result(tx, decision)
     return Confirmed(decision=decision.id, ref=decision.ref)
@@ -193,7 +193,7 @@ def confirmation_of(facts: DecisionFacts) -> Step | None:
 def _no_confirmation(
     tx: Transaction, facts: DecisionFacts, presiding: Presider | None, now: datetime
 ) -> Finding | None:
-    if (early := untimely("confirmation", facts.decision, now)) is not None:
+    if (early := check_timing("confirmation", facts.decision, now)) is not None:
         return early
     terms, done = tx.terms_on(facts.decision), confirmation_of(facts)
     if done is not None:
@@ -211,7 +211,7 @@ def _unfit(
     is_presiding = presiding is not None and presiding.person == tx.act.person
     roles = frozenset({Role.PRESIDING} if is_presiding else ())
     asked = presiding.person if presiding else ""
-    return unfit(act, roles, decision=decision, terms=tx.terms_on(decision), now=now, presiding=asked)
+    return check_permission(act, roles, decision=decision, terms=tx.terms_on(decision), now=now, presiding=asked)
 
 
 def _step(tx: Transaction, decision: Decision, kind: StepKind, presiding: Presider, now: datetime) -> Step:

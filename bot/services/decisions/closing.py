@@ -11,7 +11,14 @@ from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.rules.facts.record import Capacity, Channel
 from bot.rules.forecast.early import may_close_early
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import announce, body_of, refresh_card, taken_alone, tell, tell_the_members
+from bot.services.common.messages import (
+    announce,
+    get_body,
+    is_decided_alone,
+    notify,
+    refresh_card,
+    send_confidential_copies,
+)
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.retired_messages import retire
@@ -21,7 +28,7 @@ from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
-from bot.services.record.rules_input import load_facts, record_of, written
+from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from storage.facts import Act, Decision, DecisionState
 from storage.queries.inbox import answerable
 
@@ -81,7 +88,7 @@ def close_decision(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
     closes = decision.closes_at
     if decision.state is not DecisionState.OPEN or closes is None or now < closes:
         return NotDue(decision=decision.id, state=decision.state.value, closes_at=closes.isoformat() if closes else "")
-    return settle(tx, decision, now)
+    return close_and_announce(tx, decision, now)
 
 
 def may_close_now(tx: Transaction, command: CloseEarly) -> bool:
@@ -101,7 +108,7 @@ def close_early(tx: Transaction, command: CloseEarly) -> Closed | NotDue:
         closes = decision.closes_at
         return NotDue(decision=decision.id, state=decision.state.value, closes_at=closes.isoformat() if closes else "")
     at, finding = found
-    return settle(tx, decision, now, early=at, why=finding)
+    return close_and_announce(tx, decision, now, early=at, why=finding)
 
 
 def _early(tx: Transaction, decision: Decision, now: datetime) -> tuple[datetime, Finding] | None:
@@ -113,23 +120,23 @@ def _early(tx: Transaction, decision: Decision, now: datetime) -> tuple[datetime
         return None
     facts = load_facts(tx, decision)
     at = max([now, *(ballot.cast_at + JUST_AFTER for ballot in facts.ballots)])
-    finding = closes_early(terms, facts, at)
+    finding = check_early_close(terms, facts, at)
     return (at, finding) if finding.met else None
 
 
-def closes_early(terms: Terms, facts: DecisionFacts, at: datetime) -> Finding:
+def check_early_close(terms: Terms, facts: DecisionFacts, at: datetime) -> Finding:
     """What the terms say about closing at a moment before the deadline. It looks at the votes: show it to nobody.
 
     Once somebody said that it commits money, and took that back, others have the time that is left to say so.
     """
     pending = [conflict.seat for conflict in facts.conflicts if conflict.ruling is None]
-    record = record_of(facts, at_close=True)
+    record = build_record(facts, at_close=True)
     if facts.decision.money_class is not None:
         record = replace(record, opened_as=facts.decision.decision_class)
     return may_close_early(terms, record, at, pending=pending)
 
 
-def settle(
+def close_and_announce(
     tx: Transaction, decision: Decision, now: datetime, *, early: datetime | None = None, why: Finding | None = None
 ) -> Closed:
     """Decide a locked, open decision as of its deadline, and owe everybody the news. Only for one that is due.
@@ -139,26 +146,26 @@ def settle(
     closed_at = early or decision.closes_at or now
     terms = tx.terms_on(decision)
     facts = load_facts(tx, replace(decision, closed_at=closed_at))
-    record = record_of(facts, at_close=True)
+    record = build_record(facts, at_close=True)
     outcome = decide(terms, record, at=closed_at)
     tx.update_decision(decision.id, state=DecisionState.CLOSED, closed_at=closed_at, processed_at=now, outcome=outcome)
     reason = {} if why is None else {"early": why.facts["why"], "clause": why.clause}
-    logged = {**_on_record(facts, outcome), "record": tx.text(written(record)), **reason}
+    logged = {**_on_record(facts, outcome), "record": tx.text(serialize_record(record)), **reason}
     tx.log(decision.body, "clock:decision:closed", logged, decision=decision.id)
     tx.checkpoint(decision.body, closes=decision.id)
-    alone = taken_alone(tx, decision)
+    alone = is_decided_alone(tx, decision)
     if not alone:
         announce(tx, "result", decision)
     refresh_card(tx, decision)
-    tell_the_members(tx, decision)
+    send_confidential_copies(tx, decision)
     retire(tx, facts)
     redraw_earlier(tx, decision)
     facts = replace(facts, decision=replace(facts.decision, state=DecisionState.CLOSED))
     asked = ask_to_rule(tx, facts)
-    for person in sorted(set() if alone else to_notify(tx, facts, outcome) - asked):
-        tell(tx, "result-notice", decision, person, decision.id)
+    for person in sorted(set() if alone else find_result_recipients(tx, facts, outcome) - asked):
+        notify(tx, "result-notice", decision, person, decision.id)
     if decision.channel is Channel.REMOTE:
-        tell_missed(tx, body_of(tx, decision), closed_at, after=decision.id, votes=True)
+        tell_missed(tx, get_body(tx, decision), closed_at, after=decision.id, votes=True)
     ask_signatories(tx, facts)
     ask_presider(tx, facts.decision, terms, outcome)
     for one in doubted(facts.sendings):
@@ -194,7 +201,7 @@ def _on_record(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:
     }
 
 
-def to_notify(tx: Transaction, facts: DecisionFacts, outcome: Outcome) -> set[str]:
+def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outcome) -> set[str]:
     """Who hears of the result in person: whoever opened it, the secretariat, those who acted in a seat of another's.
 
     So does everybody whose vote was handed in and not counted, and whoever could vote between meetings: at a meeting

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import refresh_card, refresh_result, tell_the_members
-from bot.services.common.permissions import unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import refresh_card, refresh_result, send_confidential_copies
+from bot.services.common.permissions import check_permission
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import offices
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import answerable
@@ -34,14 +34,14 @@ def disclose(tx: Transaction, command: Disclose) -> Disclosed | Refusal:
     """By whoever opened it, or the chair. What stands in the channel is drawn anew, with its words."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     terms = tx.terms_on(decision)
     roles = offices(tx, decision, terms, command.act.person)
-    finding = unfit("disclosure", roles, decision=decision, terms=terms, now=tx.now())
+    finding = check_permission("disclosure", roles, decision=decision, terms=terms, now=tx.now())
     if finding is not None:
         return refuse(tx, "disclosure", finding, decision)
     if decision.confidential is not None:
-        tell_the_members(tx, decision)
+        send_confidential_copies(tx, decision)
         tx.update_decision(decision.id, confidential=None)
         tx.log(decision.body, "slack:decision:disclosed", {"ref": decision.ref}, decision=decision.id)
         decision = replace(decision, confidential=None)

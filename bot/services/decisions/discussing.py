@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import voting_begins
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import members_of, refresh_card, tell_the_members
+from bot.services.common.messages import list_members, refresh_card, send_confidential_copies
 from bot.services.decisions.vote_reminders import OPENED, Asked, ask_to_vote, owe_reminder, owe_reminders
 from bot.services.people.clocks import when_awake
 from bot.services.record.rules_input import load_facts
@@ -44,7 +44,7 @@ def ask_members(tx: Transaction, decision: Decision) -> None:
     if decision.votes_from is None:
         ask_to_vote(tx, decision)
         return
-    members = members_of(tx, decision.body)
+    members = list_members(tx, decision.body)
     if is_crowd(members) or decision.confidential is not None:
         return
     for person in (one for one in members if one != decision.opened_by):
@@ -67,7 +67,7 @@ def begin_voting(tx: Transaction, command: BeginVoting) -> bool:
     tx.log(decision.body, "clock:discussion:ended", {"ref": decision.ref}, decision=decision.id)
 
     refresh_card(tx, decision)
-    tell_the_members(tx, decision)
+    send_confidential_copies(tx, decision)
     tx.redraw(decision=decision.id)
     owe_reminders(tx, load_facts(tx, decision), tx.terms_on(decision), OPENED)
     return True

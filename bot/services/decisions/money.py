@@ -6,13 +6,13 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import open_for, put_off
-from bot.rules.decision.money import class_for_money
+from bot.rules.decision.money import reclassify_as_money
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, parse_amount
 from bot.services.common.messages import announce, refresh_card
-from bot.services.common.permissions import not_met, unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.amounts import money_named
 from bot.services.decisions.reopening import tell_those_who_acted
@@ -96,7 +96,7 @@ def say_money(tx: Transaction, command: SayMoney) -> MoneySaid | Refusal | Field
     if isinstance(both, Refusal):
         return both
     decision, terms, right = both
-    kind = _bar(tx, decision, terms, right) or class_for_money(
+    kind = _bar(tx, decision, terms, right) or reclassify_as_money(
         terms, opened_as=decision.decision_class, judged_as=decision.judged_as, channel=decision.channel
     )
     if isinstance(kind, Finding):
@@ -118,13 +118,13 @@ def take_money_back(tx: Transaction, command: TakeMoneyBack) -> MoneySaid | Refu
     """The class under which it was opened judges it again, and members have time to say otherwise."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     terms, words = tx.terms_on(decision), tx.money_words(decision.id) if decision.said_money else ()
     presiding, own = presider(tx, decision, terms), bool(words) and words[-1].person == tx.act.person
     presides = presiding is not None and presiding.person == tx.act.person
     is_so = {Role.DECLARANT: own, Role.PRESIDING: presides}
     roles = frozenset(role for role, holds in is_so.items() if holds)
-    finding = unfit("money-end", roles, decision=decision, terms=terms, now=tx.now())
+    finding = check_permission("money-end", roles, decision=decision, terms=terms, now=tx.now())
     if finding is None and not own and not may_rule(tx, decision):
         finding = not_met(terms, "money-stands" if words else "no-money-said", "membership")
     if finding is None and not own and presiding is not None:

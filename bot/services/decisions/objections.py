@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, refresh_card, refresh_result, retell, tell
-from bot.services.common.permissions import not_met, unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.ratification import redraw_requests, settle_answer
 from bot.services.decisions.signature import ask_signatories
@@ -73,12 +73,12 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
     mine = [vote for vote in tx.recorded_votes(decision.id) if vote.person == command.act.person]
     roles = frozenset({Role.RECORDED_FOR} if mine else ())
-    finding = unfit("objection", roles, decision=decision, terms=terms, now=now)
+    finding = check_permission("objection", roles, decision=decision, terms=terms, now=now)
     if finding is None and mine[-1].objected_at is not None:
         finding = not_met(terms, "already-objected", "membership", ballot=mine[-1].ballot)
     if finding is not None:
@@ -109,7 +109,7 @@ def _tell(tx: Transaction, decision: Decision, vote: RecordedVote, *, voided: bo
     about = f"{decision.id}:{vote.ballot}"
     data = {"ballot": vote.ballot, "seat": vote.seat, "voided": voided}
     _tell_concerned(tx, decision, vote, about, data)
-    retell(tx, "recorded-receipt", decision, vote.person, about, data=data)
+    refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=data)
     refresh_card(tx, decision)
     if decision.state is DecisionState.CLOSED:
         refresh_result(tx, decision)
@@ -123,11 +123,11 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     terms, facts = tx.terms_on(decision), load_facts(tx, decision)
     mine = [vote for vote in tx.recorded_votes(decision.id) if vote.person == command.act.person]
     roles = frozenset({Role.RECORDED_FOR} if mine else ())
-    finding = unfit("objection-end", roles, decision=decision, terms=terms, now=tx.now())
+    finding = check_permission("objection-end", roles, decision=decision, terms=terms, now=tx.now())
     counted = {ballot.id: ballot for ballot in facts.ballots}
     vote = next((vote for vote in mine if vote.disowned and vote.ballot in counted), None)
     again = opened_again(tx, decision)
@@ -152,7 +152,7 @@ def _goes_on(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, ballot: 
     about = f"{decision.id}:{vote.ballot}"
     _tell_concerned(tx, decision, vote, f"{about}:withdrawn", {**data, "withdrawn": True})
     receipt = {**data, "received": vote.received.value, "choice": ballot.choice.value}
-    retell(tx, "recorded-receipt", decision, vote.person, about, data=receipt)
+    refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=receipt)
     refresh_card(tx, decision)
     refresh_result(tx, decision)
     redraw_requests(tx, decision)
@@ -169,4 +169,4 @@ def _tell_concerned(
     presiding = presider(tx, decision, terms)
     people = {vote.recorded_by, *tx.officers(decision.body, SECRETARIAT), *([presiding.person] if presiding else [])}
     for person in sorted(people - {vote.person}):
-        tell(tx, "vote-objected", decision, person, about, data=data)
+        notify(tx, "vote-objected", decision, person, about, data=data)

@@ -10,10 +10,10 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, refresh_card, tell_the_members
-from bot.services.common.permissions import not_met, unfit
-from bot.services.common.refusals import refuse, refuse_in, unknown
-from bot.services.decisions.closing import settle
+from bot.services.common.messages import announce, refresh_card, send_confidential_copies
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.refusals import refuse, refuse_in, refuse_unknown
+from bot.services.decisions.closing import close_and_announce
 from bot.services.decisions.discussing import ask_members, with_discussion
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.funding import keep_funding
@@ -31,7 +31,7 @@ from bot.services.decisions.urgent import bring_own, kept_from, same_matter, tol
 from bot.services.interests.suggestions import suggest_on
 from bot.services.people.on_decision import offices
 from bot.services.record.dispute_stage import still_in_dispute
-from bot.services.record.frozen import electorate_digest, opening_on_record, text_digest
+from bot.services.record.frozen import build_opening_log_entry, electorate_digest, text_digest
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.seconding import ToBeSeconded, await_seconders
 from storage.facts import Act, Decision, DecisionState, Elector
@@ -108,7 +108,7 @@ def ready_to_open(tx: Transaction, command: OpenDecision) -> Ready | Refusal | F
     """A form that is in order, or all that stands in its way; nothing is opened yet."""
     body = tx.body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     now = tx.now()
     draft = read_draft(tx, body, command, now)
     if isinstance(draft, FieldErrors):
@@ -134,7 +134,7 @@ def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
     ask_members(tx, decision)
     if draft.closes_at is None:
         bring_own(tx, decision, found.before, now)
-        settle(tx, decision, now)
+        close_and_announce(tx, decision, now)
         told = told_before(tx, found.before)
         if told or decision.confidential is None:  # of a confidential one each member has its card already
             tell_everybody(tx, "urgent-decided", decision, told)
@@ -156,7 +156,7 @@ def enter(
     decision = with_discussion(tx, decision)
     tx.add_decision(decision, electorate)
     again = {"after": earlier.id} if earlier else {}
-    tx.log(body.id, "slack:decision:opened", {**opening_on_record(tx, decision), **again}, decision=decision.id)
+    tx.log(body.id, "slack:decision:opened", {**build_opening_log_entry(tx, decision), **again}, decision=decision.id)
     tx.checkpoint(body.id)
     keep_funding(tx, body, decision, draft)
     if earlier is not None:
@@ -165,7 +165,7 @@ def enter(
     carry_over(tx, decision)
     if decision.channel is not Channel.MEETING:
         refresh_card(tx, decision)
-    tell_the_members(tx, decision)
+    send_confidential_copies(tx, decision)
     if decision.closes_at is None or decision.closes_at > now:
         suggest_on(tx, decision, now)
     return decision
@@ -208,10 +208,10 @@ def withdraw_decision(tx: Transaction, command: WithdrawDecision) -> Withdrawn |
     """Withdraw an open decision: logged, announced, final. Nothing else about an open decision can be changed."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now, terms = tx.now(), tx.terms_on(decision)
     roles = offices(tx, decision, terms, command.act.person)
-    if (finding := unfit("withdrawal", roles, decision=decision, terms=terms, now=now)) is not None:
+    if (finding := check_permission("withdrawal", roles, decision=decision, terms=terms, now=now)) is not None:
         return refuse(tx, "withdrawal", finding, decision)
     reason = clean_text(command.reason, lines=True)
     if (wrong := check_words(reason, name="reason", limit=REASON_LIMIT)) is not None:
@@ -229,5 +229,5 @@ def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str) -> N
     announce(tx, "withdrawn", decision, {"by": by, "reason": reason})
     tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason})
     refresh_card(tx, decision)
-    tell_the_members(tx, decision)
+    send_confidential_copies(tx, decision)
     retire(tx, load_facts(tx, decision))

@@ -8,7 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.services.common.messages import tell
+from bot.services.common.messages import notify
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
 from bot.services.record.ratification_votes import asked_at
@@ -199,7 +199,7 @@ def tell_ratified(tx: Transaction, decision: Decision, meeting: Meeting, answer:
 
 
 def _tell(tx: Transaction, decision: Decision, one: Counted) -> None:
-    tell(tx, "counted", decision, one.person, told_of(decision, one), data=said_of(one))
+    notify(tx, "counted", decision, one.person, told_of(decision, one), data=said_of(one))
 
 
 def told_of(decision: Decision, one: Counted) -> str:

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, refresh_card, refresh_result, retell, tell
-from bot.services.common.permissions import not_met, unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.presence_counted import counted_as, said_of, told_of
@@ -19,7 +19,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.disputes import dispute_of
 from bot.services.record.outcomes import opened_again, outcome_now
-from bot.services.record.rules_input import as_they_say, load_facts
+from bot.services.record.rules_input import apply_denials, load_facts
 from storage.facts import Act, MinutesState
 from storage.facts.around_meetings import Denial, Denies
 from storage.queries.inbox import answerable
@@ -60,14 +60,14 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     facts, person = load_facts(tx, decision), command.act.person
     counted = counted_as(tx, facts, person)
     roles = frozenset({Role.RECORDED_FOR} if counted else ())
-    finding = unfit("objection", roles, decision=decision, terms=tx.terms_on(decision), now=tx.now())
+    finding = check_permission("objection", roles, decision=decision, terms=tx.terms_on(decision), now=tx.now())
     if finding is not None or counted is None:
-        return refuse(tx, "objection", finding, decision) if finding else unknown("no-recorded-vote")
-    awaited = counted.seat in as_they_say(facts).presence_unsure
+        return refuse(tx, "objection", finding, decision) if finding else refuse_unknown("no-recorded-vote")
+    awaited = counted.seat in apply_denials(facts).presence_unsure
     if not awaited and (finding := _too_late(tx, decision, counted, command.said)) is not None:
         return refuse(tx, "objection", finding, decision)
     words = clean_text(command.words, lines=True)
@@ -153,5 +153,5 @@ def _tell(tx: Transaction, decision: Decision, denial: Denial, counted: Counted)
             tx.redraw(key=f"count-denied:{key}{to}")
     announce(tx, "count-denied", decision, data, about=about)
     for person in people:
-        tell(tx, "count-denied", decision, person, about, data=data)
-    retell(tx, "counted", decision, denial.person, told_of(decision, counted), data=said_of(counted))
+        notify(tx, "count-denied", decision, person, about, data=data)
+    refresh_notification(tx, "counted", decision, denial.person, told_of(decision, counted), data=said_of(counted))

@@ -18,9 +18,9 @@ from bot.services.common.fields import (
     parse_amount,
     wrong_fields,
 )
-from bot.services.common.messages import tell_in
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import roles_in
 from storage.facts import Act
 from storage.facts.proposals import Proposal
@@ -89,9 +89,9 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
     """Keep a proposal, and put it before those who may open it."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = barred("proposal", roles_in(tx, body, command.act.person), terms)
+    finding = check_role("proposal", roles_in(tx, body, command.act.person), terms)
     asked = openers(tx, body)
     if finding is None and not asked:
         allowed = may_open_some(terms, terms.chair)
@@ -130,7 +130,7 @@ def decline(tx: Transaction, command: DeclineProposal) -> ProposalDeclined | Fie
     body = tx.lock_body(found.body) if found else None
     found = tx.proposal(command.proposal)
     if found is None or body is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     terms = tx.terms(body.terms)
     finding = None
     if command.act.person not in openers(tx, body):
@@ -161,13 +161,15 @@ def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, ref: st
     tx.log(body.id, "slack:proposal:answered", {"proposal": said.id, "decision": said.decision, "reason": reason})
     _tell(tx, body, said, ref)
     told = _told(body, said, ref)
-    tell_in(tx, "proposal-answered", body, said.proposed_by, said.id, data=told)
+    notify_about_body(tx, "proposal-answered", body, said.proposed_by, said.id, data=told)
 
 
 def _tell(tx: Transaction, body: Body, one: Proposal, ref: str = "") -> None:
     """Those who may open it get it with its buttons, and see afterwards what became of it."""
     for person in openers(tx, body):
-        tell_in(tx, "proposal-made", body, person, one.id, data=_told(body, one, ref), anew=one.answered_at is not None)
+        notify_about_body(
+            tx, "proposal-made", body, person, one.id, data=_told(body, one, ref), anew=one.answered_at is not None
+        )
 
 
 def _told(body: Body, one: Proposal, ref: str) -> dict[str, object]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import announce, refresh_card, refresh_result, tell
+from bot.services.common.messages import announce, notify, refresh_card, refresh_result
 from bot.services.decisions.presence_counted import tell_ratified
 from bot.services.people.items_done import tick
 from bot.services.people.seats import signing_under
@@ -66,7 +66,7 @@ def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew
     about = _about(decision, meeting, anew=anew)
     data = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat()}
     for person in recorders(tx, decision, tx.terms_on(decision)):
-        tell(tx, "ratification-prompt", decision, person, about, data=data)
+        notify(tx, "ratification-prompt", decision, person, about, data=data)
 
 
 def redraw_prompts(tx: Transaction, decision: Decision) -> None:

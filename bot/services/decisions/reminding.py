@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.crowds import is_crowd
-from bot.services.common.permissions import unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.permissions import check_permission
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.vote_reminders import asked_to_vote, owe_reminder, remind_all
 from bot.services.people.on_decision import offices
@@ -50,7 +50,7 @@ def remind_now(tx: Transaction, command: RemindNow) -> RemindedNow | Refusal:
     """Owe everybody who has not answered a reminder with its buttons, at any hour: somebody has asked for it."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now, terms, person = tx.now(), tx.terms_on(decision), command.act.person
     facts = load_facts(tx, decision)
     presiding = presider(tx, decision, terms)
@@ -83,7 +83,7 @@ def _bar(
 ) -> Finding | None:
     """Why nobody is reminded now: they were a short while ago, or all have answered."""
     decision = facts.decision
-    if (unfitting := unfit("reminding", roles, decision=decision, terms=terms, now=now)) is not None:
+    if (unfitting := check_permission("reminding", roles, decision=decision, terms=terms, now=now)) is not None:
         return unfitting
     at = decision.reminded_at
     if at is not None and now < at + APART:

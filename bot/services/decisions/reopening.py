@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.services.common.crowds import is_crowd
-from bot.services.common.looking import known_to
-from bot.services.common.messages import refresh_card, refresh_result, tell
+from bot.services.common.looking import find_visible_decision
+from bot.services.common.messages import notify, refresh_card, refresh_result
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
@@ -39,9 +39,9 @@ class ExtendQuery:
 
 def extend(tx: Transaction, query: ExtendQuery) -> Refusal:
     """Why the deadline is not moved. Nobody may, so nothing is asked of roles; nothing is written."""
-    decision = known_to(tx, query.decision, query.act.person, query.channel)
+    decision = find_visible_decision(tx, query.decision, query.act.person, query.channel)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     closes = decision.closes_at.isoformat() if decision.closes_at else ""
     terms = tx.terms_on(decision)
     return Refusal(finding=not_met(terms, "never-extended", "opening", ref=decision.ref, closes_at=closes))
@@ -103,7 +103,7 @@ def tell_everybody(tx: Transaction, kind: str, decision: Decision, data: Mapping
     members = {e.person for e in tx.electorate(decision.id) if e.person}
     people = {*tx.officers(decision.body, SECRETARIAT)} | (set() if is_crowd(members) else members)
     for person in sorted(people - {decision.opened_by}):
-        tell(tx, kind, decision, person, decision.id, data=data)
+        notify(tx, kind, decision, person, decision.id, data=data)
 
 
 def tell_those_who_acted(
@@ -124,4 +124,4 @@ def tell_those_who_acted(
     people |= set(facts.alternates.values())
     people |= {person for proxy in facts.proxies_in_force for person in (proxy.lodged_by, proxy.holder_person)}
     for person in sorted(people.union(besides) - {tx.act.person}):
-        tell(tx, kind, decision, person, about or decision.id, data=data)
+        notify(tx, kind, decision, person, about or decision.id, data=data)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import retell
+from bot.services.common.messages import refresh_notification
 from bot.services.record.awaited_rulings import redraw_rulings
 from storage.facts import OfferState
 
@@ -28,19 +28,21 @@ def retire(tx: Transaction, facts: DecisionFacts) -> None:
     for nomination in facts.nominations:
         data = {"nomination": nomination.id}
         if nomination.state is OfferState.OFFERED:
-            retell(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
+            refresh_notification(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
         elif nomination.state is OfferState.ACCEPTED and _was_told(nomination):
             said = {**data, "accepted": True}
-            retell(tx, "alternate-answered", decision, nomination.person, nomination.id, data=said)
+            refresh_notification(tx, "alternate-answered", decision, nomination.person, nomination.id, data=said)
     for proxy in facts.proxies:
         data = {"proxy": proxy.id}
         if proxy.state is OfferState.OFFERED:
-            retell(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
+            refresh_notification(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
         elif proxy.state is OfferState.ACCEPTED:
             if proxy.mandate is None:
-                retell(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "accepted": True})
+                refresh_notification(
+                    tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "accepted": True}
+                )
             if proxy.instruction is None:
-                retell(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data=data)
+                refresh_notification(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data=data)
 
 
 def _was_told(nomination: Nomination) -> bool:
@@ -67,7 +69,9 @@ def _receipts(tx: Transaction, facts: DecisionFacts) -> None:
             "stands": not overtaken,
         }
         if ballot.id not in taken_down:
-            retell(tx, "receipt", facts.decision, ballot.cast_by, f"{facts.decision.id}:{ballot.id}", data=said)
+            refresh_notification(
+                tx, "receipt", facts.decision, ballot.cast_by, f"{facts.decision.id}:{ballot.id}", data=said
+            )
         if not overtaken:
             before[ballot.seat] = ballot
 

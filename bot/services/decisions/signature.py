@@ -10,15 +10,15 @@ from bot.rules.conduct.periods import veto_ends
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, body_of, refresh_card, refresh_result, retell, tell
-from bot.services.common.permissions import not_met, unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import announce, get_body, notify, refresh_card, refresh_notification, refresh_result
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import ROLE_SIGNATORY, offices
 from bot.services.people.presiding import presider
 from bot.services.people.seats import seated_under, signing_under
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.record.disputes import disputed, waits_for
-from bot.services.record.facts import DecisionFacts, disowned
+from bot.services.record.facts import DecisionFacts, is_casting_vote_disowned
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.signatories import naming_of, to_be_signed
@@ -63,7 +63,7 @@ def sign(tx: Transaction, command: Sign) -> Signed | Refusal | FieldErrors:
     """Record a signature or that it was declined; the outcome follows from it, what was announced stays."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     facts = load_facts(tx, decision)
     now = tx.now()
     finding = _bar(tx, facts, command.act.person, now)
@@ -123,7 +123,9 @@ def _voted(facts: DecisionFacts, person: str) -> bool:
     voted |= {one.person for one in facts.consensus.values()} if facts.consenting else set()
     agreed = room.there.items() if room and room.agreed else ()
     voted |= {who for seat, who in agreed if seat in seats and (seat, who) not in strangers}
-    return person in voted or (facts.casting is not None and facts.casting.person == person and not disowned(facts))
+    return person in voted or (
+        facts.casting is not None and facts.casting.person == person and not is_casting_vote_disowned(facts)
+    )
 
 
 def signatories(tx: Transaction, terms: Terms, facts: DecisionFacts) -> tuple[str, ...]:
@@ -144,15 +146,15 @@ def ask_signatories(tx: Transaction, facts: DecisionFacts) -> None:
     terms = tx.terms_on(decision)
     asked = signatories(tx, terms, facts)
     for person in asked:
-        tell(tx, REQUEST, decision, person, decision.id)
+        notify(tx, REQUEST, decision, person, decision.id)
     until = veto_ends(terms, tx.now(), bank_holidays(terms.holidays, tx.now().year)) if asked else None
     if until is not None and decision.veto_until is None:
         tx.update_decision(decision.id, veto_until=until)
     if not asked:
-        body, presiding = body_of(tx, decision), presider(tx, decision, terms)
+        body, presiding = get_body(tx, decision), presider(tx, decision, terms)
         people = {*naming_of(tx, body, terms).people, *([presiding.person] if presiding else [])}
         for person in sorted(people):
-            tell(tx, "signatory-missing", decision, person, decision.id)
+            notify(tx, "signatory-missing", decision, person, decision.id)
 
 
 def ask_anew(tx: Transaction, body: Body) -> None:
@@ -170,7 +172,7 @@ def _bar(tx: Transaction, facts: DecisionFacts, person: str, now: datetime) -> F
     decision = facts.decision
     terms = tx.terms_on(decision)
     roles = offices(tx, decision, terms, person)
-    finding = unfit("signature", roles, decision=decision, terms=terms, now=now)
+    finding = check_permission("signature", roles, decision=decision, terms=terms, now=now)
     if finding is not None:
         return finding
     if facts.signature is not None and facts.signature.signed:
@@ -192,7 +194,7 @@ def _tell(tx: Transaction, facts: DecisionFacts, data: Mapping[str, object], now
     terms = tx.terms_on(decision)
     person = seated_under(tx, decision.body, terms).get(terms.chair) if terms.chair else None
     if person is not None and person != tx.act.person:
-        tell(tx, "signature-given", decision, person, about, data=data)
+        notify(tx, "signature-given", decision, person, about, data=data)
     redraw_signing(tx, facts)
 
 
@@ -200,7 +202,7 @@ def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:
     """Have everything drawn anew that asks for its signature, or says that it waits for one."""
     decision = facts.decision
     for asked in signatories(tx, tx.terms_on(decision), facts):
-        retell(tx, REQUEST, decision, asked, decision.id)
+        refresh_notification(tx, REQUEST, decision, asked, decision.id)
         for again in range(1, REPEATED + 1):
             tx.redraw(key=f"{REQUEST}:{decision.id}:{again}:{asked}")
     tx.redraw(key=f"{UNSIGNED}:{decision.id}:{decision.opened_by}")

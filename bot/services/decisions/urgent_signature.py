@@ -11,7 +11,7 @@ from bot.rules.days.hours import URGENT_UNTIL, is_quiet, morning, woken
 from bot.rules.days.local_times import moment_at
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
-from bot.services.common.messages import tell
+from bot.services.common.messages import notify
 from bot.services.decisions.signature import REPEATED, REQUEST, UNSIGNED, signatories
 from bot.services.people.clocks import clocks_of
 from bot.services.record.disputes import waits_for
@@ -127,8 +127,8 @@ def ask_again(tx: Transaction, command: AskAgain) -> int:
     steps = due_steps(tx, decision)
     for step in steps:
         if step.again:
-            tell(tx, REQUEST, decision, step.person, f"{decision.id}:{step.again}", data={"again": step.again})
+            notify(tx, REQUEST, decision, step.person, f"{decision.id}:{step.again}", data={"again": step.again})
         else:
             asked = _asked(tx, load_facts(tx, decision))
-            tell(tx, UNSIGNED, decision, step.person, decision.id, data={"asked": list(asked)})
+            notify(tx, UNSIGNED, decision, step.person, decision.id, data={"asked": list(asked)})
     return len(steps)

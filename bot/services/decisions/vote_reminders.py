@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.hours import by_day
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import body_of
+from bot.services.common.messages import get_body
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import when_awake
 from bot.services.people.presiding import presiding_over
@@ -145,7 +145,7 @@ def owe_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, slot: str
 
 def remind_all(tx: Transaction, decision: Decision, slot: str) -> None:
     """Ask in the channel, once in a slot, whoever has not voted."""
-    to, key = body_of(tx, decision).channel, reminder_key("reminder", decision, EVERYBODY, slot)
+    to, key = get_body(tx, decision).channel, reminder_key("reminder", decision, EVERYBODY, slot)
     tx.post("reminder", body=decision.body, to=to, key=key, decision=decision.id, data={"slot": slot, EVERYBODY: True})
 
 

@@ -14,7 +14,7 @@ from bot.services.people.presiding import presider, presiding_over
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
 from bot.services.record.disputes import waits_for
 from bot.services.record.ratification_meetings import recorders
-from bot.services.record.rules_input import as_they_say, load_facts
+from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_of
 from storage.facts import DecisionState
 
@@ -60,7 +60,7 @@ def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Itera
         key, asked = f"{owed.name}:{decision.id}:{conflict.id}", to_rule(here.tx, facts, conflict.id)
         yield replace(owed, key=key, subject=conflict.id, to_rule=asked)
     there = facts.room.there if facts.room is not None and Waiting.MEMBER in waiting else {}
-    for seat in sorted(as_they_say(facts).presence_unsure & there.keys()):
+    for seat in sorted(apply_denials(facts).presence_unsure & there.keys()):
         clause = "" if terms.proxies is None else terms.proxies.clause
         owed = _since(here, decision, "were-you-there", (there[seat],), clause)
         yield replace(owed, key=f"{owed.name}:{decision.id}:{seat}")

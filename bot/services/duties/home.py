@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import NOTHING
-from bot.services.common.looking import ALIVE
+from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.duties.lists import duties_at_home
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
 from bot.services.read_models.decision import RegisterLine
@@ -116,7 +116,7 @@ def _place(tx: Transaction, body: Body, person: str, now: datetime) -> HomePlace
         instructed=tuple(
             Instructed(ref=ref, proxy=one.id, choice=one.instruction, accepted=one.state is ACCEPTED)
             for ref, one in lodged
-            if one.lodged_by == person and one.state in ALIVE
+            if one.lodged_by == person and one.state in LIVE_OFFER_STATES
         ),
     )
 

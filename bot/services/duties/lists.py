@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.titles import titled
-from bot.services.common.visibility import Shown, sees
+from bot.services.common.visibility import Shown, can_see
 from bot.services.duties.body_that_day import DUTY_DONE
 from bot.services.duties.drafts import on_drafts
 from bot.services.duties.owed import all_missed, is_missed, to_do
@@ -149,7 +149,7 @@ def duties_to_say(tx: Transaction, query: DutiesQuery) -> tuple[DutyLine, ...]:
 
 
 def _runs(tx: Transaction, body: Body, person: str) -> bool:
-    return sees(Shown.DUTIES, roles_in(tx, body.id, tx.terms(body.terms), person))
+    return can_see(Shown.DUTIES, roles_in(tx, body.id, tx.terms(body.terms), person))
 
 
 def _bodies(tx: Transaction, person: str) -> tuple[Body, ...]:

@@ -11,9 +11,9 @@ from bot.services.agenda.agenda import WORDS_LIMIT
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.leftovers import next_after
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.messages import tell_in
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.duties.owed import to_be_said
 from bot.services.duties.settled import AHEAD, settle_duty
 from bot.services.people.in_body import bodies_for, body_asked
@@ -134,7 +134,7 @@ def send_up(tx: Transaction, command: SendUp) -> WentUp | Refusal | FieldErrors:
     """Send something to the body above, settle the duty that asked for it, and put there what is asked."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     to, now = above(tx, body), tx.now()
     if (finding := _may(tx, body, command.act.person)) is not None:
         return refuse_in(tx, "report", finding, body=body.id)
@@ -209,7 +209,7 @@ def _is_open(tx: Transaction, decision: str) -> bool:
 
 def _may(tx: Transaction, body: Body, person: str) -> Finding | None:
     terms = tx.terms(body.terms)
-    return barred("report-up", roles_in(tx, body.id, terms, person), terms)
+    return check_role("report-up", roles_in(tx, body.id, terms, person), terms)
 
 
 def _owed(tx: Transaction, body: Body, now: datetime) -> tuple[Duty, ...]:
@@ -246,5 +246,5 @@ def arrive(tx: Transaction, body: Body, parent: Body, sent: SentUp) -> datetime 
         "zone": tx.terms(parent.terms).time_zone,
     }
     for person in sorted(secretariat or chairs):
-        tell_in(tx, "report-came", parent, person, sent.id, data=data)
+        notify_about_body(tx, "report-came", parent, person, sent.id, data=data)
     return held_at

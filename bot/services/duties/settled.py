@@ -7,9 +7,9 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import refresh_card, refresh_result, tell_in
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.messages import notify_about_body, refresh_card, refresh_result
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.duties.around_meetings import ACCURACY
 from bot.services.duties.owed import missed_alike, to_be_said
@@ -81,7 +81,7 @@ def say_duty_done(tx: Transaction, command: SayDutyDone) -> DutySaidDone | Refus
     """Record who says what became of a duty, when, and with what; from then on nobody is asked for it."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     now = tx.now()
     sayable = to_be_said(tx, body, now, now + AHEAD)
     one = next((one for one in sayable if one.key == command.duty), None)
@@ -154,10 +154,10 @@ def take_back_duty(tx: Transaction, command: TakeBackDuty) -> DutyTakenBack | Re
     body = None if before is None else tx.lock_body(before.body)
     done = tx.duty_done(command.done)
     if body is None or done is None:
-        return unknown("no-such-duty")
+        return refuse_unknown("no-such-duty")
     terms = tx.terms(body.terms)
     person = command.act.person
-    finding = barred("duty-undone", _roles(tx, body, frozenset({done.person})), terms)
+    finding = check_role("duty-undone", _roles(tx, body, frozenset({done.person})), terms)
     if finding is None and done.undone_at is not None:
         finding = not_met(terms, "duty-taken-back", "membership")
     if finding is not None:
@@ -170,7 +170,7 @@ def take_back_duty(tx: Transaction, command: TakeBackDuty) -> DutyTakenBack | Re
     for chair in those_presiding(tx, body):
         if chair != done.person:
             told = told_of(tx, body, done, len(together)) | {"undone": True}
-            tell_in(tx, SAID, body, chair, done.id, data=told, anew=True)
+            notify_about_body(tx, SAID, body, chair, done.id, data=told, anew=True)
     return DutyTakenBack(done=done.id, body=body.id, duty=done.key)
 
 
@@ -195,7 +195,7 @@ def _not_to_say(tx: Transaction, body: Body, one: Duty | None) -> Finding | None
     roles = _roles(tx, body, frozenset(one.owners))
     if one.name in PERSONAL:
         roles &= {Role.OWING}
-    finding = barred("duty-done", roles, tx.terms(body.terms))
+    finding = check_role("duty-done", roles, tx.terms(body.terms))
     return None if finding is None else replace(finding, clause=one.clause or finding.clause)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.missed import reached
+from bot.rules.decision.missed import find_triggered_rules
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
 from bot.services.people.came import Came, came, seated_since
 from bot.services.people.missed import missed_by
@@ -69,7 +69,7 @@ def _taken_up(here: BodyThatDay) -> Iterator[Duty]:
         return
     last = here.held
     for seat, missed in missed_by(here.tx, here.body.id, here.terms, here.now).items():
-        rule = next((one for one in reached(here.terms, missed) if one.then == "taken-up"), None)
+        rule = next((one for one in find_triggered_rules(here.terms, missed) if one.then == "taken-up"), None)
         key = f"{seat}:{last[-1].id if last else ''}"
         if rule is None or here.holders.get(seat) is None or f"{TAKEN_UP}:{key}" in here.done:
             continue

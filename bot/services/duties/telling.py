@@ -9,7 +9,7 @@ from bot.rules.days.local_times import day_of
 from bot.rules.schema.basics import Actor
 from bot.rules.terms.titles import titled
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import tell_channel, tell_in
+from bot.services.common.messages import notify_about_body, notify_channel
 from bot.services.duties.around_meetings import HELD, PAPERS
 from bot.services.people.in_body import members, those_presiding
 
@@ -27,14 +27,14 @@ def tell_of(tx: Transaction, body: Body, done: DutyDone, count: int) -> None:
     chairs, told = those_presiding(tx, body), told_of(tx, body, done, count)
     for chair in chairs:
         if chair != done.person:
-            tell_in(tx, SAID, body, chair, done.id, data=told)
+            notify_about_body(tx, SAID, body, chair, done.id, data=told)
     if done.note and _is_for_each(tx.terms(body.terms), done):
         people = members(tx, body)
         if is_crowd(people):
-            tell_channel(tx, SAID, body, done.id, told | {"to_read": True})
+            notify_channel(tx, SAID, body, done.id, told | {"to_read": True})
         for person in () if is_crowd(people) else people:
             if person not in (*chairs, done.person):
-                tell_in(tx, SAID, body, person, done.id, data=told | {"to_read": True})
+                notify_about_body(tx, SAID, body, person, done.id, data=told | {"to_read": True})
 
 
 def _is_for_each(terms: Terms, done: DutyDone) -> bool:

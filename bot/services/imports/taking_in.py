@@ -12,8 +12,8 @@ from zoneinfo import ZoneInfo
 from bot.imports.earlier import Part, lines_in
 from bot.rules.terms.interests import NOTHING
 from bot.services.common.fields import FieldErrors
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.imports.earlier import EarlierReader
 from bot.services.imports.known import KnownPeople
 from bot.services.imports.rosters import may_sit
@@ -58,9 +58,9 @@ def take_earlier(tx: Transaction, command: TakeEarlier) -> EarlierTaken | FieldE
     """Take in every row that is not here yet; with any doubt none. Nobody acts on a terminal."""
     body, person = tx.lock_body(command.body), command.act.person
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = barred("earlier", roles_in(tx, body.id, terms, person), terms) if person else None
+    finding = check_role("earlier", roles_in(tx, body.id, terms, person), terms) if person else None
     if finding is not None:
         return refuse_in(tx, "earlier", finding, body=body.id)
 

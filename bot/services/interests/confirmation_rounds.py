@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.yearly import Yearly, yearly
 from bot.rules.terms.interests import Confirms
-from bot.services.common.messages import tell_in
+from bot.services.common.messages import notify_about_body
 from bot.services.interests.confirmations import PROMPT, outstanding, prompt_data
 from bot.services.people.in_body import members, those_presiding
 from bot.services.people.terms_days import holds_since
@@ -130,7 +130,7 @@ def _ask(tx: Transaction, body: Body, wanted: Yearly, now: datetime) -> int:
     data = {"round": asked.id, "confirms": asked.confirms.value, "due_on": asked.due_on.isoformat()}
     tx.log(body.id, "clock:confirmation:asked", {**data, "people": list(people)})
     for person in people:
-        tell_in(tx, PROMPT, body, person, asked.id, data=prompt_data(tx, body, asked))
+        notify_about_body(tx, PROMPT, body, person, asked.id, data=prompt_data(tx, body, asked))
     return len(people)
 
 
@@ -142,5 +142,5 @@ def _tell(tx: Transaction, body: Body, asked: Round, now: datetime) -> int:
         return 0
     data = {**prompt_data(tx, body, asked), "people": list(silent)}
     for person in those_presiding(tx, body):
-        tell_in(tx, "confirmations-missing", body, person, asked.id, data=data)
+        notify_about_body(tx, "confirmations-missing", body, person, asked.id, data=data)
     return 1

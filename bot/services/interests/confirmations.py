@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.terms.interests import NOTHING, Confirms
-from bot.services.common.messages import tell_in
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.people.in_body import members, roles_in, those_presiding
 from storage.facts import Act, Confirmation, Round
@@ -51,11 +51,11 @@ def confirm_yearly(tx: Transaction, command: ConfirmYearly) -> YearlyConfirmed |
     """Record a member's yearly answer. Another answer may follow; the latest counts, and the chair sees it."""
     body = tx.body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     now = tx.now()
     person = command.act.person
     act = ACT_OF[command.confirms]
-    finding = barred(act, roles_in(tx, body, person), tx.terms(body.terms))
+    finding = check_role(act, roles_in(tx, body, person), tx.terms(body.terms))
     if finding is not None:
         return refuse_in(tx, act, finding, body=body.id)
 
@@ -92,11 +92,11 @@ def _tell(tx: Transaction, body: Body, confirmation: Confirmation, asked: Round 
     person = confirmation.person
     if asked is not None and person in tx.asked(asked.id):
         data = {**prompt_data(tx, body, asked), "confirmed": confirmation.confirmed}
-        tell_in(tx, PROMPT, body, person, asked.id, data=data, anew=True)
+        notify_about_body(tx, PROMPT, body, person, asked.id, data=data, anew=True)
     if confirmation.confirmed:
         return
     for chair in those_presiding(tx, body):
-        tell_in(tx, "member-stops", body, chair, confirmation.id, data={"body": body.name, "person": person})
+        notify_about_body(tx, "member-stops", body, chair, confirmation.id, data={"body": body.name, "person": person})
 
 
 def prompt_data(tx: Transaction, body: Body, asked: Round) -> dict[str, object]:

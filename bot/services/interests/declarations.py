@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.interests import NOTHING
 from bot.services.common.fields import FieldErrors, read_day
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.interests.form import Declared, day_in, late, misplaced, read_interest, stands
 from bot.services.interests.suggestions import suggest_interest
@@ -90,11 +90,11 @@ def declare_interest(tx: Transaction, command: DeclareInterest) -> InterestDecla
     """Record a standing interest, openly, or that there is none; each takes the place of an earlier "nothing"."""
     body = tx.body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     now = tx.now()
     terms = tx.terms(body.terms)
     said = read_interest(command)
-    finding = barred("interest", roles_in(tx, body, command.act.person), terms)
+    finding = check_role("interest", roles_in(tx, body, command.act.person), terms)
     if finding is None and command.kind == NOTHING:
         finding = _not_nothing(tx, body, terms, command.act.person, now)
     if finding is not None:
@@ -142,10 +142,10 @@ def _own(tx: Transaction, act: str, ident: str) -> tuple[Interest, Body] | Refus
     interest = tx.lock_interest(ident)
     body = tx.body(interest.body) if interest else None
     if interest is None or body is None:
-        return unknown("no-such-interest")
+        return refuse_unknown("no-such-interest")
     terms = tx.terms(body.terms)
     roles = frozenset({Role.DECLARANT} if interest.person == tx.act.person else ())
-    finding = barred(act, roles, terms)
+    finding = check_role(act, roles, terms)
     if finding is None and interest.ended is not InterestEnd.STANDS:
         finding = not_met(terms, "interest-ended", "conflicts")
     return (interest, body) if finding is None else refuse_in(tx, act, finding, body=body.id)

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.yearly import clause_on
 from bot.rules.terms.interests import NOTHING, Confirms
-from bot.services.common.looking import lasting
-from bot.services.common.permissions import barred
+from bot.services.common.looking import drop_one_off_alternate_role
+from bot.services.common.permissions import check_role
 from bot.services.common.roles import Role
-from bot.services.common.visibility import WITHHELD, Shown, sees
+from bot.services.common.visibility import WITHHELD, Shown, can_see
 from bot.services.interests.confirmations import latest_answers, outstanding, owed_by
 from bot.services.interests.form import day_in, stands
 from bot.services.people.confidence import decision_told, item_told
@@ -115,7 +115,7 @@ def interests_of(tx: Transaction, query: InterestsQuery) -> InterestsBrief | Non
         return None
     terms = tx.terms(body.terms)
     roles = roles_in(tx, body, reader)
-    no = barred("interest", roles, terms)
+    no = check_role("interest", roles, terms)
     leads = reader in those_presiding(tx, body) or reader in tx.officers(body.id, SECRETARIAT)
     return InterestsBrief(
         body=body,
@@ -142,7 +142,7 @@ def interest_of(tx: Transaction, query: InterestQuery) -> Interest | None:
 
 def reads_all(tx: Transaction, body: Body, reader: str) -> bool:
     """Whether somebody reads what everybody declared; one who acts on a single decision sees their own."""
-    return sees(Shown.INTERESTS, lasting(tx, body.id, reader, roles_in(tx, body, reader)))
+    return can_see(Shown.INTERESTS, drop_one_off_alternate_role(tx, body.id, reader, roles_in(tx, body, reader)))
 
 
 def bodies_to_declare_in(tx: Transaction, query: InterestsQuery) -> tuple[DeclareIn, ...]:

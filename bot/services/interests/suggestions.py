@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.interests import concerns
-from bot.services.common.messages import tell
+from bot.services.common.messages import notify
 from bot.services.interests.form import day_in, stands
 from bot.services.people.on_decision import sitting_in
 from storage.facts import DecisionState, OfferState
@@ -86,5 +86,5 @@ def _suggest(tx: Transaction, decision: Decision, interest: Interest, seat: str,
         "seat": seat,
         "own": interest.person == person,
     }
-    tell(tx, "interest-suggestion", decision, person, f"{decision.id}:{interest.id}", data=data)
+    notify(tx, "interest-suggestion", decision, person, f"{decision.id}:{interest.id}", data=data)
     return True

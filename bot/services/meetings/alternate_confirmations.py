@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.services.alternates.at_meetings import only_to_attend, put_out
-from bot.services.common.messages import refresh_card, refresh_result, tell
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.messages import notify, refresh_card, refresh_result
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.casting_vote import ask_presider
-from bot.services.decisions.closing import to_notify
+from bot.services.decisions.closing import find_result_recipients
 from bot.services.decisions.ratification import ask_to_record
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
@@ -69,9 +69,9 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     sending = tx.sending(command.sending)
     house = load_meeting(tx, sending.meeting) if sending else None
     if sending is None or house is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     roles = frozenset({Role.GRANTOR} if sending.member == command.act.person else ())
-    finding = barred("alternate-confirmation", roles, house.terms)
+    finding = check_role("alternate-confirmation", roles, house.terms)
     said = latest(tx.sendings(house.meeting.id))[sending.seat, sending.person]
     if finding is None and said.sent is not None:
         finding = not_met(house.terms, "already-answered", "alternates", state="accepted" if said.sent else "declined")
@@ -119,7 +119,7 @@ def _ask_presider_to_rule(tx: Transaction, house: MeetingFacts) -> None:
         for conflict in (one for one in tx.conflicts(decision.id) if one.ruling is None):
             person = presiding_over(tx, decision, tx.terms_on(decision), conflict).person
             if person is not None:
-                tell(tx, "conflict-ruling", decision, person, conflict.id, data={"conflict": conflict.id})
+                notify(tx, "conflict-ruling", decision, person, conflict.id, data={"conflict": conflict.id})
 
 
 def _ask_again(tx: Transaction, house: MeetingFacts) -> None:
@@ -139,7 +139,7 @@ def _who_heard(tx: Transaction, decision: Decision) -> frozenset[str]:
     """Who was told in person how it had ended: what they read is drawn anew."""
     if decision.outcome is None:
         return frozenset()
-    people = to_notify(tx, load_facts(tx, decision), decision.outcome)
+    people = find_result_recipients(tx, load_facts(tx, decision), decision.outcome)
     for person in people:
         tx.redraw(key=f"result-notice:{decision.id}:{person}")
     return frozenset(people)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.items_ahead import too_late
 from bot.services.people.at_meeting import (
     lasts,
@@ -124,7 +124,7 @@ def share_view(tx: Transaction, command: ShareView) -> ViewGiven | Refusal | Fie
     house = load_meeting(tx, command.meeting)
     item = tx.item(command.item) if command.item else None
     if house is None or (command.item and (item is None or item.meeting != house.meeting.id)):
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     person = command.act.person
     finding: Finding | None = unfit_at(tx, "view-shared", house, person)
     if finding is None and item is not None:

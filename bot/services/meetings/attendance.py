@@ -12,7 +12,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, take_seat, vouch
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
 from bot.services.people.at_meeting import (
@@ -85,7 +85,7 @@ def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
     """Say that one is there or has left; or, before the meeting, that one will be there or sends apologies."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     person = command.act.person
     finding = unfit_at(tx, "presence", house, person)
     if finding is None and command.state is PresenceState.EXPECTED:
@@ -153,7 +153,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
     """Note how it is with several seats at once. A seat passes back from an alternate only while no vote is open."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "attendance", house, command.act.person)
     wanted = {seat: state for seat, state in command.seats.items() if state}
     if finding is None:
@@ -208,7 +208,7 @@ def note_acting(tx: Transaction, command: NoteActing) -> Noted | Refusal:
     """Note that an alternate is there for a member: they count, and vote in that seat, until the member is back."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "attendance", house, command.act.person)
     finding = finding or may_act_here(tx, house, command.seat, command.person)
     if finding is not None:

@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.invitations import retell_invited
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import Noted, note, noted, own_place
 from bot.services.people.at_meeting import (
     after_votes,
@@ -52,7 +52,7 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
     """Begin a meeting at about its time. Whoever begins it and may take the chair presides until another does."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     now = tx.now()
     finding = unfit_at(tx, "beginning", house, command.act.person)
     finding = finding or not_its_time(house.terms, house.meeting, now) or _another(tx, house)
@@ -134,7 +134,7 @@ def preside(tx: Transaction, command: Preside) -> Noted | Refusal:
     """Say who presides; the powers of the chair at this meeting go with it."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "presiding", house, command.act.person)
     if finding is None and (command.seat not in house.terms.seat_by_id or command.seat not in house.there):
         finding = not_met(house.terms, "presider-not-there", "meeting", seat=command.seat)

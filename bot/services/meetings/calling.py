@@ -21,7 +21,7 @@ from bot.services.common.fields import (
     clean_text,
     parse_deadline,
 )
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.form import actors
 from bot.services.meetings.missing_reports import MissingReport, missing_reports
 from bot.services.meetings.on_request import answer_with, asked_for
@@ -177,7 +177,7 @@ def changed_clock(held: Deadline | Finding) -> Finding | None:
 def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refusal | FieldErrors:
     """Call a meeting: notice is given now, to every member and to the channel. Too short a notice calls nothing."""
     if (body := tx.body(command.body)) is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     now, terms = tx.now(), tx.terms(body.terms)
     matters = clean_text(command.matters, lines=True)
     finding = may_call(tx, body, terms, command.kind, matters)

@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.franchise import roll
-from bot.rules.decision.money import money_class
+from bot.rules.decision.franchise import build_roll
+from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import Choice
-from bot.services.common.messages import tell
+from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
 from bot.services.people.at_meeting import lasts, load_meeting
-from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import DecisionState, MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -55,7 +55,7 @@ def tell_earlier_voters(tx: Transaction, house: MeetingFacts, decision: Decision
     put = [one.decision for one in tx.tabled_at(house.meeting.id) if tabled is not None and one.item == tabled.item]
     voted = {ballot.cast_by for one in put if one != decision.id for ballot in tx.ballots(one)}
     for person in sorted(voted.difference(house.there.values(), {tx.act.person})):
-        tell(tx, "result-notice", decision, person, decision.id)
+        notify(tx, "result-notice", decision, person, decision.id)
 
 
 def unheard(tx: Transaction, house: MeetingFacts, decision: Decision) -> tuple[str, ...]:
@@ -64,7 +64,7 @@ def unheard(tx: Transaction, house: MeetingFacts, decision: Decision) -> tuple[s
     Where an organisation has one vote, nobody once that is cast.
     """
     terms = tx.terms_on(decision)
-    at = roll(terms, record_of(load_facts(tx, decision)))
+    at = build_roll(terms, build_record(load_facts(tx, decision)))
     by_organisation = terms.ballots.unit == "organisation"
     left = at.eligible.difference(at.votes)
     voting = (seat for seat in terms.seats if seat.id in house.there and seat.id in terms.voters - at.recused)
@@ -99,7 +99,7 @@ def money_taken_back(tx: Transaction, decision: Decision, known: str = "") -> Fi
     if word is None or word.id == known:
         return None
     terms = tx.terms_on(decision)
-    kind = money_class(terms, decision.decision_class, decision.channel)
+    kind = find_money_class(terms, decision.decision_class, decision.channel)
     planned = terms.decision_class(decision.decision_class).ratification_only
     clause, facts = kind.clause if kind else "", dict[str, Fact](by=word.person, planned=planned)
     return Finding(code="money-taken-back", clause=clause, met=False, facts=facts, reading="state")

@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.outcome import goes_above
+from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.items import AFTER_A_VOTE
-from bot.services.common.permissions import untimely
-from bot.services.common.refusals import unknown
-from bot.services.decisions.closing import Closed, settle
+from bot.services.common.permissions import check_timing
+from bot.services.common.refusals import refuse_unknown
+from bot.services.decisions.closing import Closed, close_and_announce
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.meetings.closing_checks import not_heard, tell_earlier_voters
 from bot.services.people.at_meeting import (
@@ -50,9 +50,9 @@ def close_vote(tx: Transaction, command: CloseVote) -> Closed | Refusal:
     decision = tx.lock_decision(command.decision, exclusive=True)
     item = tx.item(tabled.item) if tabled else None
     if house is None or decision is None or item is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
-    finding = unfit_at(tx, "vote-closing", house, command.act.person) or untimely("ballot", decision, now)
+    finding = unfit_at(tx, "vote-closing", house, command.act.person) or check_timing("ballot", decision, now)
     finding = finding or not_heard(tx, house, decision, asked=command.asked, money=command.money)
     if finding is not None:
         return refuse_at(tx, "vote-closing", finding, house)
@@ -62,10 +62,10 @@ def close_vote(tx: Transaction, command: CloseVote) -> Closed | Refusal:
 def close_now(tx: Transaction, house: MeetingFacts, decision: Decision, item: AgendaItem, now: datetime) -> Closed:
     """Decide as of now, after the last ballot and the last word on who is there; what follows for the item is noted."""
     cast = [ballot.cast_at + JUST_AFTER for ballot in tx.ballots(decision.id)]
-    closed = settle(tx, decision, now, early=max([now, *cast, *tx.last_noted(house.meeting.id)]))
+    closed = close_and_announce(tx, decision, now, early=max([now, *cast, *tx.last_noted(house.meeting.id)]))
     tell_earlier_voters(tx, house, decision)
     state = AFTER_A_VOTE.get(closed.result)
-    if (ended := tx.decision(decision.id)) and ended.outcome and goes_above(ended.outcome):
+    if (ended := tx.decision(decision.id)) and ended.outcome and is_referred_to_parent(ended.outcome):
         state = ItemState.DONE  # it is for the body above, and not for the next meeting
     if state is not None:
         tx.update_item(item.id, state=state, settled_at=now)

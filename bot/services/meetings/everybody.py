@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.declarations import declarations_item, silent_seats
 from bot.services.agenda.items import note_outcome
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import Noted, note, noted
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
 from bot.services.people.at_meeting import lasts, load_meeting, refresh_panel, refuse_at, unfit_at
@@ -53,7 +53,7 @@ def note_everybody(tx: Transaction, command: NoteEverybody) -> Noted | Refusal:
     """Note everybody who belongs to the body as being there, but for those of whom more is known."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "attendance", house, command.act.person)
     if finding is not None:
         return refuse_at(tx, "attendance", finding, house)
@@ -96,7 +96,7 @@ def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared 
     """
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding: Finding | None = unfit_at(tx, "item", house, command.act.person) or not_yet(tx, house)
     if finding is not None:
         return refuse_at(tx, "item", finding, house)

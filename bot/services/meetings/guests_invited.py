@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.invitations import BELONGING
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import change, load_meeting, refuse_at, roles_at, tell_at, unfit_at
 from storage.facts import Act, PersonKind, PresenceState, SittingState
@@ -43,7 +43,7 @@ def invite_guest(tx: Transaction, command: InviteGuest) -> GuestInvited | Refusa
     """Expect somebody at the whole meeting. Whoever is not in this Slack and is named during it has come."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "invitation", house, command.act.person)
     if finding is None and command.person:
         finding = _cannot(tx, house, command.person)

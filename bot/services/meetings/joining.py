@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.meetings.on_request import weigh_meeting
 from bot.services.meetings.seconded import weigh_vote
 from bot.services.meetings.stopping import weigh_stop
@@ -52,9 +52,9 @@ def join(tx: Transaction, command: Join) -> Joined | Refusal:
     body = tx.lock_body(found.body) if found else None
     found = tx.petition(command.petition)
     if found is None or body is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     terms = tx.terms(body.terms)
-    finding = barred("petition-joining", roles_in(tx, body, command.act.person), terms)
+    finding = check_role("petition-joining", roles_in(tx, body, command.act.person), terms)
     under = "meeting" if found.wants is Wanted.MEETING else "opening"
     if finding is None and (found.answered_at or (about and about.state is not DecisionState.OPEN)):
         finding = not_met(terms, "petition-over", under)

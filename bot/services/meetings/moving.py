@@ -12,7 +12,7 @@ from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.invitations import retell_invited
 from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.meetings.calling import changed_clock, chosen_moment, may_call, wrong_date
 from bot.services.people.at_meeting import (
@@ -144,7 +144,7 @@ def move_meeting(tx: Transaction, command: MoveMeeting) -> MeetingMoved | Refusa
     """Move a meeting: notice is given anew, now. Its agenda, apologies, guests and what was declared go with it."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = why_not_move(tx, house)
     if finding is not None:
         return refuse_at(tx, "meeting-moving", finding, house)

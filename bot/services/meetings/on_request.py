@@ -13,9 +13,9 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.schema.basics import Actor
 from bot.rules.terms.supporting import MEETING
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import tell_in
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.at_meeting import days_off
 from bot.services.people.in_body import bodies_for, body_asked, roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
@@ -79,7 +79,7 @@ def where_to_ask(tx: Transaction, query: AskingQuery) -> AskingBrief | None:
     for body in (named,) if named is not None else bodies_for(tx, query.act.person):
         terms = tx.terms(body.terms)
         said, rule = terms.meetings.on_request, terms.supports.get(MEETING)
-        if said is None or rule is None or barred("petition", roles_in(tx, body, query.act.person), terms):
+        if said is None or rule is None or check_role("petition", roles_in(tx, body, query.act.person), terms):
             continue
         needed = enough_ask(terms, rule, (), vacant_in(tx, terms, body.id)).facts.get("needed")
         days = said.within_days if said.themselves else None
@@ -91,9 +91,9 @@ def ask_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsked | F
     """Put it before the members that one of them wants a meeting; each can join by one tap."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = barred("petition", roles_in(tx, body, command.act.person), terms)
+    finding = check_role("petition", roles_in(tx, body, command.act.person), terms)
     if finding is None and terms.meetings.on_request is None:
         finding = not_met(terms, "no-meeting-on-request", "meeting")
     if finding is not None:
@@ -192,4 +192,4 @@ def _tell(tx: Transaction, body: Body, terms: Terms, petition: Petition, **more:
     show(tx, body, petition, **more)
     told = told_of(tx, body, petition, **more)
     for person in callers(tx, body, terms):
-        tell_in(tx, "petition-due", body, person, petition.id, data=told, anew=True)
+        notify_about_body(tx, "petition-due", body, person, petition.id, data=told, anew=True)

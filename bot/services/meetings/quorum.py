@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.decision.missed import without_lapsed
-from bot.rules.decision.quorum import Quorum, in_force
+from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.missed import exclude_lapsed
+from bot.rules.decision.quorum import Quorum, resolve_rules
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
@@ -17,7 +17,7 @@ from bot.services.people.at_meeting import lasts
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import doubled_seats
 from bot.services.people.unconfirmed_alternates import unsent
-from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import Elector, MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -33,8 +33,8 @@ def quorum_at(terms: Terms, house: MeetingFacts, *, decision_class: str = "", re
     if record is None:
         record = record_here(house, kind.id)
     terms = as_for(terms, kind.id)
-    sets = sets_of(terms, roll(terms, record))
-    return in_force(terms, kind, record, sets).quorum
+    sets = build_sets(terms, build_roll(terms, record))
+    return resolve_rules(terms, kind, record, sets).quorum
 
 
 def record_here(
@@ -57,7 +57,7 @@ def record_here(
         presiding=house.stand_in or None,
         stands_in=bool(house.stand_in),
     )
-    return without_lapsed(here, house.lapses)
+    return exclude_lapsed(here, house.lapses)
 
 
 def inquorate(tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str) -> Finding | None:
@@ -106,7 +106,7 @@ def quorum_on_item(tx: Transaction, house: MeetingFacts, item: AgendaItem, decis
 
 def quorum_on(tx: Transaction, house: MeetingFacts, decision: Decision) -> Quorum:
     """The quorum on one open decision: by its own terms, its recusals and whoever has voted counted in."""
-    record = record_of(load_facts(tx, decision))
+    record = build_record(load_facts(tx, decision))
     return quorum_at(tx.terms_on(decision), house, decision_class=decision.judged_as, record=record)
 
 
@@ -128,7 +128,7 @@ def out_of_reach(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> tupl
 
 def out_of_reach_now(tx: Transaction, decision: Decision) -> TooFew | None:
     """Why the room as it is cannot carry an open vote, or None. It looks at no choice, so it betrays none."""
-    return too_few(tx.terms_on(decision), record_of(load_facts(tx, decision)))
+    return too_few(tx.terms_on(decision), build_record(load_facts(tx, decision)))
 
 
 def too_few(terms: Terms, record: Record) -> TooFew | None:

@@ -11,8 +11,8 @@ from bot.rules.facts.record import MeetingVote
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.agenda.declarations import declarations_first
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.permissions import not_met, unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.form import actors
 from bot.services.decisions.ratification import ask_to_record, record_answer
@@ -139,7 +139,7 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     facts = as_asked(tx, load_facts(tx, decision))
     meeting = meeting_since(tx, decision, now)
@@ -202,7 +202,7 @@ def _bar(
     there = in_the_chair(tx, meeting.id) if meeting is not None else None
     presides = there is not None and there[1] == person
     roles = offices(tx, decision, terms, person) | ({Role.PRESIDING} if presides else set())
-    finding = unfit("ratification", roles, decision=decision, terms=terms, now=now)
+    finding = check_permission("ratification", roles, decision=decision, terms=terms, now=now)
     if finding is not None:
         return finding
     if not awaits(tx, facts):

@@ -15,7 +15,7 @@ from bot.services.agenda.leftovers import carry_over, next_agenda
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Wanted, send_file
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.meetings.attendance import note
 from bot.services.people.at_meeting import (
@@ -113,7 +113,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     house = load_meeting(tx, item.meeting) if item else None
     item = tx.item(command.item)
     if item is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "item", house, command.act.person) or not_yet(tx, house)
     if finding is None and item.state not in (ItemState.ACCEPTED, *OUTCOMES):
         finding = not_met(house.terms, "item-settled", "meeting", title=item.title)
@@ -141,7 +141,7 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     house = load_meeting(tx, item.meeting) if item else None
     item = tx.item(command.item)
     if item is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "item", house, command.act.person) or _still_voting(tx, house)
     if finding is None and item.state is not ItemState.ACCEPTED:
         finding = not_met(house.terms, "item-settled", "meeting", title=item.title)
@@ -172,7 +172,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     """
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     findings = [
         may_close_meeting(house.terms, by=actor, financial_log=command.confirmed)
         for actor in actors_at(tx, house, command.act.person)

@@ -11,7 +11,7 @@ from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import moment_at
 from bot.rules.facts.findings import Finding
 from bot.services.common.fields import parse_deadline
-from bot.services.common.messages import tell_in
+from bot.services.common.messages import notify_about_body
 from bot.services.decisions.form import zone_of
 from bot.services.decisions.opening import Opened, Ready, check_opening, open_ready, ready_to_open
 from bot.services.decisions.proposal import OpenDecision, as_typed
@@ -41,7 +41,9 @@ def weigh_vote(tx: Transaction, body: Body, petition: Petition) -> None:
     ref = "" if opened is None else opened.ref
     show(tx, body, done, ref=ref)
     if opened is None:
-        tell_in(tx, "petition-due", body, done.asked_by, done.id, data=told_of(tx, body, done, ref=ref), anew=True)
+        notify_about_body(
+            tx, "petition-due", body, done.asked_by, done.id, data=told_of(tx, body, done, ref=ref), anew=True
+        )
 
 
 def _open(tx: Transaction, form: OpenDecision) -> Opened | None:

@@ -9,7 +9,7 @@ from bot.rules.conduct.meetings import may_stand_down, stands_down
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.leftovers import carry_over, next_agenda
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.people.at_meeting import (
     announce_at,
@@ -52,7 +52,7 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
     """Agree, or ask, that a meeting is stood down. It is, once all agree whom the terms name; the channel is told."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = out_of_phase(house, Phase.AHEAD) or has_answered(tx, house.terms, house.meeting)
     if finding is not None:
         return refuse_at(tx, "stand-down", finding, house)

@@ -10,8 +10,8 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.supporting import STOP
 from bot.services.agenda.after_votes import put_on_agenda
 from bot.services.agenda.leftovers import next_after
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.opening import take_back
 from bot.services.people.in_body import roles_in
 from bot.services.votes.petitions import asking, back, begin_petition, show, vacant_in
@@ -43,9 +43,9 @@ def ask_to_stop(tx: Transaction, command: AskToStop) -> StopAsked | Refusal:
     decision = tx.lock_decision(command.decision, exclusive=True)
     body = tx.lock_body(decision.body) if decision else None
     if decision is None or body is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     terms = tx.terms(decision.terms)
-    finding = barred("petition", roles_in(tx, body, command.act.person), terms)
+    finding = check_role("petition", roles_in(tx, body, command.act.person), terms)
     if finding is None and STOP not in terms.supports:
         finding = may_stop(terms, ())
     if finding is None and (decision.channel is not Channel.REMOTE or decision.state is not DecisionState.OPEN):

@@ -17,7 +17,7 @@ from bot.services.alternates.votes_for_members import let_those_there_act
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.on_items import bring_conflicts
 from bot.services.decisions.form import FIELD_OF, read_draft
 from bot.services.decisions.opening import enter
@@ -95,7 +95,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     house = load_meeting(tx, item.meeting) if item else None
     item = tx.item(command.item)
     if item is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "tabling", house, command.act.person) or _not_now(tx, house, item)
     if finding is not None:
         return refuse_at(tx, "decision", finding, house)

@@ -9,9 +9,9 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.looking import sees_of
+from bot.services.common.looking import can_see_in_body
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown
 from bot.services.people.absent_partners import partner_of
@@ -98,7 +98,7 @@ def add_action(tx: Transaction, command: AddAction) -> ActionAdded | Refusal | F
     """Note an action; whoever is to do it is told."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "action", house, command.act.person)
     if finding is not None:
         return refuse_at(tx, "action", finding, house)
@@ -161,7 +161,7 @@ def finish_action(tx: Transaction, command: FinishAction) -> ActionFinished | Re
     house = load_meeting(tx, action.meeting) if action else None
     action = tx.action(command.action)
     if action is None or house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = (
         None
         if _may_finish(tx, house, action, command.act.person)
@@ -193,7 +193,7 @@ def actions_listed(tx: Transaction, query: ActionsQuery) -> tuple[ActionLine, ..
 
 
 def _lines(tx: Transaction, body: Body, person: str, now: datetime) -> list[ActionLine]:
-    reads = sees_of(tx, Shown.MINUTES, body.id, person)
+    reads = can_see_in_body(tx, Shown.MINUTES, body.id, person)
     today = now.astimezone(ZoneInfo(tx.terms(body.terms).time_zone)).date().isoformat()
     return [
         ActionLine(action=one, body=body, late=bool(one.due) and one.due < today, mine=one.owner == person)

@@ -10,7 +10,7 @@ from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import announce_at, change, days_off, load_meeting, refuse_at, retell_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
@@ -147,7 +147,7 @@ def copy_minutes(tx: Transaction, command: CopyMinutes) -> MinutesCopied | Refus
     """Record that the minutes were copied: to whom, when, and how. The first copy to each stands."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "minutes-copying", house, command.act.person)
     copying = copying_of(tx, house)
     finding = finding or _in_the_way(house, copying)
@@ -217,7 +217,7 @@ def release_minutes(tx: Transaction, command: ReleaseMinutes) -> MinutesReleased
     """Make the approved minutes available to the members: the channel gets them."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "minutes-release", house, command.act.person)
     if finding is None and house.sitting.minutes is not MinutesState.APPROVED:
         finding = not_met(house.terms, "minutes-not-approved", "minutes")

@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.terms.titles import Title, elsewhere_of
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.running import NOTE_LIMIT
 from bot.services.minutes.minutes import approved_already
 from bot.services.minutes.redrafts import send_redraft
@@ -85,7 +85,7 @@ def amend_notes(tx: Transaction, command: AmendNotes) -> NotesAmended | Refusal 
     """Change the notes of a meeting that is over; the log keeps each of them as it was and as it is."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "minutes-noting", house, command.act.person)
     if finding is None and house.sitting.minutes is not MinutesState.NONE:
         finding = not_met(house.terms, "minutes-sent-already", "meeting")
@@ -145,7 +145,7 @@ def correct(tx: Transaction, command: Correct) -> Corrected | Refusal | FieldErr
     """Say what is not accurate in the draft; it goes to the secretariat, and stands below the minutes."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "correction", house, command.act.person) or approved_already(house)
     if finding is not None:
         return refuse_at(tx, "correction", finding, house)
@@ -167,7 +167,7 @@ def answer_correction(tx: Transaction, command: AnswerCorrection) -> CorrectionA
     known = {} if house is None else {one.id: one for one in tx.corrections(house.meeting.id)}
     asked = known.get(command.correction)
     if house is None or asked is None or asked.answers:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     finding = unfit_at(tx, "minutes-noting", house, command.act.person) or approved_already(house)
     if finding is None and any(one.answers == asked.id for one in known.values()):
         finding = not_met(house.terms, "correction-answered", "meeting")

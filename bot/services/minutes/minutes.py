@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import names_matters
 from bot.services.common.crowds import told_alone
 from bot.services.common.permissions import not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.quorum import inquorate_there, without_unsent
 from bot.services.people.at_meeting import (
     announce_at,
@@ -63,7 +63,7 @@ def send_minutes(tx: Transaction, command: SendMinutes) -> MinutesSent | Refusal
     """Send the draft minutes to every member, or of very many to the channel, to say whether they are accurate."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "minutes-sending", house, command.act.person) or approved_already(house)
     if finding is None and house.sitting.minutes is MinutesState.DRAFT:
         finding = not_met(house.terms, "minutes-sent-already", "meeting")
@@ -99,7 +99,7 @@ def approve_minutes(tx: Transaction, command: ApproveMinutes) -> MinutesApproved
     """Record that the next meeting, with a quorum, approved the minutes; with them goes its agenda item."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "minutes-approval", house, command.act.person) or approved_already(house)
     at = tx.sitting_now(house.body.id)
     if finding is None and (at is None or house.sitting.minutes is not MinutesState.DRAFT):

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.common.files import Tongue, Wanted, send_file
-from bot.services.common.visibility import Shown, sees
+from bot.services.common.visibility import Shown, can_see
 from bot.services.people.at_meeting import members, roles_at, tell_at
 from storage.facts import MinutesState
 
@@ -46,7 +46,7 @@ def _files(tx: Transaction, house: MeetingFacts) -> dict[str, list[Issued]]:
     for one in tx.issued(house.body.id, "minutes", day):
         if one.person:
             found.setdefault(one.person, []).append(one)
-    return {person: had for person, had in found.items() if sees(Shown.MINUTES, roles_at(tx, house, person))}
+    return {person: had for person, had in found.items() if can_see(Shown.MINUTES, roles_at(tx, house, person))}
 
 
 def _tongue(tx: Transaction, person: str, languages: set[str]) -> Tongue:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.common.refusals import unknown
+from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, unfit_at
 from storage.facts import Act
 from storage.queries.inbox import answerable
@@ -42,13 +42,13 @@ def witness_record(tx: Transaction, command: WitnessRecord) -> RecordWitnessed |
     """Note who has the words of a meeting's record on paper, or wherever nobody else can change them."""
     house = load_meeting(tx, command.meeting)
     if house is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "witnessing", house, command.act.person)
     if finding is not None:
         return refuse_at(tx, "witnessing", finding, house)
     taken = _taken(tx, house)
     if taken is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
 
     if not tx.witnessed(taken, command.act.person):
         tx.add_witness(taken, command.act.person, tx.now())

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.outcome import goes_above
+from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.parsing.letters import beginning
 from bot.services.agenda.agenda import WORDS_LIMIT
-from bot.services.common.messages import body_of, refresh_result
+from bot.services.common.messages import get_body, refresh_result
 from bot.services.decisions.funding import sum_written
 from bot.services.duties.sending_up import arrive, keep_sent
 from bot.services.duties.settled_decisions import SettleDecision, settle_decision
@@ -31,9 +31,14 @@ def settle_and_refer(tx: Transaction, command: SettleDecision) -> bool:
 def _refer(tx: Transaction, decision: Decision) -> None:
     """Put it before the body above, once. What is confidential, or goes outside the workspace, is sent by people."""
     outcome = ended(tx, decision)
-    if outcome is None or not goes_above(outcome) or decision.confidential is not None or opened_again(tx, decision):
+    if (
+        outcome is None
+        or not is_referred_to_parent(outcome)
+        or decision.confidential is not None
+        or opened_again(tx, decision)
+    ):
         return
-    body = body_of(tx, decision)
+    body = get_body(tx, decision)
     parent = parent_here(tx, body)
     if parent is None or any(one.id == decision.id for one in tx.sent_up(body.id)):
         return

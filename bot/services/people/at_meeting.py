@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.permissions import TABLE, barred, not_met
+from bot.services.common.permissions import PERMISSIONS, check_role, not_met
 from bot.services.common.refusals import refuse_in
 from bot.services.common.roles import Phase, Role
 from bot.services.people.came import begun_for, sent_enough
@@ -104,8 +104,8 @@ def named_for(tx: Transaction, house: MeetingFacts, person: str) -> tuple[str, .
 
 def unfit_at(tx: Transaction, act: str, house: MeetingFacts, person: str) -> Finding | None:
     """Why somebody may not do this now at this meeting, or None."""
-    finding = barred(act, roles_at(tx, house, person), house.terms, presiding=house.sitting.presiding)
-    when = TABLE[act].when
+    finding = check_role(act, roles_at(tx, house, person), house.terms, presiding=house.sitting.presiding)
+    when = PERMISSIONS[act].when
     return out_of_phase(house, when) if finding is None and isinstance(when, Phase) else finding
 
 

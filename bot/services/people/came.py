@@ -9,8 +9,8 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.acting import may_send
 from bot.rules.days.local_times import day_of
-from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.decision.quorum import quorum
+from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.quorum import evaluate_quorum
 from bot.rules.facts.record import Alternate, Channel, Record
 from bot.rules.terms.by_class import as_for
 from storage.facts import AppointmentState, PlaceKind, PresenceState, SittingState
@@ -110,6 +110,6 @@ def had_quorum(
             present=frozenset(seat for seat, state in there.items() if state is PresenceState.PRESENT),
             alternates=tuple(Alternate(seat=seat) for seat, state in there.items() if state is PresenceState.ACTING),
         )
-        if quorum(sets_of(terms, roll(terms, record)), needs, record.edition).met:
+        if evaluate_quorum(build_sets(terms, build_roll(terms, record)), needs, record.edition).met:
             return True
     return False

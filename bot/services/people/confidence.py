@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
-from bot.services.common.looking import seen_as
+from bot.services.common.looking import get_viewer_roles
 from bot.services.common.roles import Role
-from bot.services.common.visibility import WITHHELD, Shown, sees
+from bot.services.common.visibility import WITHHELD, Shown, can_see
 from bot.services.people.on_decision import SECRETARIAT, acting_for
 from bot.services.people.seats import signs_for
 
@@ -62,9 +62,9 @@ def _is_kept(tx: Transaction, ident: str, person: str) -> bool:
 
 def privy(tx: Transaction, body: str, person: str) -> frozenset[Role]:
     """What somebody is to a body by which they read what is confidential there; empty: they do not."""
-    roles = seen_as(tx, body, person) - {Role.OFFICER}
+    roles = get_viewer_roles(tx, body, person) - {Role.OFFICER}
     roles |= {Role(office) for one, office in tx.offices_of(person) if one == body and office in _READING}
-    return roles if sees(Shown.CONFIDENTIAL, roles) else frozenset()
+    return roles if can_see(Shown.CONFIDENTIAL, roles) else frozenset()
 
 
 _READING = frozenset({SECRETARIAT, Role.SIGNATORY.value})

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.common.looking import seen_as
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import unknown
+from bot.services.common.looking import get_viewer_roles
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.at_meeting import load_meeting, roles_at
 from storage.facts import Act
@@ -29,7 +29,7 @@ class MayQuery:
 
 def seen_at(tx: Transaction, house: MeetingFacts, person: str, channel: str = "") -> frozenset[Role]:
     """What somebody who asks in `channel` is to a meeting; before it, whoever is to take the chair presides."""
-    roles = roles_at(tx, house, person) | seen_as(tx, house.body.id, person, channel)
+    roles = roles_at(tx, house, person) | get_viewer_roles(tx, house.body.id, person, channel)
     presides = bool(person) and presides_or_will(house) == person
     return roles | {Role.PRESIDING} if presides else roles - {Role.PRESIDING}
 
@@ -44,5 +44,5 @@ def why_not(tx: Transaction, query: MayQuery) -> Finding | None:
     """Why whoever asks has no right to this at a meeting, at whatever time, or None."""
     house = load_meeting(tx, query.meeting, lock=False)
     if house is None:
-        return unknown("no-such-meeting-here").finding
-    return barred(query.to, roles_at(tx, house, query.act.person), house.terms, presiding=house.sitting.presiding)
+        return refuse_unknown("no-such-meeting-here").finding
+    return check_role(query.to, roles_at(tx, house, query.act.person), house.terms, presiding=house.sitting.presiding)

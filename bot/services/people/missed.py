@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
-from bot.rules.decision.missed import NO_LAPSES, Lapses, Missed, lapses, reached
+from bot.rules.decision.missed import NO_LAPSES, Lapses, Missed, find_lapses, find_triggered_rules
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.services.people.came import Came, came, held, seated_since
@@ -28,7 +28,7 @@ _ANSWERS = frozenset({Said.AGREE, Said.CONCERN, Said.BLOCK})
 
 def lapsed_by(tx: Transaction, body: str, terms: Terms, until: datetime) -> Lapses:
     """Whom the terms leave out at a moment, for what they had missed by then."""
-    return lapses(terms, missed_by(tx, body, terms, until)) if terms.meetings.missed else NO_LAPSES
+    return find_lapses(terms, missed_by(tx, body, terms, until)) if terms.meetings.missed else NO_LAPSES
 
 
 def lapsed_on(tx: Transaction, decision: Decision, terms: Terms) -> Lapses:
@@ -46,7 +46,7 @@ def vote_lost(tx: Transaction, decision: Decision, terms: Terms, seat: str) -> F
     if decision.channel is Channel.MEETING or seat not in lapsed_on(tx, decision, terms).voteless:
         return None
     missed = missed_by(tx, decision.body, terms, decision.opened_at)[seat]
-    rule = next(one for one in reached(terms, missed) if one.then == "no-vote")
+    rule = next(one for one in find_triggered_rules(terms, missed) if one.then == "no-vote")
     facts = {"number": rule.number, "what": "votes" if rule.votes else "meetings"}
     return Finding(code="vote-lost", clause=rule.clause, met=False, facts=facts, reading=rule.reading)
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.schema.basics import Actor, Office
 from bot.rules.schema.duty_slots import PARENT, PARENT_CHAIR
-from bot.services.common.messages import tell_in
+from bot.services.common.messages import notify_about_body
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
@@ -81,5 +81,5 @@ def tell_those_in_charge(tx: Transaction, kind: str, body: Body, about: str, dat
     chairs, secretariat = in_charge(tx, body.id, tx.terms(body.terms))
     asked = sorted((secretariat or chairs) - {str(data.get("person", ""))}) or sorted(chairs)
     for person in asked:
-        tell_in(tx, kind, body, person, about, data=data)
+        notify_about_body(tx, kind, body, person, about, data=data)
     return len(asked)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from bot.services.common.looking import bodies_showing, sees_of
+from bot.services.common.looking import can_see_in_body, list_visible_bodies
 from bot.services.common.visibility import Shown
 from storage.facts import Act
 
@@ -40,12 +40,12 @@ def seated(tx: Transaction, query: SeatedQuery) -> Seated | None:
     meeting = tx.meeting(query.body) if query.body else None
     named = tx.body(meeting.body if meeting is not None else query.body) if query.body else None
     person, found = query.act.person, [named] if named is not None else []
-    found = found or list(bodies_showing(tx, Shown.PEOPLE, person, query.channel))
+    found = found or list(list_visible_bodies(tx, Shown.PEOPLE, person, query.channel))
     if len(found) != 1:
         return None
     (body,) = found
     terms = tx.terms(body.terms)
-    if not sees_of(tx, Shown.PEOPLE, body.id, person, query.channel):
+    if not can_see_in_body(tx, Shown.PEOPLE, body.id, person, query.channel):
         return Seated(terms=terms)
     holders = {seat: one for seat, one in tx.holders(body.id).items() if one}
     names = {one.id: one.name for one in tx.people(holders.values()).values()}

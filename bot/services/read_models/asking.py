@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.services.common.files import FILE, Tongue, Wanted, send_file
-from bot.services.common.permissions import barred as barred_from
-from bot.services.common.visibility import Shown, sees
+from bot.services.common.permissions import check_role
+from bot.services.common.visibility import Shown, can_see
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.in_body import bodies_for
 from bot.services.people.in_body import roles_in as roles_in_body
@@ -126,9 +126,9 @@ def _of_body(tx: Transaction, body: Body, query: OfferQuery) -> list[Offer]:
     roles = roles_in_body(tx, body, query.act.person)
     if not roles:
         return []
-    barred = {Document.LOG} if not sees(Shown.BUDGETS, roles) else set()
+    barred = {Document.LOG} if not can_see(Shown.BUDGETS, roles) else set()
     barred |= {Document.REPORT} if not may_read(tx, body, "", query.act.person) else set()
-    barred |= {Document.EVIDENCE} if not sees(Shown.EVIDENCE, roles) else set()
+    barred |= {Document.EVIDENCE} if not can_see(Shown.EVIDENCE, roles) else set()
     barred |= {Document.EARLIER} if not _may_bring(tx, body, roles) else set()
     kinds = (Document.LOG, *OF_REGISTERS, Document.REPORT, Document.EVIDENCE, Document.EARLIER)
     return [Offer(document=one, body=body) for one in kinds if one not in barred]
@@ -136,7 +136,7 @@ def _of_body(tx: Transaction, body: Body, query: OfferQuery) -> list[Offer]:
 
 def _may_bring(tx: Transaction, body: Body, roles: frozenset[Role]) -> bool:
     """The empty workbook is for those who may hand it in, until somebody has."""
-    return barred_from("earlier", roles, tx.terms(body.terms)) is None and not tx.earlier_marks(body.id)
+    return check_role("earlier", roles, tx.terms(body.terms)) is None and not tx.earlier_marks(body.id)
 
 
 def ask_file(tx: Transaction, command: AskFile) -> FileAsked | Refusal:

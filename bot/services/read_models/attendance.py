@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import day_of
-from bot.services.common.visibility import Shown, sees
+from bot.services.common.visibility import Shown, can_see
 from bot.services.people.came import Came, came, held, seated_since
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
@@ -61,7 +61,7 @@ def attendance(tx: Transaction, query: AttendanceQuery) -> AttendanceBrief | Non
     if body is None:
         return None
     terms, person = tx.terms(body.terms), query.act.person
-    everybody = sees(Shown.ATTENDANCE, roles_in(tx, body.id, terms, person))
+    everybody = can_see(Shown.ATTENDANCE, roles_in(tx, body.id, terms, person))
     begins = tx.now() - A_YEAR
     meetings = tuple(one for one in held(tx, body.id) if one.held_at > begins)
     noted = {one.id: came(tx, one.id) for one in meetings}

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.forecast.standing import outlook
-from bot.services.common.messages import body_of
+from bot.services.common.messages import get_body
 from bot.services.decisions.money import money_brief
 from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
@@ -28,7 +28,7 @@ from bot.services.record.facts import DecisionFacts
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.periods import periods_of
 from bot.services.record.ratification_meetings import may_be_asked
-from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from storage.facts import DecisionState
 
@@ -55,7 +55,7 @@ def brief_of(
     """
     names = names or reckon or decision.state is DecisionState.CLOSED
     reckon = reckon and decision.state is DecisionState.OPEN
-    facts, body, terms = load_facts(tx, decision), body_of(tx, decision), tx.terms_on(decision)
+    facts, body, terms = load_facts(tx, decision), get_body(tx, decision), tx.terms_on(decision)
     outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
     signing = _signing(tx, facts, terms, outcome)
     brief = DecisionBrief(
@@ -115,7 +115,7 @@ def _signing(tx: Transaction, facts: DecisionFacts, terms: Terms, outcome: Outco
         return {}
     if asked := signatories(tx, terms, facts):
         return {"signatories": asked}
-    return {"unsigned": naming_of(tx, body_of(tx, facts.decision), terms)}
+    return {"unsigned": naming_of(tx, get_body(tx, facts.decision), terms)}
 
 
 def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, Any]:
@@ -123,7 +123,7 @@ def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, A
     return {
         "id": decision.id,
         "ref": decision.ref,
-        "body": body_of(tx, decision),
+        "body": get_body(tx, decision),
         "title": decision.title,
         "text": decision.text,
         "decision_class": decision.judged_as,
@@ -159,7 +159,7 @@ def _outlook(facts: DecisionFacts, terms: Terms, reader: str | None, now: dateti
     if facts.decision.closes_at is not None:
         at = min(at, facts.decision.closes_at - _MOMENT)
     pending = sorted({conflict.seat for conflict in facts.conflicts if conflict.ruling is None})
-    return outlook(terms, record_of(facts), at, held[0] if held else None, pending=pending)
+    return outlook(terms, build_record(facts), at, held[0] if held else None, pending=pending)
 
 
 def _conflicts(tx: Transaction, facts: DecisionFacts, terms: Terms) -> tuple[ConflictBrief, ...]:

@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, TypeAlias
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.looking import known_to, lasting, seen_as
-from bot.services.common.permissions import barred, not_met
-from bot.services.common.refusals import unknown
+from bot.services.common.looking import drop_one_off_alternate_role, find_visible_decision, get_viewer_roles
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Readers, Shown
 from bot.services.people.in_body import bodies_for, body_asked, roles_in
@@ -118,7 +118,7 @@ def _of_body(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
     """What is asked for as tables."""
     body = _body(tx, query) or next(iter(bodies_for(tx, query.act.person)), None)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     asked = _asked(tx, query, body)
     about: FinancialLog | ReportBrief | Registers | EvidenceBrief | Asked | None
     if query.document is Document.REPORT:
@@ -136,7 +136,7 @@ def _of_body(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
             return Refusal(finding=given)
         about = given
     elif query.document is Document.EARLIER:
-        about, day = asked if query.owed or barred("earlier", asked.roles, asked.terms) is None else None, ""
+        about, day = asked if query.owed or check_role("earlier", asked.roles, asked.terms) is None else None, ""
     else:
         whole = query.document is Document.REGISTERS
         which = frozenset(Register) if whole else frozenset({Register(query.document)})
@@ -150,11 +150,15 @@ def _of_decision(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refus
     """The notice of a decision; where none is named, of the last one that was closed."""
     here = _body(tx, query) or next(iter(() if query.body else bodies_for(tx, query.act.person)), None)
     about = query.about or (last_closed(tx, here.id) if here is not None else "")
-    decision = known_to(tx, about, "" if query.owed else query.act.person, query.channel) if about else None
+    decision = (
+        find_visible_decision(tx, about, "" if query.owed else query.act.person, query.channel) if about else None
+    )
     body = tx.body(decision.body) if decision is not None else None
     elsewhere = bool(query.body) and here is not None and body is not None and body.id != here.id
     if decision is None or body is None or elsewhere:
-        return unknown("no-such-reference" if query.about else "no-such-decision", typed=query.about, near="none")
+        return refuse_unknown(
+            "no-such-reference" if query.about else "no-such-decision", typed=query.about, near="none"
+        )
     if decision.state is DecisionState.OPEN:
         closes = decision.closes_at.isoformat() if decision.closes_at is not None else ""
         facts = {"ref": decision.ref, "closes_at": closes}
@@ -168,7 +172,9 @@ def _asked(tx: Transaction, query: DocumentQuery, body: Body) -> Asked:
     """What is confidential stands in it for nobody but whoever reads it themselves."""
     person, roles = query.act.person, frozenset[Role]()
     if person and not query.owed:
-        roles = lasting(tx, body.id, person, roles_in(tx, body, person)) | seen_as(tx, body.id, person, query.channel)
+        roles = drop_one_off_alternate_role(tx, body.id, person, roles_in(tx, body, person)) | get_viewer_roles(
+            tx, body.id, person, query.channel
+        )
     return Asked(
         body=body,
         terms=tx.terms(body.terms),
@@ -187,7 +193,7 @@ def _of_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusa
     asked = MeetingQuery(act=query.act, meeting=meeting, reader=person, channel=query.channel, owed=query.owed)
     brief = meeting_brief(tx, asked) if meeting else None
     if brief is None:
-        return unknown("no-such-meeting-here")
+        return refuse_unknown("no-such-meeting-here")
     if finding := unready(query.document, brief):
         return Refusal(finding=finding)
     if query.readers is not Readers.MEMBERS:

@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.decision.money import money_class
+from bot.rules.decision.money import find_money_class
 from bot.rules.facts.record import Choice
 from bot.services.bodies.erasure import ERASED
-from bot.services.common.looking import known_to
+from bot.services.common.looking import find_visible_decision
 from bot.services.decisions import money
-from bot.services.decisions.closing import closes_early
+from bot.services.decisions.closing import check_early_close
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.frozen import electorate_digest, text_digest
@@ -82,7 +82,7 @@ class Explanation:
 
 def explain(tx: Transaction, query: ExplainQuery) -> Explanation | None:
     """A decision with its outcome as it is now, and whether a replay gives what was announced; None: no such one."""
-    decision = known_to(tx, query.ref_or_id, query.act.person)
+    decision = find_visible_decision(tx, query.ref_or_id, query.act.person)
     if decision is None:
         return None
     facts = load_facts(tx, decision)
@@ -164,7 +164,7 @@ def _money_problems(tx: Transaction, facts: DecisionFacts, logged: list[Mapping[
         logged[-1].get(name) != now[name] for name in now
     ):
         yield "what is said to commit money is not what the log says"
-    kind = money_class(tx.terms_on(decision), decision.decision_class, decision.channel)
+    kind = find_money_class(tx.terms_on(decision), decision.decision_class, decision.channel)
     judged = kind.id if kind and words and words[-1].commits else decision.decision_class
     if decision.money_class != (judged if words else None):
         yield "the class that judges it does not follow from its terms and the log"
@@ -213,7 +213,7 @@ def _closed_in_time(terms: Terms, facts: DecisionFacts) -> bool:
         return closed is not None
     if closed is None or deadline is None or closed >= deadline:
         return closed == deadline
-    return closes_early(terms, facts, closed).met is True
+    return check_early_close(terms, facts, closed).met is True
 
 
 def _choice(tx: Transaction, logged: str) -> str | None:

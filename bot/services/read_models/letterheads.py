@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import clean_text
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import body_asked
 from bot.services.people.places import roles_in
 from bot.services.read_models.asking import AskFile, owe_file
@@ -69,7 +69,7 @@ def letterhead_of(tx: Transaction, query: LetterheadQuery) -> LetterheadBrief | 
     terms = tx.terms(body.terms)
     roles = roles_in(tx, body.id, terms, query.act.person)
     return LetterheadBrief(
-        body=body, may_change=barred("letterhead", roles, terms) is None, there=tx.letterhead(body.id)
+        body=body, may_change=check_role("letterhead", roles, terms) is None, there=tx.letterhead(body.id)
     )
 
 
@@ -83,9 +83,9 @@ def keep_letterhead(tx: Transaction, command: KeepLetterhead) -> LetterheadKept 
     """From now on the body's Word files are written into this one, or into ours again."""
     body, person = tx.lock_body(command.body), command.act.person
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = barred("letterhead", roles_in(tx, body.id, terms, person), terms) if person else None
+    finding = check_role("letterhead", roles_in(tx, body.id, terms, person), terms) if person else None
     before = tx.letterhead(body.id)
     if finding is None and before is None and not command.data:
         finding = Finding(code="no-letterhead", met=False, reading="register")

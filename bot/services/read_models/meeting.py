@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
-from bot.services.common.visibility import Shown, sees
+from bot.services.common.visibility import Shown, can_see
 from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.people.at_meeting import days_off, load_meeting
@@ -143,7 +143,7 @@ def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
 
 def _for(brief: MeetingBrief, person: str, roles: frozenset[Role]) -> MeetingBrief:
     parts = Parts(items=brief.items, sitting=brief.sitting, presences=brief.presences, around=brief.around)
-    return replace(brief, **as_seen(parts, person, frozenset(one for one in Shown if sees(one, roles))))
+    return replace(brief, **as_seen(parts, person, frozenset(one for one in Shown if can_see(one, roles))))
 
 
 def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingBrief:
@@ -244,4 +244,4 @@ def meeting_known_to(tx: Transaction, meeting: str, person: str, channel: str = 
     house = load_meeting(tx, meeting, lock=False)
     if house is None or not person:
         return house
-    return house if sees(Shown.MEETING, seen_at(tx, house, person, channel)) else None
+    return house if can_see(Shown.MEETING, seen_at(tx, house, person, channel)) else None

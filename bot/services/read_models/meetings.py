@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.common.looking import bodies_showing
+from bot.services.common.looking import list_visible_bodies
 from bot.services.common.visibility import Shown
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.in_body import bodies_for
@@ -99,7 +99,7 @@ def _likeliest(found: Sequence[MeetingBrief]) -> MeetingBrief | None:
 def minutes_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief, ...]:
     """The last meeting that was closed, of each body that is meant; one that is being held has no minutes yet."""
     here = tx.body_in_channel(query.channel) if query.channel else None
-    bodies = (here,) if here else bodies_showing(tx, Shown.MINUTES, query.act.person)
+    bodies = (here,) if here else list_visible_bodies(tx, Shown.MINUTES, query.act.person)
     closed = (one for body in bodies if (one := _last_closed(tx, body)) is not None)
     houses = (load_meeting(tx, one.id, lock=False) for one in sorted(closed, key=lambda one: one.held_at, reverse=True))
     return tuple(brief_of_house(tx, house, query.act.person, query.channel) for house in houses if house is not None)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.correcting import may_correct
-from bot.services.common.permissions import TABLE
+from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
@@ -111,12 +111,12 @@ def reader_of(
     mine = [seat for seat in seats if seat in stands_down(house.terms)]
     return MeetingReader(
         person=person,
-        may_run=not roles.isdisjoint(TABLE["beginning" if ahead else "item"].roles),
-        belongs=not roles.isdisjoint(TABLE["presence"].roles),
+        may_run=not roles.isdisjoint(PERMISSIONS["beginning" if ahead else "item"].roles),
+        belongs=not roles.isdisjoint(PERMISSIONS["presence"].roles),
         sets_agenda=any(seat in waits for seat in seats),
         stands_down=bool(mine) and not agreed.issuperset(mine),
         seats=seats,
         presides=house.presider == person,
         invites=unfit_at(tx, "invitation", house, person) is None,
-        adds=not roles.isdisjoint(TABLE["agenda-item"].roles),
+        adds=not roles.isdisjoint(PERMISSIONS["agenda-item"].roles),
     )

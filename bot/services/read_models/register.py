@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.periods import earliest_close, latest_close, open_for, usual_close, voting_begins
 from bot.rules.facts.record import Channel
 from bot.services.common.batch_reads import read_decisions
-from bot.services.common.looking import known_to
+from bot.services.common.looking import find_visible_decision
 from bot.services.decisions.form import actors, zone_of
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.decisions.proposals import may_open_some
@@ -95,7 +95,7 @@ class Moment:
 
 def brief(tx: Transaction, query: BriefQuery) -> DecisionBrief | None:
     """A decision as the reader may see it; None where there is none, or none for whoever asks."""
-    decision = known_to(tx, query.decision, "" if query.owed else query.act.person, query.channel)
+    decision = find_visible_decision(tx, query.decision, "" if query.owed else query.act.person, query.channel)
     return (
         None
         if decision is None

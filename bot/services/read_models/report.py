@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.services.common.permissions import barred
+from bot.services.common.permissions import check_role
 from bot.services.common.visibility import Readers
 from bot.services.meetings.quorum import quorum_at
 from bot.services.people.at_meeting import load_meeting
@@ -83,7 +83,7 @@ def began(tx: Transaction, body: str, kind: tuple[str, bool], until: datetime) -
 def may_read(tx: Transaction, body: Body, about: str, person: str) -> bool:
     """Whoever sends reports; and of one that was sent, those who look after the body above."""
     terms = tx.terms(body.terms)
-    if barred("report-up", roles_in(tx, body.id, terms, person), terms) is None:
+    if check_role("report-up", roles_in(tx, body.id, terms, person), terms) is None:
         return True
     sent = next((one for one in reports(tx, body.id) if one.id == about), None)
     parent = tx.body(sent.parent) if sent is not None and sent.parent else None

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.forecast.ratified import RULING_NEEDED
-from bot.services.common.messages import tell
+from bot.services.common.messages import notify
 from bot.services.common.to_rule import ToRule
 from bot.services.people.presiding import presiding_over
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.owing_votes import reminder_key
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.ratification_votes import asked_at, judged_there
-from bot.services.record.rules_input import unruled_seats
+from bot.services.record.rules_input import find_unruled_seats
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ class Answered:
 def missing_rulings(facts: DecisionFacts) -> tuple[Conflict, ...]:
     """The declared interests on which a ruling could still change who votes, in that seat or through that person."""
     barred, possibly = facts.ruled.people, facts.unruled.people
-    seats = unruled_seats(facts) | {seat for seat, who in facts.alternates.items() if who in possibly - barred}
+    seats = find_unruled_seats(facts) | {seat for seat, who in facts.alternates.items() if who in possibly - barred}
     people = {ballot.cast_by for ballot in facts.ballots} | set(facts.alternates.values())
     people |= {who for one in facts.proxies_in_force for who in (one.lodged_by, one.holder_person)}
     return tuple(
@@ -126,7 +126,7 @@ def ask_to_rule(tx: Transaction, facts: DecisionFacts) -> frozenset[str]:
         if person is not None:
             about = _at_meeting(conflict.id) if answer is not None else _after_close(conflict.id)
             data = {"conflict": conflict.id}
-            tell(tx, "conflict-ruling", facts.decision, person, about, data=data)
+            notify(tx, "conflict-ruling", facts.decision, person, about, data=data)
             asked.add(person)
     return frozenset(asked)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.stages import consensus_first
+from bot.rules.decision.stages import is_consensus_first
 from bot.rules.facts.record import Channel
 from storage.facts import StepKind
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 def seeks_consensus(terms: Terms, decision: Decision) -> bool:
     """Whether a decision begins by seeking agreement here; a meeting seeks it aloud, before it is opened."""
-    return decision.channel is Channel.REMOTE and consensus_first(terms, decision.channel)
+    return decision.channel is Channel.REMOTE and is_consensus_first(terms, decision.channel)
 
 
 def at_consensus(tx: Transaction, terms: Terms, decision: Decision) -> bool:

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     )
     from storage.facts.around_meetings import Denial, Sending
 
-CONSENSUS = frozenset({Said.AGREE, Said.CONCERN, Said.BLOCK})
+CONSENSUS_ANSWERS = frozenset({Said.AGREE, Said.CONCERN, Said.BLOCK})
 """The answers to the question of agreement."""
 
 
@@ -91,7 +91,7 @@ class DecisionFacts:
     @property
     def consensus(self) -> dict[str, Statement]:
         """By seat: what was answered to the question of consensus."""
-        return {one.seat: one for one in self.statements if one.kind in CONSENSUS}
+        return {one.seat: one for one in self.statements if one.kind in CONSENSUS_ANSWERS}
 
     @property
     def responded(self) -> frozenset[str]:
@@ -173,7 +173,7 @@ class DecisionFacts:
         return tuple(sorted(voting, key=lambda p: (p.lodged_at, p.id)))
 
 
-def disowned(facts: DecisionFacts) -> bool:
+def is_casting_vote_disowned(facts: DecisionFacts) -> bool:
     """Whether the casting vote came from somebody whom the member did not send, or not to vote."""
     if facts.casting is None:
         return False

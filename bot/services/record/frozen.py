@@ -44,7 +44,7 @@ def _digest(data: object) -> str:
     return hashlib.sha256(written.encode()).hexdigest()
 
 
-def opening_on_record(tx: Transaction, decision: Decision) -> dict[str, object]:
+def build_opening_log_entry(tx: Transaction, decision: Decision) -> dict[str, object]:
     """What the audit log keeps of the opening: hashes and numbers, and the free text by its commitment alone."""
     return {
         "decision": decision.id,

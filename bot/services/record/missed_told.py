@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.missed import reached
-from bot.services.common.messages import about_body, tell_in
+from bot.rules.decision.missed import find_triggered_rules
+from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.people.missed import missed_by
 
 if TYPE_CHECKING:
@@ -26,11 +26,11 @@ def tell_missed(tx: Transaction, body: Body, at: datetime, *, after: str, votes:
     holders = tx.holders(body.id)
     for seat, missed in missed_by(tx, body.id, terms, at).items():
         person = holders.get(seat)
-        for rule in reached(terms, missed):
+        for rule in find_triggered_rules(terms, missed):
             much = missed.votes if rule.votes else missed.without_word if rule.without_word else missed.meetings
             if person is None or bool(rule.votes) != votes or much != rule.number:
                 continue
             what = "votes" if votes else "meetings"
-            said = {**about_body(body, terms), "then": rule.then, "number": rule.number, "what": what}
+            said = {**describe_body(body, terms), "then": rule.then, "number": rule.number, "what": what}
             about = f"{after}:{seat}:{rule.then}"
-            tell_in(tx, "member-missed", body, person, about, data={**said, "clause": rule.clause})
+            notify_about_body(tx, "member-missed", body, person, about, data={**said, "clause": rule.clause})

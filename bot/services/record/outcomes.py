@@ -9,7 +9,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
-from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -40,7 +40,7 @@ def outcome_now(tx: Transaction, facts: DecisionFacts) -> Outcome | None:
     """What terms and record make of a closed decision, with everything that was signed or ratified since."""
     if facts.decision.state is not DecisionState.CLOSED:
         return None
-    record = record_of(heard_in_time(tx, facts))
+    record = build_record(heard_in_time(tx, facts))
     return decide(tx.terms_on(facts.decision), record, at=facts.decision.closed_at)
 
 
@@ -119,7 +119,7 @@ def attempt_at(tx: Transaction, item: AgendaItem) -> int:
 def outcome_at_close(tx: Transaction, facts: DecisionFacts) -> Outcome:
     """What terms and record made of a decision when it closed (or make of it at its deadline)."""
     at = facts.decision.closed_at or facts.decision.closes_at
-    return decide(tx.terms_on(facts.decision), record_of(facts, at_close=True), at=at)
+    return decide(tx.terms_on(facts.decision), build_record(facts, at_close=True), at=at)
 
 
 def overtaken(tx: Transaction, decision: Decision, rule: str) -> Finding | None:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.decision.quorum import in_force
-from bot.services.record.rules_input import record_of
+from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.quorum import resolve_rules
+from bot.services.record.rules_input import build_record
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -67,10 +67,10 @@ def spoken_for(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
     """
     if terms.ballots.unit != "organisation" or facts.consenting or not facts.ballots:
         return frozenset()
-    record = record_of(facts)
-    counted = roll(terms, record)
+    record = build_record(facts)
+    counted = build_roll(terms, record)
     kind = terms.decision_class(record.decision_class)
-    if facts.room is None and not in_force(terms, kind, record, sets_of(terms, counted)).quorum.met:
+    if facts.room is None and not resolve_rules(terms, kind, record, build_sets(terms, counted)).quorum.met:
         return frozenset()
     leads = frozenset(terms.leads.values())
     return frozenset(one.id for one in terms.seats if one.organisation in counted.votes and one.id not in leads)

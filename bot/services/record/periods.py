@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.outcome import goes_above
+from bot.rules.decision.outcome import is_referred_to_parent
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -31,7 +31,7 @@ NO_PERIODS = Periods()
 
 
 def periods_of(tx: Transaction, decision: Decision, outcome: Outcome | None, now: datetime) -> Periods:
-    above = outcome is not None and goes_above(outcome)
+    above = outcome is not None and is_referred_to_parent(outcome)
     return Periods(
         discussed_until=decision.votes_from if decision.discussed_at(now) else None,
         extended=decision.extended_at is not None,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.money import class_today
+from bot.rules.decision.money import find_current_class
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import MeetingVote
 from bot.rules.forecast.ratified import RULING_NEEDED, ratified_there
@@ -102,7 +102,7 @@ def judged_there(tx: Transaction, decision: Decision, vote: MeetingVote, *, rati
     own = tx.terms_on(decision)
     terms = tx.terms(vote.terms) if vote.terms else own
     judged, opened = (
-        class_today(terms, own.decision_class(name)).id for name in (decision.judged_as, decision.decision_class)
+        find_current_class(terms, own.decision_class(name)).id for name in (decision.judged_as, decision.decision_class)
     )
     own_class = "" if opened == judged else opened
     return ratified_there(terms, judged, vote, ratified=ratified, opened_as=own_class, edition=decision.edition)

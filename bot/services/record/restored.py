@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import tell_in
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import in_charge, roles_in
 from storage.facts import Act
 from storage.queries.inbox import answerable
@@ -58,9 +58,9 @@ def accept_loss(tx: Transaction, command: AcceptLoss) -> LossAccepted | Refusal:
     """Go on with the record as it is. Who said so stands in it, where the lost part would begin."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := barred("erasure", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_role("erasure", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "erasure", bar, body=body.id)
     since = tx.thaw(body.id)
     if since is not None:
@@ -74,4 +74,4 @@ def _tell(tx: Transaction, body: Body, since: datetime, more: Mapping[str, objec
     chairs, secretariat = in_charge(tx, body.id, tx.terms(body.terms))
     data = {"body": body.id, "body_name": body.name, "since": since.isoformat(), **more}
     for person in sorted(chairs | secretariat):
-        tell_in(tx, "record-restored", body, person, since.isoformat(), data=data, anew=True)
+        notify_about_body(tx, "record-restored", body, person, since.isoformat(), data=data, anew=True)

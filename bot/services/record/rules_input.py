@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.missed import without_lapsed
-from bot.rules.decision.stages import objections
+from bot.rules.decision.missed import exclude_lapsed
+from bot.rules.decision.stages import find_objectors
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Choice, Proxy, Record, Weighed
 from bot.services.people.missed import lapsed_on
@@ -16,7 +16,7 @@ from bot.services.people.room import room_of
 from bot.services.people.standing_in import put_there
 from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.consensus_sought import seeks_consensus
-from bot.services.record.facts import CONSENSUS, DecisionFacts, disowned
+from bot.services.record.facts import CONSENSUS_ANSWERS, DecisionFacts, is_casting_vote_disowned
 from bot.services.record.presence_denials import fallen
 from storage.canonical import canonical
 from storage.facts import OfferState, Said, StepKind
@@ -35,7 +35,7 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
     terms, electorate = tx.terms_on(decision), tx.electorate(decision.id)
     conflicts, proxies = tx.conflicts(decision.id), tx.proxies(decision.id)
     statements, steps = tx.statements(decision.id), tx.steps(decision.id)
-    barred = recusals(ruled_by(conflicts, decision.closed_at)).people
+    barred = recusals(drop_later_rulings(conflicts, decision.closed_at)).people
     room = room_of(tx, decision, without=frozenset() if terms.conflicts.counts_as_present else barred)
     answer = tx.ratification(decision.id)
     free = any(one.state is OfferState.ACCEPTED and one.instruction is None for one in proxies)
@@ -57,7 +57,7 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         ballots=tx.ballots(decision.id),
         statements=statements,
         steps=steps,
-        objecting=objecting(terms, decision, statements, steps),
+        objecting=find_objecting_seats(terms, decision, statements, steps),
         signature=tx.signature(decision.id),
         ratification=answer,
         fallen=answer is not None and fallen(tx, decision, answer),
@@ -68,16 +68,16 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
     return replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
 
 
-def record_of(facts: DecisionFacts, *, at_close: bool = False) -> Record:
+def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
     """What the rules are told. `at_close`: without the casting vote, and what was ruled, signed and ratified since."""
-    facts = at_the_close(facts) if at_close else as_they_say(facts)
-    decision, room, said, ballots = facts.decision, facts.room, facts.statements, ballots_told(facts)
+    facts = rewind_to_close(facts) if at_close else apply_denials(facts)
+    decision, room, said, ballots = facts.decision, facts.room, facts.statements, build_ballots(facts)
     seats = {elector.seat: elector.person for elector in facts.electorate}
     # an alternate acts only where the seat's holder has not voted
     others = facts.acting - {ballot.seat for ballot in ballots if ballot.capacity is Capacity.SELF}
-    alternates = alternates_told(facts, others, until=decision.closed_at if at_close else None)
+    alternates = build_alternates(facts, others, until=decision.closed_at if at_close else None)
     doubled = (facts.doubled - facts.acting) | (facts.acted_in_second_seat - {one.seat for one in alternates})
-    casting = facts.casting if not at_close and not disowned(facts) else None
+    casting = facts.casting if not at_close and not is_casting_vote_disowned(facts) else None
     presiding = casting.seat if casting else (room.presiding or None) if room else None
     told = Record(
         decision_class=decision.judged_as,
@@ -95,14 +95,14 @@ def record_of(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         unsure=facts.presence_unsure,
         alternates=alternates,
         recused=(facts.recused | facts.cleared).intersection(seats),
-        unruled=unruled_seats(facts),
-        proxies=proxies_told(facts),
+        unruled=find_unruled_seats(facts),
+        proxies=build_proxies(facts),
         ballots=ballots,
         objections=room.objecting if room is not None and room.agreed else facts.objecting,
         lacks_authority=frozenset(one.seat for one in said if one.kind is Said.LACKS_AUTHORITY),
         unreasoned=facts.unreasoned,
         had_quorum=room is not None and room.had_quorum,
-        positions=positions_told(said),
+        positions=build_positions(said),
         presiding=presiding,
         stands_in=presiding in facts.put_there,
         casting=casting.choice if casting else None,
@@ -112,25 +112,25 @@ def record_of(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         weighed=facts.weighed,
         edition=decision.edition,
     )
-    return without_lapsed(told, facts.lapses)
+    return exclude_lapsed(told, facts.lapses)
 
 
-def positions_told(said: tuple[Statement, ...]) -> dict[str, Choice]:
+def build_positions(said: tuple[Statement, ...]) -> dict[str, Choice]:
     """By organisation: what it wrote beforehand."""
     return {one.organisation: one.choice for one in said if one.kind is Said.POSITION and one.choice is not None}
 
 
-def written(record: Record) -> str:
+def serialize_record(record: Record) -> str:
     """What the rules were told, as the log stands for it: whoever has it can count the decision again."""
     return canonical(asdict(record)).decode()
 
 
-def at_the_close(facts: DecisionFacts) -> DecisionFacts:
+def rewind_to_close(facts: DecisionFacts) -> DecisionFacts:
     """The facts as they stood when it closed: a ruling that came later was none yet."""
-    return replace(facts, conflicts=ruled_by(facts.conflicts, facts.decision.closed_at))
+    return replace(facts, conflicts=drop_later_rulings(facts.conflicts, facts.decision.closed_at))
 
 
-def ruled_by(conflicts: tuple[Conflict, ...], closed: datetime | None) -> tuple[Conflict, ...]:
+def drop_later_rulings(conflicts: tuple[Conflict, ...], closed: datetime | None) -> tuple[Conflict, ...]:
     """The declared interests without the rulings that came after a moment; None: with all of them."""
     return tuple(
         one
@@ -140,7 +140,7 @@ def ruled_by(conflicts: tuple[Conflict, ...], closed: datetime | None) -> tuple[
     )
 
 
-def as_they_say(facts: DecisionFacts) -> DecisionFacts:
+def apply_denials(facts: DecisionFacts) -> DecisionFacts:
     """The facts with what members have said since of whether they were there: whoever was not has voted by proxy."""
     said = {one.seat: one.said for one in facts.denials if one.seat in facts.presence_unsure}
     if facts.room is None or not said:
@@ -178,10 +178,10 @@ def _as_weighed(facts: DecisionFacts, terms: Terms) -> DecisionFacts:
 def _was_announced(facts: DecisionFacts, terms: Terms) -> bool:
     """Whether these facts make of a closed decision what was announced; True of one that is not closed."""
     closed, outcome = facts.decision.closed_at, facts.decision.outcome
-    return outcome is None or closed is None or decide(terms, record_of(facts, at_close=True), at=closed) == outcome
+    return outcome is None or closed is None or decide(terms, build_record(facts, at_close=True), at=closed) == outcome
 
 
-def alternates_told(facts: DecisionFacts, seats: frozenset[str], *, until: datetime | None) -> tuple[Alternate, ...]:
+def build_alternates(facts: DecisionFacts, seats: frozenset[str], *, until: datetime | None) -> tuple[Alternate, ...]:
     """Who acts in these seats, the first notified first: terms may let only so many act at once.
 
     As their members speak for them by a moment, and without those whom the member did not send.
@@ -206,14 +206,14 @@ def alternates_told(facts: DecisionFacts, seats: frozenset[str], *, until: datet
     return tuple(told)
 
 
-def unruled_seats(facts: DecisionFacts) -> frozenset[str]:
+def find_unruled_seats(facts: DecisionFacts) -> frozenset[str]:
     """The seats that a ruling could still bar, whoever acts in them."""
     return facts.unruled.barred(facts.voted_themselves) - facts.recused
 
 
-def proxies_told(facts: DecisionFacts) -> tuple[Proxy, ...]:
+def build_proxies(facts: DecisionFacts) -> tuple[Proxy, ...]:
     """The proxies in force. A ruling on whoever gave one, or chose how it votes, bars it."""
-    barred, possibly, unruled = facts.ruled.people, facts.unruled.people, unruled_seats(facts)
+    barred, possibly, unruled = facts.ruled.people, facts.unruled.people, find_unruled_seats(facts)
     free = {one.id for one in facts.proxies if one.instruction is None}
     told = []
     for one in facts.proxies_in_force:
@@ -225,7 +225,7 @@ def proxies_told(facts: DecisionFacts) -> tuple[Proxy, ...]:
     return tuple(told)
 
 
-def ballots_told(facts: DecisionFacts) -> tuple[Ballot, ...]:
+def build_ballots(facts: DecisionFacts) -> tuple[Ballot, ...]:
     """The ballots that stand; while agreement is sought, what was answered: a concern is presence and no assent."""
     if not facts.consenting:
         cast = sorted(facts.ballots, key=lambda one: (one.cast_at, one.id))
@@ -237,11 +237,11 @@ def ballots_told(facts: DecisionFacts) -> tuple[Ballot, ...]:
     )
 
 
-def objecting(
+def find_objecting_seats(
     terms: Terms, decision: Decision, statements: tuple[Statement, ...], steps: tuple[Step, ...]
 ) -> frozenset[str] | None:
     """Who stands in the way of agreement; None where no agreement is sought, or the chair moved on to the vote."""
     if not seeks_consensus(terms, decision) or any(step.kind is StepKind.VOTE for step in steps):
         return None
-    said = {kind: [one.seat for one in statements if one.kind is kind] for kind in CONSENSUS}
-    return objections(terms, concerned=said[Said.CONCERN], blocking=said[Said.BLOCK])
+    said = {kind: [one.seat for one in statements if one.kind is kind] for kind in CONSENSUS_ANSWERS}
+    return find_objectors(terms, concerned=said[Said.CONCERN], blocking=said[Said.BLOCK])

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.services.common.permissions import barred, not_met
+from bot.services.common.permissions import check_role, not_met
 from bot.services.people.places import in_charge, roles_in
 from bot.services.people.seats import signing_office
 from bot.services.record.outcomes import outcome_now
@@ -49,7 +49,7 @@ def bar_to_naming(tx: Transaction, body: Body, terms: Terms, *, by: str, person:
     `person` "": why they do not record that one leaves, which those in charge of either body may.
     """
     entitled = by in _in_charge(tx, _above(tx, terms) or body)
-    bar = barred("appointment", roles_in(tx, body.id, terms, by), terms)
+    bar = check_role("appointment", roles_in(tx, body.id, terms, by), terms)
     if (bar is not None and not entitled) or not person:
         return None if entitled else bar
     naming = naming_of(tx, body, terms)

@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.common.visibility import Readers, sees
+from bot.services.common.visibility import Readers, can_see
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -66,4 +66,4 @@ class Asked:
         return (self.since is None or self.since <= day) and (self.until is None or day <= self.until)
 
     def sees(self, shown: Shown) -> bool:
-        return sees(shown, self.roles)
+        return can_see(shown, self.roles)

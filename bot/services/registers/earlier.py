@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.common.looking import sees_of
+from bot.services.common.looking import can_see_in_body
 from bot.services.common.visibility import Shown
 from bot.services.people.in_body import bodies_of, body_asked
 from storage.facts import Act
@@ -33,7 +33,7 @@ def earlier_shown(tx: Transaction, query: EarlierQuery) -> tuple[EarlierDecision
     found = [
         one
         for body in bodies
-        if sees_of(tx, Shown.DECISION, body.id, person)
+        if can_see_in_body(tx, Shown.DECISION, body.id, person)
         for one in tx.earlier_decisions(body.id)
         if all(word in f"{one.ref} {one.title} {one.result}".casefold() for word in sought)
     ]

@@ -12,7 +12,7 @@ from bot.rules.calendar.duties import from_meeting
 from bot.rules.calendar.rhythm import last_for_notice
 from bot.rules.days.local_times import day_of, ends
 from bot.rules.terms.titles import titled
-from bot.services.common.looking import sees_of
+from bot.services.common.looking import can_see_in_body
 from bot.services.common.visibility import Shown
 from bot.services.duties.body_that_day import DUTY_DONE
 from bot.services.duties.owed import owed_by
@@ -91,7 +91,7 @@ def entries_of(tx: Transaction, body: Body, reader: str, *, own: bool) -> tuple[
 
     `own`: with the reader's own duties; else with those of the body as a whole.
     """
-    meetings = _meetings(tx, body) if sees_of(tx, Shown.MEETING, body.id, reader) else ()
+    meetings = _meetings(tx, body) if can_see_in_body(tx, Shown.MEETING, body.id, reader) else ()
     found = (*meetings, *_deadlines(tx, body, reader), *_duties(tx, body, reader if own else None))
     return tuple(sorted(found, key=lambda one: (one.over, one.uid)))
 
@@ -141,7 +141,7 @@ def _meeting(tx: Transaction, body: Body, meeting: Meeting) -> Iterator[Entry]:
 
 def _deadlines(tx: Transaction, body: Body, reader: str) -> Iterator[Entry]:
     since = tx.now() - BACK
-    everything = sees_of(tx, Shown.DECISION, body.id, reader)
+    everything = can_see_in_body(tx, Shown.DECISION, body.id, reader)
     for decision in tx.decisions(body=body.id, limit=MAX_DECISIONS):
         if decision.closes_at is None or decision.closes_at <= since:
             continue

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.meetings.dates import may_call_in
 from bot.services.people.in_body import bodies_for, roles_in
@@ -145,11 +145,11 @@ def _refused(tx: Transaction, ident: str) -> Refusal | None:
     person = tx.act.person
     own = next(iter(bodies_for(tx, person)), None)
     if not ident and own is None:
-        return unknown("not-of-any-body")
+        return refuse_unknown("not-of-any-body")
     body = tx.lock_body(ident or (own.id if own else ""))  # so that two taps make one address after the other
     if body is None:
-        return unknown("no-such-body")
-    finding: Finding | None = barred("calendar-address", roles_in(tx, body, person), tx.terms(body.terms))
+        return refuse_unknown("no-such-body")
+    finding: Finding | None = check_role("calendar-address", roles_in(tx, body, person), tx.terms(body.terms))
     return None if finding is None else refuse_in(tx, "calendar-address", finding, body=body.id)
 
 

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
 MAX_CHECK_INTERVAL = timedelta(hours=24)
 """However little seems to come, no body is left alone for longer."""
-AGAIN = timedelta(minutes=1)
+RETRY_DELAY = timedelta(minutes=1)
 """After something went wrong, or while a message that is to be drawn anew is just being sent."""
 OPEN_LIMIT = 10_000
 
@@ -84,7 +84,7 @@ class Looked:
     look: Look
 
 
-def look(tx: Transaction, query: LookAt) -> Look | None:
+def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
     """What time brings a body now. None: there is no such body, or nothing was ever done in it. Writes nothing."""
     body = tx.body(query.body)
     state = tx.last_look(query.body)
@@ -119,13 +119,13 @@ def look(tx: Transaction, query: LookAt) -> Look | None:
         settled=tuple(one.id for one in tx.unsettled(body.id) if is_settled(tx, one)),
         next=min(
             at
-            for at in (*_coming(tx, body, opened, now), reminders.next, now + AGAIN if told.busy else None)
+            for at in (*_coming(tx, body, opened, now), reminders.next, now + RETRY_DELAY if told.busy else None)
             if at is not None and at > now
         ),
     )
 
 
-def looked(tx: Transaction, command: Looked) -> bool:
+def record_check(tx: Transaction, command: Looked) -> bool:
     """Note that a look's work is done; False where a later look has said so already.
 
     An act that was committed since the look keeps the body waiting for another one.
@@ -135,12 +135,12 @@ def looked(tx: Transaction, command: Looked) -> bool:
     return tx.looked(seen.body, size=seen.size, at=seen.at, look_at=seen.next)
 
 
-def look_again(tx: Transaction, command: LookAt) -> bool:
+def retry_check(tx: Transaction, command: LookAt) -> bool:
     """Something went wrong: all that was to be done is tried again, though not at once. False: there is no such log."""
     state = tx.last_look(command.body)
     if state is None:
         return False
-    tx.look_later(command.body, size=state[0], look_at=tx.now() + AGAIN)
+    tx.look_later(command.body, size=state[0], look_at=tx.now() + RETRY_DELAY)
     return True
 
 

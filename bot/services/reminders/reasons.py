@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.permissions import RULES
+from bot.services.common.permissions import TERMS_SECTIONS
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.reminders.digests import DigestBrief
 
@@ -107,7 +107,7 @@ def occasion(
         return {"kind": parcel.kind, "because": KINDS[parcel.kind][0], **_of_duties(about)}
     because, rule = KINDS.get(parcel.kind, ("", ""))
     terms = about.terms if about is not None else None
-    said = RULES[rule](terms) if terms is not None and rule in RULES else None
+    said = TERMS_SECTIONS[rule](terms) if terms is not None and rule in TERMS_SECTIONS else None
     told = {
         "because": because,
         "about": about.ref if isinstance(about, DecisionBrief) else "",

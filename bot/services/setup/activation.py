@@ -15,8 +15,8 @@ from bot.services.bodies.newcomers import welcome_members
 from bot.services.bodies.parent_naming import keep_parent
 from bot.services.bodies.terms_versions import NewVersion, add_version
 from bot.services.common.fields import FieldErrors
-from bot.services.common.messages import about_body, tell_channel
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.messages import describe_body, notify_channel
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import offices_of
 from bot.services.setup.blanks import told_blanks
 from bot.services.setup.checks import others, parties, terms_of, wanting
@@ -95,7 +95,7 @@ def _ask(tx: Transaction, draft: Draft, terms: Terms, person: str, more: dict[st
     """Owe the question to one of those who may activate it, or draw it anew once it was answered."""
     body = _as_body(draft)
     data = {
-        **about_body(body, terms),
+        **describe_body(body, terms),
         "draft": draft.id,
         "change": draft.body is not None,
         "key": draft.key,
@@ -126,7 +126,7 @@ def answer_draft(tx: Transaction, command: AnswerDraft) -> DraftAnswered | Refus
     """The second person activates what was submitted, or sends it back; whoever submitted it may take it back."""
     draft = tx.lock_draft(command.draft)
     if draft is None:
-        return unknown("no-such-draft")
+        return refuse_unknown("no-such-draft")
     terms, person = terms_of(draft), command.act.person
     by = draft.submitted_by or draft.started_by
     if draft.state is not DraftState.SUBMITTED or terms is None:
@@ -146,7 +146,7 @@ def answer_draft(tx: Transaction, command: AnswerDraft) -> DraftAnswered | Refus
     tx.log(body, "setup:draft:answered", {"draft": draft.id, "activated": command.activate})
     for one in asked:
         _ask(tx, draft, terms, one, {"by": by, "answered_by": person, "state": state.value})
-    told = {**about_body(_as_body(draft), terms), "by": person, "activated": command.activate}
+    told = {**describe_body(_as_body(draft), terms), "by": person, "activated": command.activate}
     if person != by:
         about = f"{draft.id}:{draft.submitted_at}"
         tx.post("activation-answered", body=body, to=by, key=f"activation-answered:{about}", data=told)
@@ -178,7 +178,7 @@ def _live(tx: Transaction, draft: Draft, terms: Terms) -> str | Finding:
     if body is not None:
         if draft.above:
             keep_parent(tx, body, {name: str(value) for name, value in draft.above.items()})
-        tell_channel(tx, "body-live", body, body.id, about_body(body, terms))
+        notify_channel(tx, "body-live", body, body.id, describe_body(body, terms))
         welcome_members(tx, body, terms)
     return adopted.body
 

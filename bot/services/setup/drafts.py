@@ -14,8 +14,8 @@ from bot.services.bodies.adoption import NAME_LIMIT, identity_errors
 from bot.services.bodies.languages import ChannelLanguage
 from bot.services.bodies.short_names import KEY_LIMIT, key_for
 from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.common.permissions import barred
-from bot.services.common.refusals import refuse_in, unknown
+from bot.services.common.permissions import check_role
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import as_written, roles_in
 from storage.facts import Act, Draft, DraftState
 from storage.queries.inbox import answerable
@@ -100,9 +100,9 @@ def _change(tx: Transaction, command: StartDraft, empty: Draft) -> Draft | Draft
     """A draft that holds what the body has now."""
     body = tx.lock_body(command.body)
     if body is None:
-        return unknown("no-such-body")
+        return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := barred("terms-change", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_role("terms-change", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "terms-change", bar, body=body.id)
     going = next((draft for draft in tx.drafts() if draft.body == body.id), None)
     if going is not None and going.state is DraftState.OPEN:
@@ -122,7 +122,7 @@ def draft_of(tx: Transaction, ident: str, person: str) -> Draft | Refusal:
     """The draft that somebody goes on with, locked; or why they cannot."""
     draft = tx.lock_draft(ident)
     if draft is None:
-        return unknown("no-such-draft")
+        return refuse_unknown("no-such-draft")
     finding = _not_open(draft)
     if finding is None and not _may_edit(tx, draft, person):
         finding = Finding(code="not-your-draft", met=False, facts={"person": draft.started_by}, reading="state")
@@ -146,7 +146,7 @@ def _may_edit(tx: Transaction, draft: Draft, person: str) -> bool:
     if body is None:
         return False
     terms = tx.terms(body.terms)
-    return barred("terms-change", roles_in(tx, body.id, terms, person), terms) is None
+    return check_role("terms-change", roles_in(tx, body.id, terms, person), terms) is None
 
 
 def choose_terms(tx: Transaction, command: ChooseTerms) -> DraftSaved | FieldErrors | Refusal:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from bot.rules.terms.differences import changes
 from bot.rules.terms.following import fitting, following, proposed
 from bot.rules.terms.reading import read_terms
-from bot.services.common.messages import about_body, tell_in
+from bot.services.common.messages import describe_body, notify_about_body
 from bot.services.people.places import as_written, in_charge
 from bot.terms.reading import SHIPPED, read_terms_data
 from storage.facts import Act
@@ -46,9 +46,9 @@ def offer_terms(tx: Transaction, command: OfferTerms) -> bool:
     told = told_changes(terms, renewed(terms, newer))
     if not told:
         return False
-    data = {**about_body(body, terms), "body_id": body.id, "terms": terms.title, "source": terms.id, "changes": told}
+    data = {**describe_body(body, terms), "body_id": body.id, "terms": terms.title, "source": terms.id, "changes": told}
     for person in sorted(frozenset().union(*in_charge(tx, body.id, terms))):
-        tell_in(tx, "terms-offer", body, person, f"{body.id}:{digest}", data=data)
+        notify_about_body(tx, "terms-offer", body, person, f"{body.id}:{digest}", data=data)
     return True
 
 

@@ -11,9 +11,9 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.alternates.offers import end_proxies_by
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import redraw_receipt, refresh_card, tell
-from bot.services.common.permissions import not_met, untimely
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import notify, refresh_card, refresh_receipt
+from bot.services.common.permissions import check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, right_to_vote, without_authority
 from bot.services.people.recusals import recusals_on
@@ -70,21 +70,21 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
     """
     decision = tx.lock_decision(command.decision)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now, terms, person = tx.now(), tx.terms_on(decision), command.act.person
     right = right_to_vote(tx, decision, terms, person, command.seat)
     if isinstance(right, Finding):
         return refuse(tx, "ballot", right, decision)
     before, elsewhere = tx.ballots_met(decision.id, right.seat, person)
     own = before is not None and before.cast_by == person
-    bar = untimely("ballot", decision, now) or still_discussed(tx, terms, decision)
+    bar = check_timing("ballot", decision, now) or still_discussed(tx, terms, decision)
     bar = bar or _bar(tx, decision, terms, right, person, voted=own)
     in_the_way = elsewhere if before is None or own else before
     if bar is None and in_the_way is not None:
         bar = _taken(terms, right, in_the_way)
     if bar is not None:
         return refuse(tx, "ballot", bar, decision)
-    reason = reason_of(terms, command.choice, command.reason)
+    reason = validate_reason(terms, command.choice, command.reason)
     if isinstance(reason, FieldErrors):
         return reason
 
@@ -107,7 +107,7 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
     return _tell(tx, decision, ballot, before)
 
 
-def reason_of(terms: Terms, choice: Choice, typed: str) -> str | FieldErrors | None:
+def validate_reason(terms: Terms, choice: Choice, typed: str) -> str | FieldErrors | None:
     """Why a vote is against, where it counts only with that; None where nobody need say."""
     if choice is not Choice.AGAINST or not needs_reason(terms, "against"):
         return None
@@ -159,11 +159,11 @@ def _tell(tx: Transaction, decision: Decision, ballot: CastBallotFact, before: C
 
     refresh_card(tx, decision)
     said = {**facts, "replaced": replaced.value if replaced else None, "stands": ballot.live}
-    tell(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=said)
+    notify(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=said)
     if before is None:
         tx.redraw(decision=decision.id, to=ballot.cast_by)
     elif ballot.live:
-        redraw_receipt(tx, before)
+        refresh_receipt(tx, before)
     return BallotCast(
         decision=decision.id,
         ref=decision.ref,

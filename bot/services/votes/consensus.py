@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import earliest_close, open_for
 from bot.rules.conduct.votes import may_cast
-from bot.rules.decision.stages import knows_block
+from bot.rules.decision.stages import can_block
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, refresh_card, retell, tell
-from bot.services.common.permissions import not_met, unfit, untimely
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import announce, notify, refresh_card, refresh_notification
+from bot.services.common.permissions import check_permission, check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, right_to_vote, without_authority
@@ -21,7 +21,7 @@ from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.discussion import still_discussed
-from bot.services.record.facts import CONSENSUS
+from bot.services.record.facts import CONSENSUS_ANSWERS
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from bot.terms.bank_holidays import bank_holidays
@@ -77,13 +77,13 @@ def answer_consensus(tx: Transaction, command: AnswerConsensus) -> ConsensusAnsw
     """Say for one's seat whether one agrees. It is no vote; a later answer takes the place of an earlier one."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
     right = right_to_vote(tx, decision, terms, command.act.person, None)
     if isinstance(right, Finding):
         return refuse(tx, "consensus", right, decision)
-    finding = untimely("consensus", decision, now) or still_discussed(tx, terms, decision)
+    finding = check_timing("consensus", decision, now) or still_discussed(tx, terms, decision)
     finding = finding or _bar(tx, decision, terms, right, command)
     if finding is not None:
         return refuse(tx, "consensus", finding, decision)
@@ -109,7 +109,7 @@ def _bar(tx: Transaction, decision: Decision, terms: Terms, right: Right, comman
     """What stands in the way of an answer for this seat."""
     if not at_consensus(tx, terms, decision):
         return not_met(terms, "no-consensus-sought", "consensus", ref=decision.ref)
-    if command.answer is Said.BLOCK and not knows_block(terms):
+    if command.answer is Said.BLOCK and not can_block(terms):
         return not_met(terms, "no-block", "consensus", ref=decision.ref)
     if (powerless := without_authority(tx, decision, terms, right, command.act.person)) is not None:
         return powerless
@@ -128,7 +128,7 @@ def _bar(tx: Transaction, decision: Decision, terms: Terms, right: Right, comman
 
 def _before(tx: Transaction, decision: Decision, seat: str) -> Statement | None:
     """What was answered for the seat so far."""
-    return next((s for s in tx.statements(decision.id) if s.seat == seat and s.kind in CONSENSUS), None)
+    return next((s for s in tx.statements(decision.id) if s.seat == seat and s.kind in CONSENSUS_ANSWERS), None)
 
 
 def _answered(tx: Transaction, decision: Decision, terms: Terms, statement: Statement) -> ConsensusAnswered:
@@ -142,10 +142,10 @@ def _answered(tx: Transaction, decision: Decision, terms: Terms, statement: Stat
     tx.log(decision.body, "slack:consensus:answered", {**data, "words": said}, decision=decision.id)
     tx.redraw(decision=decision.id, to=statement.person)
     refresh_card(tx, decision)
-    tell(tx, "consensus-receipt", decision, statement.person, statement.id, data=data)
+    notify(tx, "consensus-receipt", decision, statement.person, statement.id, data=data)
     presiding = presider(tx, decision, terms)
     if statement.kind is not Said.AGREE and presiding is not None and presiding.person != statement.person:
-        tell(tx, "concern-raised", decision, presiding.person, statement.id, data=data)
+        notify(tx, "concern-raised", decision, presiding.person, statement.id, data=data)
     return ConsensusAnswered(
         statement=statement.id,
         decision=decision.id,
@@ -160,14 +160,14 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
     """End the search for agreement and open the vote, if as much time is left as the terms give a vote at least."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
     presiding = presider(tx, decision, terms)
     is_presiding = presiding is not None and presiding.person == command.act.person
     roles = frozenset({Role.PRESIDING} if is_presiding else ())
     asked = presiding.person if presiding else ""
-    finding = unfit("vote-opening", roles, decision=decision, terms=terms, now=now, presiding=asked)
+    finding = check_permission("vote-opening", roles, decision=decision, terms=terms, now=now, presiding=asked)
     if finding is None and not at_consensus(tx, terms, decision):
         finding = not_met(terms, "no-consensus-sought", "consensus", ref=decision.ref)
     finding = finding or still_discussed(tx, terms, decision) or _too_late(terms, decision, now)
@@ -192,10 +192,10 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
     refresh_card(tx, decision)
     for one in tx.statements(decision.id):
         if one.kind in {Said.CONCERN, Said.BLOCK} and one.person != presiding.person:
-            retell(tx, "concern-raised", decision, presiding.person, one.id, data={"statement": one.id})
+            refresh_notification(tx, "concern-raised", decision, presiding.person, one.id, data={"statement": one.id})
     debtors = owing(terms, load_facts(tx, decision))
     for seat, person in debtors:
-        tell(tx, "vote-asked", decision, person, f"{decision.id}:{seat}", data={"seat": seat})
+        notify(tx, "vote-asked", decision, person, f"{decision.id}:{seat}", data={"seat": seat})
     return VoteOpened(decision=decision.id, ref=decision.ref, asked=len(debtors))
 
 

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Capacity, Choice
 from bot.rules.parsing.references import Named, decision_typed
-from bot.services.common.looking import bodies_showing, known_to
-from bot.services.common.permissions import unfit
-from bot.services.common.refusals import unknown
+from bot.services.common.looking import find_visible_decision, list_visible_bodies
+from bot.services.common.permissions import check_permission
+from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Shown
 from bot.services.people.confidence import decision_told
 from bot.services.people.on_decision import offices
@@ -130,7 +130,7 @@ def meant(tx: Transaction, query: MeantQuery) -> str | Refusal:
     if decision is None:
         return found
     terms = tx.terms_on(decision)
-    finding = unfit(
+    finding = check_permission(
         query.to, offices(tx, decision, terms, query.act.person), decision=decision, terms=terms, now=tx.now()
     )
     return found if finding is None else Refusal(finding=finding)
@@ -143,24 +143,24 @@ def _meant(tx: Transaction, query: MeantQuery) -> str | Refusal:
     """
     said = decision_typed(query.typed)
     if said != Named() and not is_like_a_vote(query.typed):
-        asked = (known_to(tx, one, query.act.person, query.channel) for one in said.refs or (query.typed,))
+        asked = (find_visible_decision(tx, one, query.act.person, query.channel) for one in said.refs or (query.typed,))
         match [one for one in asked if one is not None]:
             case []:
                 return _no_such(tx, next(iter(said.refs), said.other) or query.typed.strip()[:60], query.act.person)
             case [one]:
                 return one.id
             case several:
-                return unknown("which-decision", refs=tuple(one.ref for one in several))
+                return refuse_unknown("which-decision", refs=tuple(one.ref for one in several))
     found = meant_here(tx, query)
     if (to_choose := _to_choose(tx, query, found)) is not None:
         return to_choose
     match found:
         case []:
-            return unknown("none-closed-here" if query.ended else "no-decision-here")
+            return refuse_unknown("none-closed-here" if query.ended else "no-decision-here")
         case [one]:
             return one.id
         case _:
-            return unknown("which-decision", refs=tuple(one.ref for one in found))
+            return refuse_unknown("which-decision", refs=tuple(one.ref for one in found))
 
 
 def meant_here(tx: Transaction, query: MeantQuery) -> tuple[Decision, ...]:
@@ -169,7 +169,7 @@ def meant_here(tx: Transaction, query: MeantQuery) -> tuple[Decision, ...]:
     That is the body whose channel it is; elsewhere any in which the person may know of its decisions.
     """
     here = tx.body_in_channel(query.channel) if query.channel else None
-    bodies = (here,) if here else bodies_showing(tx, Shown.DECISION, query.act.person)
+    bodies = (here,) if here else list_visible_bodies(tx, Shown.DECISION, query.act.person)
     found = [one for body in bodies for one in _of_body(tx, body.id, query)]
     return tuple(decision_told(tx, one) for one in found)
 
@@ -188,14 +188,14 @@ def _to_choose(tx: Transaction, query: MeantQuery, found: tuple[Decision, ...]) 
     """Where one must be chosen: what is open, if none has closed; or any, if it is typed outside a body's channel."""
     running = meant_here(tx, replace(query, ended=False, either=False)) if query.ended and not found else ()
     if running:
-        return unknown("nothing-closed-here", refs=tuple(one.ref for one in running))
+        return refuse_unknown("nothing-closed-here", refs=tuple(one.ref for one in running))
     if found and tx.body_in_channel(query.channel) is None:
-        return unknown("decision-elsewhere", refs=tuple(one.ref for one in found))
+        return refuse_unknown("decision-elsewhere", refs=tuple(one.ref for one in found))
     return None
 
 
 def _no_such(tx: Transaction, typed: str, person: str) -> Refusal:
     """That no decision is called so, with the reference most like it among those that the person may know of."""
-    bodies = bodies_showing(tx, Shown.DECISION, person)
+    bodies = list_visible_bodies(tx, Shown.DECISION, person)
     known = [one.ref for body in bodies for one in tx.decisions(body=body.id, limit=LIMIT)]
-    return unknown("no-such-reference", typed=typed, near=next(iter(get_close_matches(typed, known, 1)), "none"))
+    return refuse_unknown("no-such-reference", typed=typed, near=next(iter(get_close_matches(typed, known, 1)), "none"))

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
-from bot.services.common.messages import members_of, tell_in
+from bot.services.common.messages import list_members, notify_about_body
 from storage.facts.petitions import Backing, Petition, Wanted
 
 if TYPE_CHECKING:
@@ -132,8 +132,8 @@ def show(tx: Transaction, body: Body, petition: Petition, **more: object) -> Non
     told = told_of(tx, body, petition, **more)
     about = tx.decision(petition.decision) if petition.decision else None
     if (about is not None and about.confidential) or (petition.form is not None and petition.form["confidential"]):
-        for person in members_of(tx, body.id):
-            tell_in(tx, "petition", body, person, petition.id, data=told, anew=True)
+        for person in list_members(tx, body.id):
+            notify_about_body(tx, "petition", body, person, petition.id, data=told, anew=True)
         return
     key, decision = f"petition:{petition.id}", petition.decision
     tx.post("petition", body=body.id, to=body.channel, key=key, decision=decision, data=told, share=True)

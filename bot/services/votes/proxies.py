@@ -10,10 +10,10 @@ from bot.rules.conduct.votes import may_give_proxy
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.services.alternates.offers import end_proxies, end_proxies_by, nominations_for, proxies_of
-from bot.services.common.looking import ALIVE
-from bot.services.common.messages import refresh_card, retell, tell
-from bot.services.common.permissions import not_met, unfit, untimely
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import notify, refresh_card, refresh_notification
+from bot.services.common.permissions import check_permission, check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import seat_held
@@ -88,14 +88,14 @@ def give_proxy(tx: Transaction, command: GiveProxy) -> ProxyGiven | Refusal:
     """Ask a member to carry a vote; it counts once accepted. A new proxy of the same seat ends the earlier one."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
     seat = seat_held(tx, decision, terms, command.act.person)
     if isinstance(seat, Finding):
         return refuse(tx, "proxy", seat, decision)
     holder = seat_held(tx, decision, terms, command.holder_person)
-    finding = untimely("proxy", decision, now) or vote_lost(tx, decision, terms, seat)
+    finding = check_timing("proxy", decision, now) or vote_lost(tx, decision, terms, seat)
     if finding is not None:
         return refuse(tx, "proxy", finding, decision)
     if isinstance(holder, Finding):
@@ -131,7 +131,7 @@ def _given(tx: Transaction, decision: Decision, proxy: LodgedProxy, instruction:
         {**data, "instruction": tx.text(instruction.value) if instruction else None},
         decision=decision.id,
     )
-    tell(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
+    notify(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
     refresh_card(tx, decision)
     return ProxyGiven(
         proxy=proxy.id,
@@ -176,12 +176,12 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     """Accept or decline to carry a proxy; whether it is still in order is asked again on acceptance."""
     both = found_proxy(tx, command.proxy)
     if both is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     proxy, decision = both
     now = tx.now()
     terms = tx.terms_on(decision)
     roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == command.act.person else ())
-    finding = unfit("proxy-answer", roles, decision=decision, terms=terms, now=now)
+    finding = check_permission("proxy-answer", roles, decision=decision, terms=terms, now=now)
     if finding is None and proxy.state is not OfferState.OFFERED:
         code = "offer-ended" if proxy.state is OfferState.ENDED else "already-answered"
         finding = not_met(terms, code, "proxies", state=proxy.state.value)
@@ -194,10 +194,10 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     data = {"proxy": proxy.id, "holder": proxy.holder, "accepted": command.accept}
     tx.log(decision.body, "slack:proxy:answered", {**data, "grantor": proxy.grantor}, decision=decision.id)
 
-    tell(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "seat": proxy.grantor})
-    retell(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
+    notify(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "seat": proxy.grantor})
+    refresh_notification(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
     if command.accept and proxy.instruction is None:
-        tell(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
+        notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
     refresh_card(tx, decision)
     return ProxyAnswered(
         proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor, accepted=command.accept
@@ -208,13 +208,13 @@ def revoke_proxy(tx: Transaction, command: RevokeProxy) -> ProxyRevoked | Refusa
     """Take a proxy back, at any time before the close; its holder is told."""
     both = found_proxy(tx, command.proxy)
     if both is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     proxy, decision = both
     now = tx.now()
     terms = tx.terms_on(decision)
     roles = frozenset({Role.GRANTOR} if proxy.lodged_by == command.act.person else ())
-    finding = unfit("proxy-revocation", roles, decision=decision, terms=terms, now=now)
-    if finding is None and proxy.state not in ALIVE:
+    finding = check_permission("proxy-revocation", roles, decision=decision, terms=terms, now=now)
+    if finding is None and proxy.state not in LIVE_OFFER_STATES:
         finding = not_met(terms, "offer-ended", "proxies", state=proxy.state.value)
     if finding is not None:
         return refuse(tx, "proxy-revocation", finding, decision)

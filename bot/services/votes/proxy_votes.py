@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.common.messages import refresh_card, retell, tell
-from bot.services.common.permissions import not_met, unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import notify, refresh_card, refresh_notification
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
@@ -54,7 +54,7 @@ def cast_for_proxy(tx: Transaction, command: CastForProxy) -> ProxyVoteCast | Re
     """Choose how a free proxy votes. A changed mind is a new choice; the earlier one stays on record."""
     both = found_proxy(tx, command.proxy)
     if both is None:
-        return unknown("no-such-offer")
+        return refuse_unknown("no-such-offer")
     proxy, decision = both
     now = tx.now()
     finding = _objection(tx, proxy, decision, now)
@@ -83,9 +83,9 @@ def _recorded(tx: Transaction, decision: Decision, vote: ProxyVote, replaced: Ch
     logged = {**facts, "choice": tx.text(vote.choice.value)}
     tx.log(decision.body, "slack:proxy:voted", logged, decision=decision.id)
     said = {**facts, "replaced": replaced.value if replaced else None}
-    tell(tx, "proxy-receipt", decision, vote.cast_by, f"{decision.id}:{vote.id}", data=said)
+    notify(tx, "proxy-receipt", decision, vote.cast_by, f"{decision.id}:{vote.id}", data=said)
     tx.redraw(decision=decision.id, to=vote.cast_by)
-    retell(tx, "proxy-ballot", decision, vote.cast_by, vote.proxy, data={"proxy": vote.proxy})
+    refresh_notification(tx, "proxy-ballot", decision, vote.cast_by, vote.proxy, data={"proxy": vote.proxy})
     refresh_card(tx, decision)
     return ProxyVoteCast(
         proxy=vote.proxy,
@@ -103,7 +103,7 @@ def _objection(tx: Transaction, proxy: LodgedProxy, decision: Decision, now: dat
     """What bars this choice, if anything does."""
     terms = tx.terms_on(decision)
     roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == tx.act.person else ())
-    finding = unfit("proxy-vote", roles, decision=decision, terms=terms, now=now)
+    finding = check_permission("proxy-vote", roles, decision=decision, terms=terms, now=now)
     finding = finding or still_discussed(tx, terms, decision)
     if finding is not None:
         return finding

@@ -9,14 +9,14 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, refresh_card, tell
-from bot.services.common.permissions import not_met, unfit
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import announce, notify, refresh_card
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import offices, sitting_in
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.discussion import still_discussed
-from bot.services.votes.ballots import reason_of
+from bot.services.votes.ballots import validate_reason
 from storage.facts import Act, CastBallotFact, ReceivedBy, RecordedVote
 from storage.queries.inbox import answerable
 
@@ -57,15 +57,15 @@ def record_vote(tx: Transaction, command: RecordVote) -> VoteRecorded | Refusal 
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now, terms = tx.now(), tx.terms_on(decision)
     roles = offices(tx, decision, terms, command.act.person)
-    finding = unfit("recording", roles, decision=decision, terms=terms, now=now)
+    finding = check_permission("recording", roles, decision=decision, terms=terms, now=now)
     holder = sitting_in(tx, decision, tx.electorate(decision.id)).get(command.seat)
     if (finding := finding or _bar(tx, decision, terms, command, holder)) is not None or holder is None:
         nobody = not_met(terms, "nobody-in-seat", "membership", seat=command.seat)
         return refuse(tx, "recording", finding or nobody, decision)
-    evidence, reason = clean_text(command.evidence, lines=True), reason_of(terms, command.choice, command.reason)
+    evidence, reason = clean_text(command.evidence, lines=True), validate_reason(terms, command.choice, command.reason)
     if (wrong := check_words(evidence, name="words", limit=REASON_LIMIT)) is not None:
         return FieldErrors(errors={"evidence": wrong})
     if isinstance(reason, FieldErrors):
@@ -130,7 +130,7 @@ def _recorded(tx: Transaction, decision: Decision, vote: RecordedVote, choice: C
     refresh_card(tx, decision)
     about = f"{decision.id}:{vote.ballot}"
     announce(tx, "vote-recorded", decision, {"seat": vote.seat, "by": vote.recorded_by, **facts}, about=about)
-    tell(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
+    notify(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
     return VoteRecorded(
         decision=decision.id,
         ref=decision.ref,

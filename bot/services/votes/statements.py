@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice, Ruling
 from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.messages import refresh_card, tell
-from bot.services.common.permissions import not_met, untimely
-from bot.services.common.refusals import refuse, unknown
+from bot.services.common.messages import notify, refresh_card
+from bot.services.common.permissions import check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import Right, not_confirmed, right_to_vote
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
@@ -120,13 +120,13 @@ def speaker(tx: Transaction, ident: str, act: str) -> tuple[Decision, Terms, Rig
     """The decision, locked and in its time, and the seat for which whoever acts may speak."""
     decision = tx.lock_decision(ident, exclusive=True)
     if decision is None:
-        return unknown("no-such-decision")
+        return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
     right = right_to_vote(tx, decision, terms, tx.act.person, None)
     if isinstance(right, Finding):
         return refuse(tx, act, right, decision)
-    if (late := untimely(act, decision, now)) is not None:
+    if (late := check_timing(act, decision, now)) is not None:
         return refuse(tx, act, late, decision)
     if _to_leave(tx, decision, right):
         return refuse(tx, act, not_met(terms, "ruled-to-leave", "conflicts", seat=right.seat), decision)
@@ -207,10 +207,10 @@ def state(tx: Transaction, decision: Decision, statement: Statement) -> Stated:
     choice = statement.choice.value if statement.choice else None
     tx.log(decision.body, "slack:statement:made", {**data, "choice": choice, "words": said}, decision=decision.id)
     refresh_card(tx, decision)
-    tell(tx, "statement-receipt", decision, statement.person, statement.id, data=facts)
+    notify(tx, "statement-receipt", decision, statement.person, statement.id, data=facts)
     presiding = presider(tx, decision, tx.terms_on(decision))
     if presiding is not None and presiding.person != statement.person:
-        tell(tx, "statement-shared", decision, presiding.person, statement.id, data=facts)
+        notify(tx, "statement-shared", decision, presiding.person, statement.id, data=facts)
     return Stated(
         statement=statement.id,
         decision=decision.id,

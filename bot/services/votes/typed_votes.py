@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.services.common.messages import tell
+from bot.services.common.messages import notify
 from bot.services.people.on_decision import right_to_vote
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
@@ -125,7 +125,7 @@ def nudge(tx: Transaction, command: TypedWords) -> Nudged | None:
     for decision in meant:
         seat = _may_vote(tx, decision, command.act.person)
         if seat and (command.thread or seat not in load_facts(tx, decision).responded):
-            tell(tx, "nudge", decision, command.act.person, decision.id, data={"seat": seat})
+            notify(tx, "nudge", decision, command.act.person, decision.id, data={"seat": seat})
             refs.append(decision.ref)
     return Nudged(refs=tuple(refs)) if refs else None
 

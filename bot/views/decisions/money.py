@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.decision.money import class_for_money
+from bot.rules.decision.money import reclassify_as_money
 from bot.rules.facts.findings import Finding
 from bot.text import own, person, title_of
 from bot.views.components import form
@@ -123,7 +123,7 @@ def classes(brief: DecisionBrief, words: Words) -> dict[str, str]:
 def by_money(brief: DecisionBrief) -> DecisionClass | Finding:
     """The class that would judge it if a member said so now, or why none but that now does."""
     opened_as = brief.opened_as or brief.decision_class
-    return class_for_money(brief.terms, opened_as=opened_as, judged_as=brief.decision_class, channel=brief.channel)
+    return reclassify_as_money(brief.terms, opened_as=opened_as, judged_as=brief.decision_class, channel=brief.channel)
 
 
 def keyed(brief: DecisionBrief, key: str) -> str:

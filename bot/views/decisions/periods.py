@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import discussion
-from bot.rules.decision.outcome import goes_above
+from bot.rules.decision.outcome import is_referred_to_parent
 from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
@@ -40,6 +40,6 @@ def veto_open(brief: DecisionBrief, words: Words) -> str:
 
 def left_to_above(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
     """That the body above decides instead, and whether it has the matter; empty where it does not."""
-    if not goes_above(outcome):
+    if not is_referred_to_parent(outcome):
         return ""
     return words.say("above-has-it" if brief.periods.sent_above else "above-to-send")

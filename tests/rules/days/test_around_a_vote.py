@@ -8,7 +8,7 @@ from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.calendar.yearly import clause_on, yearly
 from bot.rules.conduct.acting import asks_for_authority, may_act, may_be_free
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda, stands_down
-from bot.rules.decision.stages import consensus_first, knows_block, objections
+from bot.rules.decision.stages import can_block, find_objectors, is_consensus_first
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import Confirms, concerns, late_by
 from bot.terms.strict_yaml import ReadingError
@@ -33,20 +33,20 @@ class TestAgreement:
         return ready(body(3, consensus={"clause": "7", "before_a_vote": ["meeting"], **how}))
 
     def test_is_sought_first_where_the_terms_say_so(self):
-        assert consensus_first(self.terms(), Channel.MEETING)
-        assert not consensus_first(self.terms(), Channel.REMOTE)
-        assert not consensus_first(ready(body(3)), Channel.MEETING)
+        assert is_consensus_first(self.terms(), Channel.MEETING)
+        assert not is_consensus_first(self.terms(), Channel.REMOTE)
+        assert not is_consensus_first(ready(body(3)), Channel.MEETING)
 
     def test_any_concern_stands_in_its_way_where_nobody_can_block(self):
         for terms in (self.terms(), ready(body(3))):
-            assert not knows_block(terms)
-            assert objections(terms, concerned=["s1"], blocking=["s2"]) == {"s1", "s2"}
+            assert not can_block(terms)
+            assert find_objectors(terms, concerned=["s1"], blocking=["s2"]) == {"s1", "s2"}
 
     def test_only_a_block_does_where_the_terms_know_it(self):
         terms = self.terms(block=True)
-        assert knows_block(terms)
-        assert objections(terms, concerned=["s1"], blocking=["s2"]) == {"s2"}
-        assert objections(terms, concerned=["s1"], blocking=[]) == frozenset()
+        assert can_block(terms)
+        assert find_objectors(terms, concerned=["s1"], blocking=["s2"]) == {"s2"}
+        assert find_objectors(terms, concerned=["s1"], blocking=[]) == frozenset()
 
 
 class TestActingForOthers:

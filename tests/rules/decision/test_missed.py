@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.decision.missed import Lapses, Missed, lapses, reached, without_lapsed
+from bot.rules.decision.missed import Lapses, Missed, exclude_lapsed, find_lapses, find_triggered_rules
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel, Choice, Proxy
@@ -21,7 +21,7 @@ def terms(*rules):
 
 
 def left_out(then, **missed):
-    found = lapses(terms(f"meetings: 3, then: {then}"), {"vice": Missed(**missed)})
+    found = find_lapses(terms(f"meetings: 3, then: {then}"), {"vice": Missed(**missed)})
     return found.uncounted.keys(), found.voteless.keys()
 
 
@@ -34,9 +34,9 @@ def test_from_the_number_that_the_clause_names_on(meetings, out):
 
 def test_each_rule_counts_its_own():
     rules = terms("without_word: 2, then: taken-up", "votes: 4, then: no-vote", "meetings: 3, then: not-counted")
-    said = [one.then for one in reached(rules, Missed(meetings=3, without_word=1, votes=4))]
+    said = [one.then for one in find_triggered_rules(rules, Missed(meetings=3, without_word=1, votes=4))]
     assert said == ["no-vote", "not-counted"]
-    assert [one.then for one in reached(rules, Missed(without_word=2, votes=3))] == ["taken-up"]
+    assert [one.then for one in find_triggered_rules(rules, Missed(without_word=2, votes=3))] == ["taken-up"]
 
 
 @pytest.mark.parametrize("how", ["then: no-vote", "meetings: 2, votes: 3, then: no-vote", "meetings: 0, then: no-vote"])
@@ -46,7 +46,7 @@ def test_a_rule_says_one_thing(how):
 
 
 def outcome(chosen, lapsed, **facts):
-    record = without_lapsed(stands(chosen, **facts), lapsed)
+    record = exclude_lapsed(stands(chosen, **facts), lapsed)
     return decide(terms("meetings: 3, then: not-counted"), record)
 
 
@@ -71,20 +71,20 @@ def test_without_a_vote_an_answer_between_meetings_changes_nothing():
 def test_whoever_comes_to_the_meeting_votes_there():
     lapsed = Lapses(voteless={"owner": "6", "vice": "6"})
     record = stands((FOR, None, None, AGAINST))
-    there = without_lapsed(replace(record, channel=Channel.MEETING), lapsed)
+    there = exclude_lapsed(replace(record, channel=Channel.MEETING), lapsed)
     assert there.lapsed == {"vice": "6"}
 
 
 def test_a_proxy_is_an_answer_and_gives_back_no_vote():
     record = stands((FOR, FOR, None, None), proxies=(Proxy(grantor="owner", holder="vice", instruction=AGAINST),))
-    assert without_lapsed(record, Lapses(uncounted={"owner": "6"})).lapsed == {}
+    assert exclude_lapsed(record, Lapses(uncounted={"owner": "6"})).lapsed == {}
     for channel in (Channel.MEETING, Channel.REMOTE):
-        lapsed = without_lapsed(replace(record, channel=channel), Lapses(voteless={"owner": "6"}))
+        lapsed = exclude_lapsed(replace(record, channel=channel), Lapses(voteless={"owner": "6"}))
         assert lapsed.lapsed == {"owner": "6"}
     assert decide(terms("meetings: 3, then: no-vote"), lapsed).refused == {"owner": "lapsed"}
 
 
 def test_a_vacant_seat_is_vacant_and_no_more():
     lapsed = Lapses(uncounted={"owner": "6"})
-    record = without_lapsed(stands((FOR, FOR, None, None), vacant=frozenset({"owner"})), lapsed)
+    record = exclude_lapsed(stands((FOR, FOR, None, None), vacant=frozenset({"owner"})), lapsed)
     assert (record.lapsed, record.vacant) == ({}, {"owner"})

@@ -9,7 +9,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.comparing import Count, Measure, Op
 from bot.rules.facts.conditions import AllOf, AnyOf, NotOf, negated
 from bot.rules.facts.findings import Result
-from bot.rules.facts.record import FIRST, Channel
+from bot.rules.facts.record import FIRST_EDITION, Channel
 from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.bodies import AGAINST, FOR, alternate, finding, proxy, record, through_alternate, votes
@@ -124,7 +124,7 @@ class TestTies:
     )
     def test_what_a_tie_is_otherwise(self, tie, result):
         terms = changed("{casting_vote: false}", f"{{casting_vote: false, otherwise: {tie}}}")
-        assert decide(terms, record(ballots=self.EVEN, edition=FIRST)).result is result
+        assert decide(terms, record(ballots=self.EVEN, edition=FIRST_EDITION)).result is result
         assert decide(terms, record(ballots=self.EVEN)).result is not Result.CARRIED, "two for, one against is lost too"
         most = "{count: for, more_than: 1/2, of: votes_cast}"
         terms = changed("{casting_vote: false}", f"{{casting_vote: false, otherwise: {tie}}}", rule=most)

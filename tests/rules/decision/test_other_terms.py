@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from bot.rules.conduct import votes as conduct
-from bot.rules.decision.franchise import roll
-from bot.rules.decision.people import slot_of
+from bot.rules.decision.franchise import build_roll
+from bot.rules.decision.people import find_section_for_reason
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Ruling
@@ -175,7 +175,7 @@ class TestRecords:
         attendee = next(iter(pcpg().attendee_ids))
         terms = pcpg()
         lodged = record(proxies=(proxy("nobody", "cluster-lead"), proxy(attendee, "cluster-lead")))
-        assert dict(roll(terms, lodged).refused) == {"nobody": "no-seat", attendee: "not-entitled"}
+        assert dict(build_roll(terms, lodged).refused) == {"nobody": "no-seat", attendee: "not-entitled"}
         assert decide(terms, lodged).result is Result.UNDETERMINED
 
     def test_a_seat_whose_holder_sits_in_another_counts_for_nothing_and_is_not_called_vacant(self):
@@ -201,4 +201,4 @@ def test_nobody_sends_an_alternate_where_the_terms_provide_for_none():
     terms = small(rule=ONE_FOR)
     found = conduct.may_nominate_alternate(terms, by="chair", person="U1")
     assert (found.met, found.code) == (False, "no-alternates")
-    assert slot_of(terms, "not-notified") is None
+    assert find_section_for_reason(terms, "not-notified") is None

@@ -2,8 +2,8 @@
 
 import pytest
 
-from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.decision.majority import majority
+from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.majority import evaluate_majority
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.terms.reading import read_terms
@@ -110,9 +110,9 @@ class TestWithoutAVoteFor:
 
     def test_silence_is_assent_only_where_it_is_said_to_be(self):
         terms = ready(body(3, vote={"count": "against", "at_most": 0}, quorum=None))
-        sets, rule = sets_of(terms, roll(terms, record())), terms.decision_class("ordinary").vote
-        assert majority(terms, rule, sets).met is False
-        assert majority(terms, rule, sets, silence=True).met is True
+        sets, rule = build_sets(terms, build_roll(terms, record())), terms.decision_class("ordinary").vote
+        assert evaluate_majority(terms, rule, sets).met is False
+        assert evaluate_majority(terms, rule, sets, silence=True).met is True
 
 
 class TestPeople:
@@ -120,16 +120,16 @@ class TestPeople:
         terms = ready(body(4, alternates={"clause": "1"}))
         sent = (alternate("s3"), alternate("s2"), alternate("s4", notified=False))
         facts = {"alternates": sent, "ballots": (*votes(s1=FOR), through_alternate("s2")), "channel": REMOTE}
-        assert roll(terms, record(**facts)).acting == ("s2",)
+        assert build_roll(terms, record(**facts)).acting == ("s2",)
 
     def test_a_partner_whose_only_seat_is_vacant_is_not_in_the_base(self):
-        whole = roll(pmg(), record()).eligible
+        whole = build_roll(pmg(), record()).eligible
         gone = frozenset(seat.id for seat in pmg().seats if seat.votes and seat.organisation == min(whole))
-        assert roll(pmg(), record(vacant=gone)).eligible == whole - {min(whole)}
+        assert build_roll(pmg(), record(vacant=gone)).eligible == whole - {min(whole)}
 
     def test_a_lodged_vote_is_no_presence(self):
         terms = ready(body(4, proxies={"clause": "1"}))
-        found = roll(terms, record(ballots=votes(s1=FOR), proxies=(proxy("s2", "s1"),)))
+        found = build_roll(terms, record(ballots=votes(s1=FOR), proxies=(proxy("s2", "s1"),)))
         assert (found.present, found.proxied, dict(found.votes)) == ({"s1"}, ("s2",), {"s1": FOR, "s2": FOR})
 
 

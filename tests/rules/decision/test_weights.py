@@ -4,7 +4,7 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.conditions import counts
-from bot.rules.facts.record import EDITION, FIRST, Ballot, Choice, Record
+from bot.rules.facts.record import EDITION, FIRST_EDITION, Ballot, Choice, Record
 from bot.rules.terms.editions import in_edition
 from bot.rules.terms.reading import canonical, from_canonical, read_terms
 from tests.rules.proof.primitives import HEAVY, HOMES, against, present, votes
@@ -68,9 +68,9 @@ def test_a_decision_counts_by_the_edition_under_which_it_opened():
     choices = zip(("s1", "s2", "s3"), (Choice.FOR, Choice.AGAINST, Choice.AGAINST), strict=True)
     record = Record(decision_class="ordinary", ballots=tuple(Ballot(seat=seat, choice=one) for seat, one in choices))
     assert (decide(terms, record).needed, decide(terms, record).base) == (5, 8)
-    first = from_canonical(canonical(terms), FIRST)
+    first = from_canonical(canonical(terms), FIRST_EDITION)
     assert [one.weighs for one in counts(first.classes["ordinary"].vote.condition)] == [False]
     assert in_edition(first, EDITION).edition == EDITION
     assert in_edition(terms, EDITION) is terms
     plain = read_terms(body(3))
-    assert in_edition(plain, FIRST) is plain
+    assert in_edition(plain, FIRST_EDITION) is plain

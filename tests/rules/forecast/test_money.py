@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.rules.conduct.periods import open_for, put_off
-from bot.rules.decision.money import class_for_money, class_today, covers, money_class
+from bot.rules.decision.money import find_current_class, find_money_class, is_at_least_as_strict, reclassify_as_money
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
@@ -105,12 +105,12 @@ def test_the_outlook_is_that_of_money_and_is_reckoned_as_fast():
 )
 def test_one_class_is_enough_to_try_only_where_it_surely_carries_no_more_than_the_other(ordinary, financial, sure):
     terms = _terms(ordinary=ordinary, financial=financial)
-    assert covers(terms, "financial", "ordinary", REMOTE) is sure
+    assert is_at_least_as_strict(terms, "financial", "ordinary", REMOTE) is sure
 
 
 def test_votes_that_are_weighed_are_tried_one_by_one():
     company = load_terms(str(Path(__file__).parents[1] / "terms" / "company.yaml"))
-    assert covers(company, "special", "ordinary", REMOTE) is False
+    assert is_at_least_as_strict(company, "special", "ordinary", REMOTE) is False
 
 
 def test_it_waits_for_what_either_class_asks_for():
@@ -123,20 +123,20 @@ def test_it_waits_for_what_either_class_asks_for():
 
 
 def test_the_class_for_money_is_found_in_the_terms_whatever_it_is_called():
-    assert money_class(cluster(), "ordinary", REMOTE).id == "financial"
-    assert money_class(cluster(), "planned", REMOTE).id == "financial"
-    assert money_class(cluster(), "financial", REMOTE) is None
+    assert find_money_class(cluster(), "ordinary", REMOTE).id == "financial"
+    assert find_money_class(cluster(), "planned", REMOTE).id == "financial"
+    assert find_money_class(cluster(), "financial", REMOTE) is None
     for terms in (pcpg(), pmg()):
-        assert money_class(terms, "ordinary", Channel.MEETING) is None
+        assert find_money_class(terms, "ordinary", Channel.MEETING) is None
 
 
 def test_of_several_classes_for_money_the_one_that_asks_for_most_judges_it():
     large = {"id": "large", "title": "Large", "clause": "9", "words": "Large sums", "financial": True}
     small = {**large, "id": "small", "title": "Small"}
     more = ({**large, "vote": _vote("5/6")}, {**small, "vote": _vote("1/2")})
-    assert money_class(_terms(more=more), "ordinary", REMOTE).id == "large"
+    assert find_money_class(_terms(more=more), "ordinary", REMOTE).id == "large"
     signed = ({**large, "vote": _vote("3/4")}, {**small, "vote": _vote("1/2")})
-    assert money_class(_terms(more=signed), "ordinary", REMOTE).id == "financial"
+    assert find_money_class(_terms(more=signed), "ordinary", REMOTE).id == "financial"
 
 
 @pytest.mark.parametrize(
@@ -191,7 +191,7 @@ def test_a_vote_that_commits_money_stays_open_although_all_have_answered():
 )
 def test_whoever_says_so_hears_which_class_judges_it_since_or_why_nothing_changes(terms, opened_as, judged_as, becomes):
     opened_as, judged_as = (next(iter(terms.classes)) if terms.id == "pcpg" else one for one in (opened_as, judged_as))
-    found = class_for_money(terms, opened_as=opened_as, judged_as=judged_as, channel=REMOTE)
+    found = reclassify_as_money(terms, opened_as=opened_as, judged_as=judged_as, channel=REMOTE)
     assert getattr(found, "code", None) == becomes or getattr(found, "id", None) == becomes
 
 
@@ -202,7 +202,7 @@ def test_what_a_member_says_is_not_in_the_plan_needs_what_money_needs(votes, res
 
 def test_a_class_that_newer_terms_have_dropped_is_judged_by_the_strictest_of_its_kind():
     terms = cluster()
-    assert class_today(terms, terms.classes["ordinary"]) is terms.classes["ordinary"]
+    assert find_current_class(terms, terms.classes["ordinary"]) is terms.classes["ordinary"]
     for financial, name in ((True, "financial"), (False, "ordinary")):
         gone = replace(terms.classes["ordinary"], id="gone", financial=financial)
-        assert class_today(terms, gone).id == name
+        assert find_current_class(terms, gone).id == name

@@ -7,7 +7,7 @@ from collections import Counter
 
 import pytest
 
-from bot.rules.decision.franchise import roll, sets_of
+from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.sets import set_of
@@ -75,8 +75,8 @@ def contradictions(terms, facts, outcome):
 
 def _of_people(terms, facts, found):
     """Whoever is said not to count is in no sum that is shown."""
-    here = roll(terms, facts, facts.closes_at)
-    sets = sets_of(terms, here)
+    here = build_roll(terms, facts, facts.closes_at)
+    sets = build_sets(terms, here)
     bases = {
         part: [
             set_of(sets, one.facts["of"])

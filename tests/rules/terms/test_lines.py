@@ -7,8 +7,8 @@ import pytest
 from bot.cases.answers import record_of
 from bot.cases.form import DecisionCase
 from bot.cases.reading import read_case_file
-from bot.rules.decision.franchise import roll, sets_of
-from bot.rules.decision.quorum import needs_of
+from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.quorum import get_quorum_rules
 from bot.rules.facts.conditions import counts
 from bot.rules.terms.by_class import as_for
 from tests.rules.terms.test_other_bodies import CASES
@@ -17,7 +17,7 @@ from tests.rules.terms.test_other_bodies import CASES
 def rules_of(terms, record):
     """What a decision is put to, each under its own name: the quorums, what is enough instead, and the vote."""
     kind = terms.classes[record.decision_class]
-    needs = needs_of(terms, kind, record)
+    needs = get_quorum_rules(terms, kind, record)
     yield from ((f"quorum {rule.clause}", rule) for rule in needs.rules)
     vote, less = kind.vote_in(record.channel), needs.fallback
     if less is not None and less.holds_at(record.attempt, record.channel):
@@ -46,7 +46,7 @@ def sides(file):
             continue
         record = record_of(case)
         terms = as_for(file.terms, record.decision_class)
-        sets = sets_of(terms, roll(terms, record))
+        sets = build_sets(terms, build_roll(terms, record))
         for name, rule in rules_of(terms, record):
             for place, count in enumerate(counts(rule.condition)):
                 one, line = count.weigh(sets), (name, place, count.what)

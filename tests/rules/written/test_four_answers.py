@@ -15,7 +15,7 @@ from bot.cases.reading import read_case_file
 from bot.cases.run import check
 from bot.cli import whatif
 from bot.rules.conduct.periods import voting_begins
-from bot.rules.conduct.votes import open_long_enough
+from bot.rules.conduct.votes import check_voting_period
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Channel
 from bot.services.record import rules_input
@@ -77,7 +77,7 @@ def opens_live(terms, case):
         return True
     span, kind = (local(terms, about.opened), local(terms, about.closed)), terms.decision_class(about.class_)
     off = bank_holidays(terms.holidays, about.opened.year)
-    return open_long_enough(
+    return check_voting_period(
         terms, kind, about.channel, (voting_begins(terms, kind, about.channel, span[0], off), span[1]), off
     ).met
 
@@ -85,7 +85,7 @@ def opens_live(terms, case):
 def live(terms, case):
     """What the service announces of the same decision."""
     facts = on_record(terms, case)
-    outcome = decide(terms, rules_input.record_of(facts), at=facts.decision.closed_at)
+    outcome = decide(terms, rules_input.build_record(facts), at=facts.decision.closed_at)
     return {
         "result": outcome.result.value,
         "waiting_for": sorted(map(str, outcome.waiting_for)),

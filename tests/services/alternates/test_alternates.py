@@ -11,7 +11,7 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.record.rules_input import load_facts, record_of
+from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import OfferState
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, GUEST, OTHER, PEOPLE, STRANGER, refused
@@ -170,4 +170,4 @@ async def test_where_only_one_may_act_at_a_time_it_is_the_first_who_was_notified
     await answer(world, await nominate(world, decision, OTHER, by="nursing"), OTHER)
     await answer(world, await nominate(world, decision, by="dental"))
     facts = await world.look(lambda tx: load_facts(tx, tx.decision(decision)))
-    assert [one.seat for one in record_of(facts).alternates] == ["nursing", "dental"]
+    assert [one.seat for one in build_record(facts).alternates] == ["nursing", "dental"]

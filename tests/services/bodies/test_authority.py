@@ -18,7 +18,7 @@ from bot.services.alternates.nominations import (
     nominate_alternate,
 )
 from bot.services.common.codes import CODES
-from bot.services.common.permissions import TABLE, barred
+from bot.services.common.permissions import PERMISSIONS, check_role
 from bot.services.common.roles import Matter, Phase, Role, State, When
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decisions.disclosure import Disclose, disclose
@@ -136,7 +136,7 @@ async def matter(world, state):
 @pytest.mark.parametrize("state", ["open", "closed", "withdrawn"])
 async def test_each_act_is_for_those_whom_the_table_names_and_for_nobody_else(world, state):
     acts = await matter(world, state)
-    assert acts.keys() == {act for act, row in TABLE.items() if not isinstance(row.when, Phase)}
+    assert acts.keys() == {act for act, row in PERMISSIONS.items() if not isinstance(row.when, Phase)}
     wrong = []
     for act, (service, command, facts) in acts.items():
         for person in EVERYBODY:
@@ -166,7 +166,7 @@ async def test_the_same_person_of_another_workspace_may_do_nothing_here_in_any_s
         for person in EVERYBODY:
             answer = await world.store.run(service, command(act=world.act(person, team="T2"), **facts))
             told.setdefault(act, set()).add(answer.finding.code)
-    assert told == {act: {TABLE[act].matter} for act in acts}
+    assert told == {act: {PERMISSIONS[act].matter} for act in acts}
     assert (await world.rows(), await world.events()) == (rows, events)
 
 
@@ -191,17 +191,17 @@ async def test_a_member_of_another_body_is_told_on_which_clause_they_have_no_vot
         refused(await world.vote(decision, person), "no-seat", "2.2")
 
 
-@pytest.mark.parametrize("act", TABLE)
+@pytest.mark.parametrize("act", PERMISSIONS)
 def test_each_role_has_each_act_that_the_page_gives_it_and_no_other(act):
     """The page is read back: what it prints is what holds, for every act, every role and every state."""
     row = next(line.split(" | ") for line in PAGE.read_text().splitlines() if line.startswith(f"| {act} |"))
     roles, states = row[1].split(", "), row[2].split(" or ")
     terms = read_terms(terms_data(), FILL)
     for role in Role:
-        finding = barred(act, frozenset({role}), terms)
+        finding = check_role(act, frozenset({role}), terms)
         assert (finding is None) is (role in roles), role
         assert finding is None or f"`{finding.code}`" == row[3]
-    when = TABLE[act].when
+    when = PERMISSIONS[act].when
     assert when is When.ALWAYS or {state.value for state in State if state in when.states} == set(states)
 
 
@@ -225,7 +225,7 @@ def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other
         "matter-too-long",
     }
     measured |= {"words-empty", "words-too-long", "agreed-empty", "agreed-too-long"}
-    given |= {row.otherwise for row in TABLE.values()} | {matter.value for matter in Matter} | measured
+    given |= {row.otherwise for row in PERMISSIONS.values()} | {matter.value for matter in Matter} | measured
     assert given - RULES_CODES.keys() == CODES.keys() - RULES_CODES.keys()
 
 

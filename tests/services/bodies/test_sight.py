@@ -12,7 +12,7 @@ from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandat
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.common.roles import Role
-from bot.services.common.visibility import SIGHT, Shown
+from bot.services.common.visibility import VISIBILITY, Shown
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.lists import DutiesQuery, duties_of
@@ -140,8 +140,8 @@ async def test_each_thing_is_shown_to_those_whom_the_table_names_and_to_nobody_e
     for name, (person, own) in WHO.items():
         roles = own | ({Role.IN_CHANNEL} if channel == "C0SOUTH" else set())
         found = await seen(at_work, person, channel, (meeting, past, decision, kept))
-        assert found.keys() == SIGHT.keys()
-        wrong += [(name, one.name, roles) for one in Shown if bool(found[one]) is SIGHT[one].isdisjoint(roles)]
+        assert found.keys() == VISIBILITY.keys()
+        wrong += [(name, one.name, roles) for one in Shown if bool(found[one]) is VISIBILITY[one].isdisjoint(roles)]
     assert wrong == []
 
 

@@ -125,10 +125,10 @@ class TestEarlyClose:
 
 
 def _close_regardless(tx, command):
-    from bot.services.decisions.closing import settle
+    from bot.services.decisions.closing import close_and_announce
 
     now = tx.now()
-    return settle(tx, tx.lock_decision(command.decision, exclusive=True), now, early=now)
+    return close_and_announce(tx, tx.lock_decision(command.decision, exclusive=True), now, early=now)
 
 
 class TestSecrecy:

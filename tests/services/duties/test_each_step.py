@@ -6,7 +6,7 @@ from dataclasses import fields, replace
 
 import bot.jobs
 from bot.jobs import sweep
-from bot.services.reminders.next_check import Look, look
+from bot.services.reminders.next_check import Look, find_due_work
 from storage.store import Store
 from tests.services.duties.test_looking import planned
 
@@ -21,7 +21,7 @@ async def test_whichever_step_fails_all_are_taken_and_the_body_is_looked_at_agai
     def everything(tx, query):
         """All is due that a look can find, whatever may be added to it."""
         due = {"bool": True, "tuple[str, ...]": ("D000000001",)}
-        seen = look(tx, query)
+        seen = find_due_work(tx, query)
         return replace(seen, since=seen.at, **{one.name: due[one.type] for one in fields(Look) if one.type in due})
 
     async def counted(store, service, command):
@@ -34,7 +34,7 @@ async def test_whichever_step_fails_all_are_taken_and_the_body_is_looked_at_agai
         return None
 
     everything.__name__ = "look"
-    monkeypatch.setattr(bot.jobs, "look", everything)
+    monkeypatch.setattr(bot.jobs, "find_due_work", everything)
     monkeypatch.setattr(Store, "run", counted)
 
     async def soon():

@@ -14,7 +14,7 @@ from sqlalchemy import select
 import bot.jobs
 from bot.jobs import sweep
 from bot.services.decisions.vote_reminders import Reminded
-from bot.services.reminders.next_check import LookAt, Looked, look, looked
+from bot.services.reminders.next_check import LookAt, Looked, find_due_work, record_check
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import DecisionState
@@ -34,10 +34,10 @@ def looks(monkeypatch):
 
     def counting(tx, query):
         counted["looks"] += 1
-        return look(tx, query)
+        return find_due_work(tx, query)
 
     counting.__name__ = "look"
-    monkeypatch.setattr(bot.jobs, "look", counting)
+    monkeypatch.setattr(bot.jobs, "find_due_work", counting)
     return counted
 
 
@@ -117,9 +117,9 @@ async def test_a_meeting_that_has_begun_is_looked_at_when_it_begins(world):
 async def test_an_act_that_is_committed_during_a_look_leaves_the_body_waiting_for_another(either, looks):
     await settled(either)
     act = either.act("", "")
-    seen = await either.store.read(look, LookAt(act=act, body=either.body))
+    seen = await either.store.read(find_due_work, LookAt(act=act, body=either.body))
     await either.opened()
-    assert await either.store.run(looked, Looked(act=act, look=seen))
+    assert await either.store.run(record_check, Looked(act=act, look=seen))
     looks.clear()
     await sweep(either.store)
     assert looks["looks"] == 1
@@ -128,11 +128,11 @@ async def test_an_act_that_is_committed_during_a_look_leaves_the_body_waiting_fo
 async def test_a_look_that_was_overtaken_by_a_later_one_says_nothing(either):
     await settled(either)
     act = either.act("", "")
-    early = await either.store.read(look, LookAt(act=act, body=either.body))
+    early = await either.store.read(find_due_work, LookAt(act=act, body=either.body))
     await either.opened()
-    late = await either.store.read(look, LookAt(act=act, body=either.body))
-    assert await either.store.run(looked, Looked(act=act, look=late))
-    assert not await either.store.run(looked, Looked(act=act, look=early))
+    late = await either.store.read(find_due_work, LookAt(act=act, body=either.body))
+    assert await either.store.run(record_check, Looked(act=act, look=late))
+    assert not await either.store.run(record_check, Looked(act=act, look=early))
     assert await planned(either) == late.next
 
 
@@ -215,7 +215,7 @@ async def test_an_index_answers_who_is_to_be_looked_at(either):
 
 
 async def test_a_stranger_to_the_log_wants_no_look(world):
-    found = await world.store.read(look, LookAt(act=world.act("", ""), body="NOBODY"))
+    found = await world.store.read(find_due_work, LookAt(act=world.act("", ""), body="NOBODY"))
     assert found is None
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from bot.services.common.permissions import RULES
+from bot.services.common.permissions import TERMS_SECTIONS
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.reminders.reasons import KINDS, occasion
 from storage.facts import OutboxMessage
@@ -20,7 +20,9 @@ def parcel(kind, **data):
 
 
 def test_each_kind_of_message_has_something_that_brings_it_and_a_part_of_the_terms_that_there_is():
-    assert {kind for kind, (because, rule) in KINDS.items() if not because or (rule and rule not in RULES)} == set()
+    assert {
+        kind for kind, (because, rule) in KINDS.items() if not because or (rule and rule not in TERMS_SECTIONS)
+    } == set()
 
 
 def test_what_the_parcel_says_of_its_clause_goes_first():

@@ -131,7 +131,7 @@ async def test_a_crash_before_the_look_is_noted_enters_nothing_twice(tmp_path, m
         raise RuntimeError("the program is gone")
 
     with monkeypatch.context() as gone:
-        gone.setattr("bot.jobs.looked", crashes)
+        gone.setattr("bot.jobs.record_check", crashes)
         await sweep(world.store)
     assert await entered(world, key) == [WEEK]
     await sweep(world.store)

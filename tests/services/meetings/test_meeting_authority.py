@@ -14,7 +14,7 @@ from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
 from bot.services.alternates.standing_in import NameStandIn, name_stand_in
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.common.codes import CODES
-from bot.services.common.permissions import TABLE
+from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Phase
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.apologies import ShareView, share_view
@@ -34,7 +34,7 @@ from tests.services.bodies.test_authority import EVERYBODY, probe
 from tests.services.meeting_world import HELD, LEAD, called, gathered, look, matters, put
 from tests.services.world import ATTENDING, COLLEAGUE, MEETING, PEOPLE, SECRETARY, TEAM
 
-AT_MEETINGS = {act for act, row in TABLE.items() if isinstance(row.when, Phase)}
+AT_MEETINGS = {act for act, row in PERMISSIONS.items() if isinstance(row.when, Phase)}
 RUNNING = frozenset({LEAD, SECRETARY})
 BELONGING = frozenset({*PEOPLE.values(), *ATTENDING.values(), SECRETARY})
 WHO = {
@@ -145,7 +145,7 @@ async def test_each_act_is_for_those_whom_the_table_names_at_its_time_and_for_no
     wrong = []
     for act, (service, command, facts) in tried.items():
         for person in EVERYBODY:
-            may = TABLE[act].when in TIMES[state] and person in WHO[act]
+            may = PERMISSIONS[act].when in TIMES[state] and person in WHO[act]
             if state == "sitting" and act in ("item", "tabling"):
                 may = False  # a vote is open
             answer = await probe(world, service, command(act=world.act(person), **facts))
@@ -187,7 +187,7 @@ async def test_the_same_person_of_another_workspace_does_nothing_here(world, sta
     for act, (service, command, facts) in tried.items():
         for person in EVERYBODY:
             answer = await world.store.run(service, command(act=world.act(person, team="T2"), **facts))
-            assert answer.finding.code == TABLE[act].matter
+            assert answer.finding.code == PERMISSIONS[act].matter
     assert (await look(world, meeting)) == before
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
-from bot.services.decisions.closing import to_notify
+from bot.services.decisions.closing import find_result_recipients
 from bot.services.decisions.signature import bar_to_signing
 from bot.services.people.room import Room
 from bot.services.record.rules_input import load_facts
@@ -158,16 +158,19 @@ async def test_who_hears_of_a_result_in_person(world, who):
     changes, refused, told = TOLD[who]
     facts = at_a_meeting(await facts_of(world, **changes))
     outcome = replace(facts.decision.outcome, refused={"ahp": "proxy-over-limit"} if refused else {})
-    heard = await world.look(lambda tx: to_notify(tx, facts, outcome))
+    heard = await world.look(lambda tx: find_result_recipients(tx, facts, outcome))
     assert heard == {PEOPLE["lead"], SECRETARY} | ({WHO} if told else set())
 
 
 async def test_whoever_opened_it_hears_of_it_and_the_secretariat(world):
     facts = at_a_meeting(await facts_of(world))
     facts = replace(facts, decision=replace(facts.decision, opened_by=WHO))
-    assert await world.look(lambda tx: to_notify(tx, facts, facts.decision.outcome)) == {WHO, SECRETARY}
+    assert await world.look(lambda tx: find_result_recipients(tx, facts, facts.decision.outcome)) == {WHO, SECRETARY}
 
 
 async def test_between_meetings_everybody_who_could_vote_hears_of_the_result(world):
     facts = await facts_of(world)
-    assert await world.look(lambda tx: to_notify(tx, facts, facts.decision.outcome)) == {*PEOPLE.values(), SECRETARY}
+    assert await world.look(lambda tx: find_result_recipients(tx, facts, facts.decision.outcome)) == {
+        *PEOPLE.values(),
+        SECRETARY,
+    }

@@ -7,7 +7,7 @@ from copy import deepcopy
 import pytest
 
 from bot.rules.facts.findings import Result
-from bot.rules.facts.record import EDITION, FIRST, Choice
+from bot.rules.facts.record import EDITION, FIRST_EDITION, Choice
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.services.deciding import TALKS, adopt
 from tests.services.world import DEADLINE, FILL, PEOPLE, Query, terms_data
@@ -42,7 +42,7 @@ async def test_what_opens_today_is_counted_by_todays_rules(shareholders):
 
 
 async def test_what_opened_before_is_counted_as_it_was_and_proved_so(shareholders):
-    decision, closed = await carried_by_the_lead(shareholders, FIRST)
+    decision, closed = await carried_by_the_lead(shareholders, FIRST_EDITION)
     assert closed.result is Result.LOST
     explanation = await shareholders.ask(explain, ExplainQuery, ref_or_id=decision)
     assert explanation.announced_equals_replay

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.views.messages import RENDER, SPENT, render
+from bot.views.messages import RENDER, RENDER_EXPIRED, render
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState, Person
 from tests.views import briefs as b
@@ -217,7 +217,7 @@ def test_a_reminder_that_is_no_longer_owed_is_not_sent():
     assert RENDER["reminder"](b.closed(), {"seat": "dental"}, SAY) is None
 
 
-@pytest.mark.parametrize("kind", sorted(SPENT))
+@pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED))
 def test_what_was_sent_and_asks_for_nothing_more_says_so_without_a_voting_button(kind):
     answered, over = b.opened(reader=b.reader(owes=False)), b.closed()
     tongue = (SAY,)
