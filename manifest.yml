@@ -1,4 +1,5 @@
-# The Slack app. A test holds it against what the handlers declare and what the delivery calls.
+# The Slack app manifest. `quorate manifest` prints it from the identical copy in the package, bot/cli/manifest.yml.
+# Tests check that the two files match, and that the events and scopes are exactly those that the code uses.
 _metadata:
   major_version: 1
 display_information:
@@ -34,7 +35,7 @@ oauth_config:
       - im:history
       - im:write
       - users:read
-    bot_optional: # each stands in the list above as well, as Slack asks
+    bot_optional: # Slack requires each of these to be in the list above too
       - channels:manage
       - files:read
       - files:write
@@ -43,7 +44,6 @@ settings:
   event_subscriptions:
     bot_events:
       - app_home_opened
-      - app_uninstalled
       - app_uninstalled
       - channel_archive
       - channel_deleted
@@ -58,7 +58,6 @@ settings:
       - member_joined_channel
       - message.channels
       - message.groups
-      - tokens_revoked
       - tokens_revoked
       - user_change
   interactivity:

@@ -1,9 +1,9 @@
-"""Quorate: a chat-ops bot that enforces a governance body's own terms of reference."""
+"""Quorate: a Slack bot that enforces a committee's terms of reference. Start reading at `bot/app.py`."""
 
 import sys
 import zoneinfo
 
 from bot.moved import Finder
 
-zoneinfo.reset_tzpath(())  # time zones are those of the package that we pin, not whatever the system has
+zoneinfo.reset_tzpath(())  # Use the pinned tzdata package, not the system's time zones.
 sys.meta_path.insert(0, Finder())

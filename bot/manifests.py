@@ -1,4 +1,4 @@
-"""The manifest from which somebody makes the Slack app: for Socket Mode or HTTP, with or without what is typed."""
+"""The manifest from which an administrator creates the Slack app, for Socket Mode or HTTP."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ import yaml
 
 SOURCE = Path(__file__).parent / "cli" / "manifest.yml"
 EVERY_MESSAGE = ("message.channels", "message.groups")
-"""These bring every message of the bot's channels."""
+"""The events that deliver every message posted in the bot's channels."""
 
 
 def scopes() -> frozenset[str]:
-    """All that the app can use."""
+    """Return every bot scope that the app can use."""
     return frozenset(_read()["oauth_config"]["scopes"]["bot"])
 
 
 def optional_scopes() -> frozenset[str]:
-    """Those of them that whoever installs it can leave out."""
+    """Return the scopes that the installer may decline."""
     return frozenset(_read()["oauth_config"]["scopes"]["bot_optional"])
 
 
@@ -28,12 +28,16 @@ def _read() -> dict[str, Any]:
 
 
 def manifest_text(url: str = "", *, quiet: bool = False) -> str:
-    """The manifest as YAML. `url`: the site's public address, for HTTP; `quiet`: without the channels' messages."""
+    """Return the manifest as YAML.
+
+    With `url`, the site's public address, Slack uses HTTP instead of Socket Mode. With `quiet`, the app does not
+    subscribe to channel messages.
+    """
     manifest = _read()
     settings = manifest["settings"]
     if quiet:
-        heard = settings["event_subscriptions"]["bot_events"]
-        settings["event_subscriptions"]["bot_events"] = [one for one in heard if one not in EVERY_MESSAGE]
+        events = settings["event_subscriptions"]["bot_events"]
+        settings["event_subscriptions"]["bot_events"] = [event for event in events if event not in EVERY_MESSAGE]
     if url:
         address = f"{url.rstrip('/')}/slack/events"
         manifest["oauth_config"]["redirect_urls"] = [f"{url.rstrip('/')}/slack/oauth_redirect"]

@@ -16,7 +16,7 @@ import pytest
 from tests.commands import ROOT
 from tests.waiting import TIMEOUT_SECONDS
 
-SOURCE = ("pyproject.toml", "README.md", "MANIFEST.in", "manifest.yml", "bot", "storage")
+SOURCE = ("pyproject.toml", "README.md", "bot", "storage")
 
 
 @pytest.fixture
@@ -85,7 +85,7 @@ def test_installed_from_a_wheel_it_works_away_from_its_checkout(tmp_path, enviro
     source.mkdir()
     for name in SOURCE:
         copy = shutil.copytree if (ROOT / name).is_dir() else shutil.copy
-        copy(ROOT / name, source / name, **({"symlinks": True} if copy is shutil.copytree else {}))
+        copy(ROOT / name, source / name)
     works(installed(environment, str(source)), tmp_path / "elsewhere")
 
 

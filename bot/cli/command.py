@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import sys
 from collections.abc import Sequence
+from importlib.metadata import version
 from pathlib import Path
 
 from bot.cli.leaving import add_leaving
@@ -46,6 +47,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog="quorate", description="Enforces a body's own terms of reference, in Slack.")
+    parser.add_argument("--version", action="version", version=f"quorate {version('quorate')}")
     verbs = parser.add_subparsers(title="commands", metavar="COMMAND")
     parser.set_defaults(run=None)
     _running(verbs)

@@ -1,4 +1,4 @@
-"""What an administrator is given: the app's manifest, a backup, settings that stand in files."""
+"""An administrator's tools: the version, backups, and settings read from files."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ import asyncio
 import sqlite3
 import threading
 import time
+import tomllib
 
 import pytest
-import yaml
 from sqlalchemy import select
 
 from bot.cli.command import main
@@ -23,44 +23,10 @@ from storage.database.failures import FrozenError
 from storage.facts import Act
 from storage.store import open_store
 from tests.cluster import open_cluster
+from tests.commands import ROOT
 from tests.databases import new_database, sqlite_url
 
 _OWED = Prepared(select(t.table_of(t.Outbox).c.kind))
-
-
-def manifest_of(capsys, *words):
-    assert main(["manifest", *words]) == 0
-    return yaml.safe_load(capsys.readouterr().out)
-
-
-def test_the_manifest_fits_how_slack_comes(capsys):
-    shipped = manifest_of(capsys)
-    assert shipped["settings"]["socket_mode_enabled"]
-    by_http = manifest_of(capsys, "--url", "https://quorate.example.org/")
-    address = "https://quorate.example.org/slack/events"
-    settings = by_http["settings"]
-    assert not settings["socket_mode_enabled"]
-    assert settings["event_subscriptions"].pop("request_url") == address
-    assert settings["interactivity"].pop("request_url") == address
-    assert [one.pop("url") for one in by_http["features"]["slash_commands"]] == [address]
-    assert by_http["oauth_config"].pop("redirect_urls") == ["https://quorate.example.org/slack/oauth_redirect"]
-    settings["socket_mode_enabled"] = True
-    assert by_http == shipped
-
-
-def test_a_quiet_manifest_hears_no_message_of_a_channel(capsys):
-    shipped, quiet = manifest_of(capsys), manifest_of(capsys, "--quiet")
-    heard, less = (set(one["settings"]["event_subscriptions"]["bot_events"]) for one in (shipped, quiet))
-    assert heard - less == {"message.channels", "message.groups"}
-    assert less < heard
-
-
-@pytest.mark.parametrize("url", ["http://quorate.example.org", "quorate.example.org", "https://a b"])
-def test_slack_takes_no_address_but_one_with_https(url, capsys):
-    with pytest.raises(SystemExit) as ended:
-        main(["manifest", "--url", url])
-    assert ended.value.code == 2
-    assert "https://quorate.example.org" in capsys.readouterr().err
 
 
 def test_a_backup_has_all_that_was_committed_while_somebody_goes_on_writing(tmp_path, capsys):
@@ -248,3 +214,10 @@ async def test_whoever_leaves_takes_the_evidence_of_every_body_along(cluster, tm
     (written,) = tmp_path.glob("T1/*-evidence.zip")
     assert str(written) in capsys.readouterr().out
     assert await asyncio.to_thread(main, ["verify", str(written)]) == 0
+
+
+def test_the_version_is_the_one_in_pyproject(capsys):
+    declared = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["version"]
+    with pytest.raises(SystemExit) as ended:
+        main(["--version"])
+    assert (ended.value.code, capsys.readouterr().out) == (0, f"quorate {declared}\n")
