@@ -1,4 +1,4 @@
-"""Every kind of message that the outbox carries, and what draws it; this table is the list of them."""
+"""The render table: every kind of outbox message, and the function that renders it."""
 
 from __future__ import annotations
 
@@ -45,18 +45,18 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 
-def _about(draw: Callable[[DecisionBrief, Mapping[str, object], Words], Message | None]) -> Render:
-    """A message about a decision: without the decision there is nothing to say."""
-    return _naming(lambda brief, data, words: None if brief is None else draw(brief, data, words))
+def _require_decision(renderer: Callable[[DecisionBrief, Mapping[str, object], Words], Message | None]) -> Render:
+    """Wrap the renderer of a message about a decision, so that it renders nothing if the decision is missing."""
+    return _with_holder_names(lambda brief, data, words: None if brief is None else renderer(brief, data, words))
 
 
-def _naming(draw: Render) -> Render:
-    """A message that calls those who sit in the seats of its decision by their names."""
+def _with_holder_names(renderer: Render) -> Render:
+    """Wrap a renderer so that it refers to the holders of the decision's seats by name."""
 
-    def render_about(brief: DecisionBrief | None, data: Mapping[str, object], words: Words) -> Message | None:
-        return draw(brief, data, words if brief is None else words.naming(brief.held))
+    def render_with_names(brief: DecisionBrief | None, data: Mapping[str, object], words: Words) -> Message | None:
+        return renderer(brief, data, words if brief is None else words.naming(brief.held))
 
-    return render_about
+    return render_with_names
 
 
 KINDS_WITHOUT_FORECAST = frozenset(
@@ -65,70 +65,72 @@ KINDS_WITHOUT_FORECAST = frozenset(
         *("consensus-receipt", "statement-receipt", "recorded-receipt", "nudge"),
     }
 )
-"""Kinds that say nothing of how a decision stands: many at once, after every vote."""
+"""Kinds that do not show how a decision stands. They are sent in bursts, after every vote, so skip the forecast."""
 KINDS_NEEDING_NAMES = frozenset({"refusal"})
-"""Those of them that call people by name all the same."""
+"""The kinds without a forecast that still refer to people by name."""
 RENDER: Mapping[str, Render] = {
-    "card": _about(lambda brief, _data, words: urgent.announced(brief, words)),
-    "receipt": _about(answers.receipt),
-    "refusal": _naming(answers.refusal),
-    "conflict-ruling": _about(questions.conflict_ruling),
-    "conflict-ruled": _about(rulings.conflict_ruled),
-    "ruling-given": _about(rulings.ruling_given),
-    "ruled-after-close": _about(rulings.ruled_after_close),
-    "ballot-void": _about(ended.ballot_void),
-    "alternate-offer": _about(questions.alternate_offer),
-    "alternate-answered": _about(answers.alternate_answered),
-    "alternate-ended": _about(ended.alternate_ended),
-    "proxy-offer": _about(questions.proxy_offer),
-    "proxy-answered": _about(answers.proxy_answered),
-    "proxy-void": _about(ended.proxy_void),
-    "reminder": _about(questions.reminder),
-    "result": _about(lambda brief, _data, words: result(brief, words)),
-    "result-notice": _about(answers.result_notice),
-    "signature-request": _about(signing.signature_request),
-    "unsigned": _about(unsigned),
-    "signatory-missing": _about(signing.signatory_missing),
-    "signature-given": _about(answers.signature_given),
-    "ratification-prompt": _about(ratification.ratification_prompt),
-    "ratified": _about(answers.ratified),
-    "withdrawn": _about(answers.withdrawn),
-    "consensus-receipt": _about(steps.consensus_receipt),
-    "concern-raised": _about(steps.concern_raised),
-    "vote-opened": _about(steps.vote_opened),
-    "vote-asked": _about(steps.vote_asked),
-    "money-said": _about(steps.money_said),
-    "rule-changed": _about(steps.rule_changed),
-    "statement-receipt": _about(steps.statement_receipt),
-    "statement-shared": _about(steps.statement_shared),
-    "casting-request": _about(steps.casting_request),
-    "casting-given": _about(steps.casting_given),
-    "confirmation-request": _about(steps.confirmation_request),
-    "nudge": _about(steps.nudge),
-    "urgent-decided": _about(urgent.urgent),
-    "vote-recorded": _about(recorded_votes.vote_recorded),
-    "recorded-receipt": _about(recorded_votes.recorded_receipt),
-    "vote-objected": _about(recorded_votes.vote_objected),
-    "counted": _about(presence_denied.counted),
-    "count-denied": _about(presence_denied.count_denied),
+    "card": _require_decision(lambda brief, _data, words: urgent.announced(brief, words)),
+    "receipt": _require_decision(answers.receipt),
+    "refusal": _with_holder_names(answers.refusal),
+    "conflict-ruling": _require_decision(questions.conflict_ruling),
+    "conflict-ruled": _require_decision(rulings.conflict_ruled),
+    "ruling-given": _require_decision(rulings.ruling_given),
+    "ruled-after-close": _require_decision(rulings.ruled_after_close),
+    "ballot-void": _require_decision(ended.ballot_void),
+    "alternate-offer": _require_decision(questions.alternate_offer),
+    "alternate-answered": _require_decision(answers.alternate_answered),
+    "alternate-ended": _require_decision(ended.alternate_ended),
+    "proxy-offer": _require_decision(questions.proxy_offer),
+    "proxy-answered": _require_decision(answers.proxy_answered),
+    "proxy-void": _require_decision(ended.proxy_void),
+    "reminder": _require_decision(questions.reminder),
+    "result": _require_decision(lambda brief, _data, words: result(brief, words)),
+    "result-notice": _require_decision(answers.result_notice),
+    "signature-request": _require_decision(signing.signature_request),
+    "unsigned": _require_decision(unsigned),
+    "signatory-missing": _require_decision(signing.signatory_missing),
+    "signature-given": _require_decision(answers.signature_given),
+    "ratification-prompt": _require_decision(ratification.ratification_prompt),
+    "ratified": _require_decision(answers.ratified),
+    "withdrawn": _require_decision(answers.withdrawn),
+    "consensus-receipt": _require_decision(steps.consensus_receipt),
+    "concern-raised": _require_decision(steps.concern_raised),
+    "vote-opened": _require_decision(steps.vote_opened),
+    "vote-asked": _require_decision(steps.vote_asked),
+    "money-said": _require_decision(steps.money_said),
+    "rule-changed": _require_decision(steps.rule_changed),
+    "statement-receipt": _require_decision(steps.statement_receipt),
+    "statement-shared": _require_decision(steps.statement_shared),
+    "casting-request": _require_decision(steps.casting_request),
+    "casting-given": _require_decision(steps.casting_given),
+    "confirmation-request": _require_decision(steps.confirmation_request),
+    "nudge": _require_decision(steps.nudge),
+    "urgent-decided": _require_decision(urgent.urgent),
+    "vote-recorded": _require_decision(recorded_votes.vote_recorded),
+    "recorded-receipt": _require_decision(recorded_votes.recorded_receipt),
+    "vote-objected": _require_decision(recorded_votes.vote_objected),
+    "counted": _require_decision(presence_denied.counted),
+    "count-denied": _require_decision(presence_denied.count_denied),
     "mandate-offer": mandates.offer,
     "mandate-answered": mandates.answered,
     "mandate-ended": mandates.ended,
     "return-asked": mandates.return_asked,
     "return-noted": mandates.return_noted,
     "return-answered": mandates.return_answered,
-    "proxy-ballot": _about(mandates.proxy_ballot),
-    "proxy-reminder": _about(mandates.proxy_reminder),
-    "proxy-receipt": _about(mandates.proxy_receipt),
-    "private-answer": _naming(answers.private_answer),
+    "proxy-ballot": _require_decision(mandates.proxy_ballot),
+    "proxy-reminder": _require_decision(mandates.proxy_reminder),
+    "proxy-receipt": _require_decision(mandates.proxy_receipt),
+    "private-answer": _with_holder_names(answers.private_answer),
     "welcome": answers.welcome,
     "channel-alert": channels.channel_alert,
     "channel-back": channels.channel_back,
     "person-alert": channels.person_alert,
     "message-alert": channels.message_alert,
     "body-moved": channels.body_moved,
-    "matter-told": _about(lambda brief, _data, words: None if brief.withheld else urgent.announced(brief, words)),
-    "card-direct": _about(channels.card_direct),
+    "matter-told": _require_decision(
+        lambda brief, _data, words: None if brief.withheld else urgent.announced(brief, words)
+    ),
+    "card-direct": _require_decision(channels.card_direct),
     "activation-request": changes.activation_request,
     "activation-answered": changes.activation_answered,
     "body-live": changes.body_live,
@@ -143,7 +145,7 @@ RENDER: Mapping[str, Render] = {
     "terms-offer": renewal.terms_offer,
     "handover-asked": handovers.asked,
     "handover-answered": handovers.answered,
-    "interest-suggestion": _about(yearly.suggestion),
+    "interest-suggestion": _require_decision(yearly.suggestion),
     "confirmation-prompt": yearly.prompt,
     "confirmations-missing": yearly.missing,
     "member-stops": yearly.stops,
@@ -165,10 +167,12 @@ RENDER: Mapping[str, Render] = {
 
 
 RENDER_DAILY: Mapping[str, Render] = {"digest": lambda brief, _data, words: digest(brief, words)}
-"""Messages about all that somebody owes on a day, looked up when they are sent."""
+"""Messages that list a person's tasks for a day. The tasks are looked up when the message is sent."""
 
-RENDER_EXPIRED = dict.fromkeys(("reminder", "nudge", "card-direct", "proxy-reminder"), _about(questions.spent))
-"""What stands in the place of a message that was sent, once nothing more is asked of its reader."""
+RENDER_EXPIRED = dict.fromkeys(
+    ("reminder", "nudge", "card-direct", "proxy-reminder"), _require_decision(questions.spent)
+)
+"""Replacements for messages that have been sent and no longer ask anything of their reader."""
 
 
 def render(
@@ -179,15 +183,16 @@ def render(
     *,
     again: bool = False,
 ) -> Message | None:
-    """A parcel of this kind as its reader gets it, in one language or in two; None where there is nothing to say.
+    """Render an outbox message in the one or two languages of `tongues`. Return None if there is nothing to say.
 
-    `again`: it stands before its reader already, so that what asked for something must say that it does no more.
+    `again` means that the reader already has the message, so a request that no longer applies must be replaced by a
+    note that says so.
     """
-    draw = AT_MEETINGS.get(kind) or RENDER_DAILY.get(kind) or RENDER[kind]
-    told = [draw(read_in(brief, words), data, words) for words in tongues]
-    if again and kind in RENDER_EXPIRED and None in told:
-        told = [RENDER_EXPIRED[kind](read_in(brief, words), data, words) for words in tongues]
-    first, second = told[0], told[-1]
+    renderer = AT_MEETINGS.get(kind) or RENDER_DAILY.get(kind) or RENDER[kind]
+    messages = [renderer(read_in(brief, words), data, words) for words in tongues]
+    if again and kind in RENDER_EXPIRED and None in messages:
+        messages = [RENDER_EXPIRED[kind](read_in(brief, words), data, words) for words in tongues]
+    first, second = messages[0], messages[-1]
     if first is None or second is None or len(tongues) == 1:
         return first
     return both(first, second, (tongues[0], tongues[-1]))

@@ -1,4 +1,4 @@
-"""Voting by one tap: For, Against, Abstain."""
+"""Slack handlers for the For, Against and Abstain buttons, and for `/quorate vote`."""
 
 from __future__ import annotations
 
@@ -16,25 +16,29 @@ _CHOICES = {f"vote.{choice.value}": choice for choice in Choice}
 
 
 async def on_vote_button(desk: HandlerContext, tap: Interaction) -> Answer:
-    """A tap is a ballot; the receipt, or the clause that stands in the way, comes as a direct message.
+    """Cast a ballot. The service queues the receipt, or a refusal with its clause, as a direct message.
 
-    Where a vote against counts only with its reason, a form asks for that first.
+    If the terms require a reason for a vote against, open a form that asks for it first.
     """
+    # IDs of direct messages start with "D". There, the receipt replaces the request to vote.
     asked_at = (tap.channel, tap.message) if tap.channel.startswith("D") else ("", "")
-    ballot = CastBallot(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name], asked_at=asked_at)
-    if isinstance(await desk.run(cast_ballot, ballot), FieldErrors):
+    command = CastBallot(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name], asked_at=asked_at)
+    if isinstance(await desk.run(cast_ballot, command), FieldErrors):
         await modal_for(desk, tap, statement_forms.against)
     return None
 
 
 async def on_against_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    """A vote against with its reason, where the terms ask for one."""
-    ballot = CastBallot(act=tap.act, decision=tap.value, choice=Choice.AGAINST, reason=tap.entered("reason"))
-    return await after(desk, tap, await desk.run(cast_ballot, ballot), "against-done")
+    """Cast a vote against, with the reason entered in the form."""
+    command = CastBallot(act=tap.act, decision=tap.value, choice=Choice.AGAINST, reason=tap.entered("reason"))
+    return await after(desk, tap, await desk.run(cast_ballot, command), "against-done")
 
 
 async def on_vote_command(desk: HandlerContext, tap: Interaction) -> Answer:
-    """`/quorate vote`: the card, for whoever typed it; to "vote for" the buttons, and that nothing typed is a vote."""
+    """Show the vote card privately to the person who typed `/quorate vote`.
+
+    Typed text never counts as a vote, so "vote for" and the like get the buttons and a note that says so.
+    """
     return await asking("nudge" if is_like_a_vote(tap.text) else "card")(desk, tap)
 
 

@@ -1,4 +1,4 @@
-"""Reading many bodies or decisions together: one question to all of them, where each would be asked alone."""
+"""Batch the reads of many bodies or decisions, so that each query runs once for all of them."""
 
 from __future__ import annotations
 
@@ -12,26 +12,27 @@ if TYPE_CHECKING:
 
 
 def read_bodies(tx: Transaction, bodies: Collection[Body]) -> None:
-    """From now on what is asked of one of these bodies is asked of all."""
-    tx.together("bodies", [one.id for one in bodies])
-    tx.together("heads", [tx.origin(one.id) for one in bodies])
-    tx.together("terms", [one.terms for one in bodies])
+    """Batch later reads in this transaction: a query for one of these bodies fetches the rows for all of them."""
+    tx.together("bodies", [body.id for body in bodies])
+    tx.together("heads", [tx.origin(body.id) for body in bodies])
+    tx.together("terms", [body.terms for body in bodies])
     for body in bodies:
         tx.terms(body.terms)
 
 
 def read_decisions(tx: Transaction, decisions: Collection[Decision], meetings: Iterable[str] = ()) -> None:
-    """From now on what is asked of one of these decisions is asked of all, with those that decided them anew.
+    """Batch later reads of these decisions, and of the decisions that reopened them.
 
-    `meetings`: of which the same will be asked as of those that took the decisions, or answered to their ratification.
+    Reads are also batched for the meetings that took the decisions or answered their ratification, together with any
+    further `meetings`.
     """
-    tx.together("decisions", [one.id for one in decisions])
-    asked = (tx.opened_again, tx.tabled, tx.meeting_answers, tx.recorded_votes, tx.denials)
-    tx.at_once((one.id for one in decisions), *asked)
-    again = [later for one in decisions for later in tx.opened_again(one.id)]
-    found = {one.id: one for one in (*decisions, *again)}
-    tx.together("decisions", found)
-    tx.together("terms", [one.terms for one in found.values()])
-    tabled = [one.meeting for ident in found if (one := tx.tabled(ident)) is not None]
-    answered = [one.meeting for ident in found for one in tx.meeting_answers(ident)]
+    tx.together("decisions", [decision.id for decision in decisions])
+    queries = (tx.opened_again, tx.tabled, tx.meeting_answers, tx.recorded_votes, tx.denials)
+    tx.at_once((decision.id for decision in decisions), *queries)
+    reopened = [later for decision in decisions for later in tx.opened_again(decision.id)]
+    by_id = {decision.id: decision for decision in (*decisions, *reopened)}
+    tx.together("decisions", by_id)
+    tx.together("terms", [decision.terms for decision in by_id.values()])
+    tabled = [motion.meeting for decision_id in by_id if (motion := tx.tabled(decision_id)) is not None]
+    answered = [answer.meeting for decision_id in by_id for answer in tx.meeting_answers(decision_id)]
     tx.together("meetings", [*tabled, *answered, *meetings])

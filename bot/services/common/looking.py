@@ -1,4 +1,4 @@
-"""What somebody who looks at a body or a decision is to it, and whether it exists for them at all."""
+"""Work out a viewer's roles in a body, and whether they may know that a decision exists."""
 
 from __future__ import annotations
 
@@ -17,73 +17,82 @@ LIVE_OFFER_STATES = frozenset({OfferState.OFFERED, OfferState.ACCEPTED})
 
 
 def get_viewer_roles(tx: Transaction, body: str, person: str, channel: str = "") -> frozenset[Role]:
-    """What somebody who asks in `channel` is to a body; empty for a stranger.
+    """Return the roles in a body of a person making a request in `channel`. A stranger has none.
 
-    One who was asked to act on a single decision has no part in the body: they know of that decision only.
+    Being asked to act on a single decision gives no role in the body. That person can see only the one decision.
     """
     now = tx.now()
-    found = tx.body(body)
-    is_so = {
-        Role.HOLDER: any(one == body for one, _ in tx.seats_of(person)),
-        Role.OFFICER: any(one == body for one, _ in tx.offices_of(person)),
+    stored_body = tx.body(body)
+    has_role = {
+        Role.HOLDER: any(body_id == body for body_id, _ in tx.seats_of(person)),
+        Role.OFFICER: any(body_id == body for body_id, _ in tx.offices_of(person)),
         Role.ALTERNATE: any(
-            (one.body, one.person, one.state) == (body, person, OfferState.ACCEPTED)
-            and (one.ends_at is None or now < one.ends_at)
-            for one in tx.mandates_of(person)
+            (mandate.body, mandate.person, mandate.state) == (body, person, OfferState.ACCEPTED)
+            and (mandate.ends_at is None or now < mandate.ends_at)
+            for mandate in tx.mandates_of(person)
         ),
         Role.ATTENDEE: person in tx.attendees(body).values(),
-        Role.IN_CHANNEL: found is not None and bool(channel) and found.channel == channel,
+        Role.IN_CHANNEL: stored_body is not None and bool(channel) and stored_body.channel == channel,
     }
-    return frozenset(role for role, so in is_so.items() if so)
+    return frozenset(role for role, held in has_role.items() if held)
 
 
 def can_see_in_body(tx: Transaction, shown: Shown, body: str, person: str, channel: str = "") -> bool:
-    """Whether a body shows this to somebody who asks in `channel`."""
+    """Return whether a person making a request in `channel` may see this kind of information in the body."""
     return can_see(shown, get_viewer_roles(tx, body, person, channel))
 
 
 def drop_one_off_alternate_role(tx: Transaction, body: str, person: str, roles: frozenset[Role]) -> frozenset[Role]:
-    """The same roles without that of an alternate for those who act on a single decision, and see no more of a body."""
+    """Remove the alternate role from someone who acts on a single decision only, and so sees no more of the body."""
     return roles if Role.ALTERNATE in get_viewer_roles(tx, body, person) else roles - {Role.ALTERNATE}
 
 
 def list_visible_bodies(tx: Transaction, shown: Shown, person: str, channel: str = "") -> tuple[Body, ...]:
-    """The body that meets in the channel, or else every body, as far as it shows this to whoever asks."""
-    here = tx.body_in_channel(channel) if channel else None
-    asked = (here,) if here else tx.bodies()
-    return tuple(body for body in asked if can_see_in_body(tx, shown, body.id, person, channel))
+    """Return the bodies in which the person may see `shown`. In a body's own channel, only that body is considered."""
+    channel_body = tx.body_in_channel(channel) if channel else None
+    candidates = (channel_body,) if channel_body else tx.bodies()
+    return tuple(body for body in candidates if can_see_in_body(tx, shown, body.id, person, channel))
 
 
 def find_visible_decision(tx: Transaction, named: str, person: str, channel: str = "") -> Decision | None:
-    """The decision of this id, reference or card's address, if it exists for whoever asks; "" is the program itself.
+    """Find a decision by ID, reference or card link. Return None unless the person may know that it exists.
 
-    Whoever was invited for an agenda item knows of what was put under it, and of nothing else. The same is asked of the
-    database in every case, so that not even the time an answer takes tells an outsider whether there is one.
+    An empty `person` means the application itself, which sees everything. A guest invited for an agenda item sees only
+    the decisions under that item. The same queries run in every case, so that response time does not tell an outsider
+    whether the decision exists.
     """
-    found = tx.decision(named) or _as_typed(tx, named)
+    decision = tx.decision(named) or _find_by_typed_reference(tx, named)
     if not person:
-        return found
-    ident, body = (found.id, found.body) if found else ("", "")
-    tabled = tx.tabled(ident)
-    part = {
-        found.opened_by if found else "",
-        *(one.person for one in tx.nominations(decision=ident) if one.state in LIVE_OFFER_STATES),
-        *(one.holder_person for one in tx.proxies(ident) if one.state in LIVE_OFFER_STATES),
-        *(one.cast_by for one in tx.ballots(ident, live_only=False)),
+        return decision
+    decision_id, body = (decision.id, decision.body) if decision else ("", "")
+    tabled = tx.tabled(decision_id)
+    participants = {
+        decision.opened_by if decision else "",
+        *(
+            nomination.person
+            for nomination in tx.nominations(decision=decision_id)
+            if nomination.state in LIVE_OFFER_STATES
+        ),
+        *(proxy.holder_person for proxy in tx.proxies(decision_id) if proxy.state in LIVE_OFFER_STATES),
+        *(ballot.cast_by for ballot in tx.ballots(decision_id, live_only=False)),
     }
-    guests = tx.invitations(tabled.meeting if tabled else "")
+    invitations = tx.invitations(tabled.meeting if tabled else "")
     item = tabled.item if tabled else ""
-    invited = {Role.INVITED} if any((one.item, one.person) == (item, person) for one in guests) else set()
-    involved = {Role.INVOLVED} if tx.elector_seats(ident, person) or person in part else set()
-    shown = (
+    invited = (
+        {Role.INVITED}
+        if any((invitation.item, invitation.person) == (item, person) for invitation in invitations)
+        else set()
+    )
+    involved = {Role.INVOLVED} if tx.elector_seats(decision_id, person) or person in participants else set()
+    visible = (
         can_see(Shown.DECISION, get_viewer_roles(tx, body, person, channel) | involved),
         can_see(Shown.ITEM, frozenset(invited)),
     )
-    return found if any(shown) else None
+    return decision if any(visible) else None
 
 
-def _as_typed(tx: Transaction, text: str) -> Decision | None:
-    said = decision_typed(text)
-    if said.card is not None:
-        return tx.decision(tx.decision_of_card(*said.card) or "")
-    return tx.decision_by_ref(next(iter(said.refs), said.other))
+def _find_by_typed_reference(tx: Transaction, text: str) -> Decision | None:
+    parsed = decision_typed(text)
+    if parsed.card is not None:
+        return tx.decision(tx.decision_of_card(*parsed.card) or "")
+    return tx.decision_by_ref(next(iter(parsed.refs), parsed.other))

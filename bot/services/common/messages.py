@@ -1,4 +1,7 @@
-"""Which messages an act owes: to the channel, to a person, to those in charge; and cards that many votes share."""
+"""Queue and refresh outbox messages for a body's channel or for individual people.
+
+Nothing here calls Slack. Messages are stored with the transaction, and rendered and sent after it commits.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ if TYPE_CHECKING:
 
 
 def get_body(tx: Transaction, decision: Decision) -> Body:
-    """The body that a decision is of. LookupError never happens: the database holds them together."""
+    """Return a decision's body. The database guarantees that it exists, so the LookupError is never raised."""
     body = tx.body(decision.body)
     if body is None:
         raise LookupError(decision.body)
@@ -24,22 +27,22 @@ def get_body(tx: Transaction, decision: Decision) -> Body:
 
 
 def list_members(tx: Transaction, body: str) -> tuple[str, ...]:
-    """Everybody who holds a seat now, each once."""
+    """Return everyone who currently holds a seat, without duplicates."""
     return tuple(dict.fromkeys(person for person in tx.holders(body).values() if person is not None))
 
 
 def refresh_card(tx: Transaction, decision: Decision) -> None:
-    """The card in the channel is to be drawn anew; however many acts ask for it, one message answers them.
+    """Queue a refresh of the decision's card in the channel. Many requests are coalesced into one message.
 
-    For a decision at a meeting, so is the meeting's panel: quorum and votes changed. Where the meeting agreed without a
-    vote, the result says it all, and there is no card besides.
+    For a decision at a meeting, also refresh the meeting's panel, because its quorum and votes have changed. If the
+    meeting agreed without a vote, the result says everything and no card is posted.
     """
     tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
     if tabled is not None and tabled.agreed:
         for kind in ("card", "result"):  # earlier versions posted both
             tx.redraw(key=f"{kind}:{decision.id}")
     else:
-        _to_channel(tx, "card", decision, decision.id, share=True)
+        _post_to_channel(tx, "card", decision, decision.id, share=True)
     if tabled is not None:
         tx.post(
             "meeting-panel",
@@ -54,15 +57,15 @@ def refresh_card(tx: Transaction, decision: Decision) -> None:
 def announce(
     tx: Transaction, kind: str, decision: Decision, data: Mapping[str, object] | None = None, *, about: str = ""
 ) -> None:
-    """One message in the body's channel: once for this decision, or once for what it is `about`.
+    """Queue a message to the body's channel, deduplicated by `about` (by default the decision's ID).
 
-    What is said of a confidential one besides how it ended goes to each member instead.
+    For a confidential decision, every message except the result goes privately to each member instead.
     """
     if decision.confidential is not None and kind != "result":
         for person in list_members(tx, decision.body):
             notify(tx, kind, decision, person, about or decision.id, data=data)
         return
-    _to_channel(tx, kind, decision, about or decision.id, data=data)
+    _post_to_channel(tx, kind, decision, about or decision.id, data=data)
 
 
 def notify(
@@ -75,9 +78,9 @@ def notify(
     data: Mapping[str, object] | None = None,
     anew: bool = False,
 ) -> None:
-    """One message to one person; `about` (an id) makes it one of its kind, so that a repeat adds nothing.
+    """Queue a direct message about a decision, deduplicated by its kind, the ID in `about` and the person.
 
-    `anew`: the message that was owed is to be drawn again; what it asked has been answered, or is asked no more.
+    With `anew`, an existing message is rendered again, typically because its question has been answered or withdrawn.
     """
     tx.post(
         kind,
@@ -99,49 +102,49 @@ def refresh_notification(
     *,
     data: Mapping[str, object] | None = None,
 ) -> None:
-    """A message that `tell` owed is to be drawn anew."""
+    """Render again a message that `notify` queued."""
     notify(tx, kind, decision, person, about, data=data, anew=True)
 
 
 def send_confidential_copies(tx: Transaction, decision: Decision, *, but: Collection[str] = ()) -> None:
-    """Owe each member a confidential decision whole, or have it drawn anew: the channel has it without its words.
+    """Send or refresh each member's full copy of a confidential decision, because the channel's card omits its text.
 
-    `but`: who has something else in its place.
+    `but` lists the people who get a different message instead.
     """
     if decision.confidential is not None:
-        for person in (one for one in list_members(tx, decision.body) if one not in but):
+        for person in (member for member in list_members(tx, decision.body) if member not in but):
             notify(tx, "matter-told", decision, person, decision.id, anew=True)
 
 
 def refresh_receipt(tx: Transaction, ballot: CastBallotFact) -> None:
-    """What became of a vote since stands in its receipt."""
+    """Refresh a ballot's receipt, so that it shows what has happened to the vote since."""
     tx.redraw(key=f"receipt:{ballot.decision}:{ballot.id}:{ballot.cast_by}")
 
 
 def notify_about_body(
     tx: Transaction, kind: str, body: Body, person: str, about: str, *, data: Mapping[str, object], anew: bool = False
 ) -> None:
-    """Owe one person a message about a body, and not about one of its decisions."""
+    """Queue a direct message that concerns a body, not one of its decisions."""
     tx.post(kind, body=body.id, to=person, key=f"{kind}:{about}:{person}", data=dict(data), share=anew)
 
 
 def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
-    """Whether one person takes it alone: the channel then has one message of it, its card, and no result besides."""
+    """Return whether one person takes the decision. The channel then gets only its card, and no separate result."""
     return tx.terms_on(decision).channels[decision.channel].alone
 
 
 def refresh_result(tx: Transaction, decision: Decision) -> None:
-    """The result is to be drawn anew, in the channel and where members were told alone: something followed since."""
+    """Refresh the result after a later event, both in the channel and in the direct messages that reported it."""
     secretariat = tx.officers(decision.body, Role.SECRETARIAT)
     for person in {decision.opened_by, *list_members(tx, decision.body), *secretariat}:
         tx.redraw(key=f"result-notice:{decision.id}:{person}")
     if is_decided_alone(tx, decision):
         tx.redraw(key=f"result:{decision.id}")  # earlier versions posted one
         return
-    _to_channel(tx, "result", decision, decision.id, share=True)
+    _post_to_channel(tx, "result", decision, decision.id, share=True)
 
 
-def _to_channel(
+def _post_to_channel(
     tx: Transaction,
     kind: str,
     decision: Decision,
@@ -163,10 +166,10 @@ def _to_channel(
 
 
 def describe_body(body: Body, terms: Terms) -> dict[str, object]:
-    """What every such message says of the body: its name, its channel, its own words for chair and alternate."""
+    """Return the data common to messages about a body: name, channel, words for chair and alternate, and time zone."""
     return {"body_name": body.name, "channel": body.channel, "words": dict(terms.words), "zone": terms.time_zone}
 
 
 def notify_channel(tx: Transaction, kind: str, body: Body, about: str, data: Mapping[str, object]) -> None:
-    """One message in the body's channel, once for what it is `about`."""
+    """Queue a message to the body's channel, deduplicated by its kind and `about`."""
     tx.post(kind, body=body.id, to=body.channel, key=f"{kind}:{about}", data=dict(data))

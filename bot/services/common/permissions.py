@@ -1,4 +1,4 @@
-"""Who may do what, and when: one table, read by every service before it writes anything."""
+"""Who may do what, and when. Services check the `PERMISSIONS` table before they write anything."""
 
 from __future__ import annotations
 
@@ -19,12 +19,13 @@ if TYPE_CHECKING:
     from storage.facts import Decision
 
 
-def _row(when: When, otherwise: str, rule: str, *roles: Role, matter: Matter | None = None) -> Authority:
-    about = matter or (Matter.BODY if when is When.ALWAYS else Matter.DECISION)
-    return Authority(roles=frozenset(roles), when=when, otherwise=otherwise, rule=rule, matter=about)
+def _permit(when: When, otherwise: str, rule: str, *roles: Role, matter: Matter | None = None) -> Authority:
+    """Build the permission for an act on a decision or a body."""
+    target = matter or (Matter.BODY if when is When.ALWAYS else Matter.DECISION)
+    return Authority(roles=frozenset(roles), when=when, otherwise=otherwise, rule=rule, matter=target)
 
 
-def _at(
+def _permit_at_meeting(
     phase: Phase, otherwise: str, *roles: Role, rule: str = "meeting", matter: Matter = Matter.MEETING
 ) -> Authority:
     return Authority(roles=frozenset(roles), when=phase, otherwise=otherwise, rule=rule, matter=matter)
@@ -54,165 +55,186 @@ TERMS_SECTIONS: Mapping[str, Callable[[Terms], Said | None]] = {
     "chair-absent": lambda terms: terms.meetings.chair_absent,
     "closing": lambda terms: terms.meetings.closing if terms.meetings.closing.clause else None,
 }
-"""The parts of the terms on which the refusals of services stand."""
+"""Look up, by name, the section of the terms that a service's refusal cites."""
 
-_RUNNING = (Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT)
-_SETTING = (Role.CHAIR, Role.VICE_CHAIR, Role.AGENDA_SETTER)
-_BELONGING = (*_RUNNING, Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE)
+_MEETING_RUNNERS = (Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT)
+_AGENDA_SETTERS = (Role.CHAIR, Role.VICE_CHAIR, Role.AGENDA_SETTER)
+_PARTICIPANTS = (*_MEETING_RUNNERS, Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE)
 PERMISSIONS: Mapping[str, Authority] = {
-    "withdrawal": _row(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
-    "mistake": _row(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
-    "reminding": _row(When.RUNNING, "not-reminding", "opening", Role.PRESIDING, Role.OPENER, Role.SECRETARIAT),
-    "disclosure": _row(When.NOT_WITHDRAWN, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
-    "consensus": _row(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
-    "vote-opening": _row(When.RUNNING, "not-moving-on", "consensus", Role.PRESIDING),
-    "authority": _row(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
-    "approval": _row(When.NOT_WITHDRAWN, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
-    "position": _row(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
-    "view": _row(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
-    "money": _row(When.RUNNING, "money-by-members", "membership", Role.HOLDER, Role.ALTERNATE),
-    "money-end": _row(When.RUNNING, "not-your-word", "membership", Role.DECLARANT, Role.PRESIDING),
-    "recording": _row(When.RUNNING, "not-the-secretariat", "membership", Role.SECRETARIAT),
-    "objection": _row(When.NOT_WITHDRAWN, "no-recorded-vote", "membership", Role.RECORDED_FOR),
-    "objection-end": _row(When.CLOSED, "no-recorded-vote", "membership", Role.RECORDED_FOR),
-    "casting": _row(When.CLOSED, "not-the-casting-voter", "tie", Role.PRESIDING),
-    "confirmation": _row(When.CLOSED, "not-the-confirmer", "confirmation", Role.PRESIDING),
-    "ballot": _row(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
-    "conflict": _row(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
-    "ruling": _row(When.NOT_WITHDRAWN, "not-presiding", "conflicts", Role.PRESIDING, matter=Matter.OFFER),
-    "nomination": _row(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER),
-    "nomination-answer": _row(When.RUNNING, "not-the-nominee", "alternates", Role.NOMINEE, matter=Matter.OFFER),
-    "proxy": _row(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER),
-    "proxy-answer": _row(When.RUNNING, "not-the-proxy-holder", "proxies", Role.PROXY_HOLDER, matter=Matter.OFFER),
-    "proxy-revocation": _row(When.RUNNING, "not-the-grantor", "proxies", Role.GRANTOR, matter=Matter.OFFER),
-    "proxy-vote": _row(When.RUNNING, "not-the-proxy-holder", "proxies", Role.PROXY_HOLDER, matter=Matter.OFFER),
-    "alternate-naming": _row(When.ALWAYS, "not-a-voting-member", "membership", Role.HOLDER),
-    "proxy-for-a-time": _row(When.ALWAYS, "not-a-voting-member", "membership", Role.HOLDER),
-    "mandate-answer": _row(When.ALWAYS, "not-the-nominee", "alternates", Role.NOMINEE, matter=Matter.OFFER),
-    "mandate-end": _row(When.ALWAYS, "not-the-mandate", "alternates", Role.GRANTOR, Role.NOMINEE, matter=Matter.OFFER),
-    "alternate-confirmation": _row(When.ALWAYS, "not-the-member", "alternates", Role.GRANTOR, matter=Matter.OFFER),
-    "return": _row(When.ALWAYS, "not-a-voting-member", "membership", Role.HOLDER, matter=Matter.OFFER),
-    "return-answer": _row(When.ALWAYS, "not-the-leave", "alternates", Role.PRESIDING, matter=Matter.OFFER),
-    "signature": _row(When.CLOSED, "not-the-signatory", "signature", Role.SIGNATORY),
-    "ratification": _row(
+    "withdrawal": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
+    "mistake": _permit(When.RUNNING, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
+    "reminding": _permit(When.RUNNING, "not-reminding", "opening", Role.PRESIDING, Role.OPENER, Role.SECRETARIAT),
+    "disclosure": _permit(When.NOT_WITHDRAWN, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
+    "consensus": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
+    "vote-opening": _permit(When.RUNNING, "not-moving-on", "consensus", Role.PRESIDING),
+    "authority": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
+    "approval": _permit(When.NOT_WITHDRAWN, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
+    "position": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
+    "view": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
+    "money": _permit(When.RUNNING, "money-by-members", "membership", Role.HOLDER, Role.ALTERNATE),
+    "money-end": _permit(When.RUNNING, "not-your-word", "membership", Role.DECLARANT, Role.PRESIDING),
+    "recording": _permit(When.RUNNING, "not-the-secretariat", "membership", Role.SECRETARIAT),
+    "objection": _permit(When.NOT_WITHDRAWN, "no-recorded-vote", "membership", Role.RECORDED_FOR),
+    "objection-end": _permit(When.CLOSED, "no-recorded-vote", "membership", Role.RECORDED_FOR),
+    "casting": _permit(When.CLOSED, "not-the-casting-voter", "tie", Role.PRESIDING),
+    "confirmation": _permit(When.CLOSED, "not-the-confirmer", "confirmation", Role.PRESIDING),
+    "ballot": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
+    "conflict": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
+    "ruling": _permit(When.NOT_WITHDRAWN, "not-presiding", "conflicts", Role.PRESIDING, matter=Matter.OFFER),
+    "nomination": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER),
+    "nomination-answer": _permit(When.RUNNING, "not-the-nominee", "alternates", Role.NOMINEE, matter=Matter.OFFER),
+    "proxy": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER),
+    "proxy-answer": _permit(When.RUNNING, "not-the-proxy-holder", "proxies", Role.PROXY_HOLDER, matter=Matter.OFFER),
+    "proxy-revocation": _permit(When.RUNNING, "not-the-grantor", "proxies", Role.GRANTOR, matter=Matter.OFFER),
+    "proxy-vote": _permit(When.RUNNING, "not-the-proxy-holder", "proxies", Role.PROXY_HOLDER, matter=Matter.OFFER),
+    "alternate-naming": _permit(When.ALWAYS, "not-a-voting-member", "membership", Role.HOLDER),
+    "proxy-for-a-time": _permit(When.ALWAYS, "not-a-voting-member", "membership", Role.HOLDER),
+    "mandate-answer": _permit(When.ALWAYS, "not-the-nominee", "alternates", Role.NOMINEE, matter=Matter.OFFER),
+    "mandate-end": _permit(
+        When.ALWAYS, "not-the-mandate", "alternates", Role.GRANTOR, Role.NOMINEE, matter=Matter.OFFER
+    ),
+    "alternate-confirmation": _permit(When.ALWAYS, "not-the-member", "alternates", Role.GRANTOR, matter=Matter.OFFER),
+    "return": _permit(When.ALWAYS, "not-a-voting-member", "membership", Role.HOLDER, matter=Matter.OFFER),
+    "return-answer": _permit(When.ALWAYS, "not-the-leave", "alternates", Role.PRESIDING, matter=Matter.OFFER),
+    "signature": _permit(When.CLOSED, "not-the-signatory", "signature", Role.SIGNATORY),
+    "ratification": _permit(
         When.CLOSED, "not-the-recorder", "ratification", Role.PRESIDING, Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT
     ),
-    "interest": _row(
+    "interest": _permit(
         When.ALWAYS,
         "not-of-this-body",
         "conflicts",
         *(Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE, Role.SECRETARIAT, Role.SIGNATORY),
     ),
-    "interest-change": _row(When.ALWAYS, "not-your-interest", "conflicts", Role.DECLARANT, matter=Matter.INTEREST),
-    "item-conflict": _at(Phase.OPEN, "no-seat-to-declare-for", Role.HOLDER, Role.ALTERNATE, rule="conflicts"),
-    "item-ruling": _at(Phase.OPEN, "not-presiding", Role.PRESIDING, rule="conflicts", matter=Matter.OFFER),
-    "membership-confirmation": _row(When.ALWAYS, "not-a-member-here", "going-on", Role.HOLDER),
-    "guidance": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "erasure": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "proposal": _row(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER),
-    "petition": _row(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER),
-    "petition-joining": _row(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER, matter=Matter.OFFER),
-    "agenda-after-vote": _row(When.CLOSED, "not-with-this-body", "meeting", *_BELONGING),
-    "appointment": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "contact": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "budget": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "earlier": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "letterhead": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "terms-change": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "channel-move": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "publishing": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "channel-language": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "calendar-address": _row(
+    "interest-change": _permit(When.ALWAYS, "not-your-interest", "conflicts", Role.DECLARANT, matter=Matter.INTEREST),
+    "item-conflict": _permit_at_meeting(
+        Phase.OPEN, "no-seat-to-declare-for", Role.HOLDER, Role.ALTERNATE, rule="conflicts"
+    ),
+    "item-ruling": _permit_at_meeting(
+        Phase.OPEN, "not-presiding", Role.PRESIDING, rule="conflicts", matter=Matter.OFFER
+    ),
+    "membership-confirmation": _permit(When.ALWAYS, "not-a-member-here", "going-on", Role.HOLDER),
+    "guidance": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "erasure": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "proposal": _permit(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER),
+    "petition": _permit(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER),
+    "petition-joining": _permit(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER, matter=Matter.OFFER),
+    "agenda-after-vote": _permit(When.CLOSED, "not-with-this-body", "meeting", *_PARTICIPANTS),
+    "appointment": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "contact": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "budget": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "earlier": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "letterhead": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "terms-change": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "channel-move": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "publishing": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "channel-language": _permit(
+        When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT
+    ),
+    "calendar-address": _permit(
         When.ALWAYS,
         "no-calendar-here",
         "membership",
         *(Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE, Role.SECRETARIAT, Role.SIGNATORY),
     ),
-    "report-up": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "parent-naming": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "matter-marking": _row(When.ALWAYS, "not-with-this-body", "membership", *_BELONGING[1:]),
-    "matter-closing": _row(
+    "report-up": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "parent-naming": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "matter-marking": _permit(When.ALWAYS, "not-with-this-body", "membership", *_PARTICIPANTS[1:]),
+    "matter-closing": _permit(
         When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT, matter=Matter.MARK
     ),
-    "sub-group": _row(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
-    "duty-done": _row(When.ALWAYS, "not-your-duty", "membership", Role.OWING, Role.CHAIR, Role.SECRETARIAT),
-    "duty-undone": _row(
+    "sub-group": _permit(When.ALWAYS, "not-in-charge", "membership", Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT),
+    "duty-done": _permit(When.ALWAYS, "not-your-duty", "membership", Role.OWING, Role.CHAIR, Role.SECRETARIAT),
+    "duty-undone": _permit(
         When.ALWAYS, "not-your-duty", "membership", Role.OWING, Role.CHAIR, Role.SECRETARIAT, matter=Matter.DUTY
     ),
-    "agenda-item": _at(Phase.OPEN, "not-with-this-body", *_BELONGING),
-    "presence": _at(Phase.OPEN, "not-with-this-body", *_BELONGING, Role.INVITED),
-    "invitation": _at(Phase.OPEN, "not-inviting", Role.PRESIDING, *_SETTING, rule="invitation"),
-    "invitation-end": _at(Phase.OPEN, "not-inviting", Role.PRESIDING, *_SETTING, rule="invitation"),
-    "nothing-declared": _at(Phase.OPEN, "no-seat-to-declare-for", Role.HOLDER, Role.ALTERNATE, rule="declaring"),
-    "view-shared": _at(Phase.OPEN, "no-seat-here", Role.HOLDER, rule="alternates"),
-    "standing-in": _at(Phase.OPEN, "not-naming-a-stand-in", Role.CHAIR, rule="stand-in"),
-    "beginning": _at(Phase.AHEAD, "not-running-it", *_RUNNING, Role.CHAIRS_ALTERNATE),
-    "presiding": _at(Phase.DURING, "not-running-it", *_RUNNING),
-    "attendance": _at(Phase.DURING, "not-running-it", *_RUNNING),
-    "item": _at(Phase.DURING, "not-running-it", *_RUNNING),
-    "tabling": _at(Phase.DURING, "not-running-it", *_RUNNING),
-    "vote-closing": _at(Phase.DURING, "not-the-presider", Role.PRESIDING, matter=Matter.DECISION),
-    "confidence": _at(Phase.WHENEVER, "not-your-item", *_RUNNING, Role.OPENER),
-    "minutes-noting": _at(Phase.AFTER, "not-running-it", *_RUNNING),
-    "witnessing": _at(Phase.AFTER, "not-running-it", *_RUNNING),
-    "minutes-sending": _at(Phase.AFTER, "not-running-it", *_RUNNING),
-    "minutes-copying": _at(Phase.AFTER, "not-running-it", *_RUNNING, rule="minutes"),
-    "minutes-release": _at(Phase.AFTER, "not-running-it", *_RUNNING, rule="minutes"),
-    "correction": _at(Phase.AFTER, "not-with-this-body", *_BELONGING),
-    "minutes-approval": _at(Phase.AFTER, "not-running-it", *_RUNNING),
-    "action": _at(Phase.WHENEVER, "not-running-it", *_RUNNING),
+    "agenda-item": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS),
+    "presence": _permit_at_meeting(Phase.OPEN, "not-with-this-body", *_PARTICIPANTS, Role.INVITED),
+    "invitation": _permit_at_meeting(Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"),
+    "invitation-end": _permit_at_meeting(
+        Phase.OPEN, "not-inviting", Role.PRESIDING, *_AGENDA_SETTERS, rule="invitation"
+    ),
+    "nothing-declared": _permit_at_meeting(
+        Phase.OPEN, "no-seat-to-declare-for", Role.HOLDER, Role.ALTERNATE, rule="declaring"
+    ),
+    "view-shared": _permit_at_meeting(Phase.OPEN, "no-seat-here", Role.HOLDER, rule="alternates"),
+    "standing-in": _permit_at_meeting(Phase.OPEN, "not-naming-a-stand-in", Role.CHAIR, rule="stand-in"),
+    "beginning": _permit_at_meeting(Phase.AHEAD, "not-running-it", *_MEETING_RUNNERS, Role.CHAIRS_ALTERNATE),
+    "presiding": _permit_at_meeting(Phase.DURING, "not-running-it", *_MEETING_RUNNERS),
+    "attendance": _permit_at_meeting(Phase.DURING, "not-running-it", *_MEETING_RUNNERS),
+    "item": _permit_at_meeting(Phase.DURING, "not-running-it", *_MEETING_RUNNERS),
+    "tabling": _permit_at_meeting(Phase.DURING, "not-running-it", *_MEETING_RUNNERS),
+    "vote-closing": _permit_at_meeting(Phase.DURING, "not-the-presider", Role.PRESIDING, matter=Matter.DECISION),
+    "confidence": _permit_at_meeting(Phase.WHENEVER, "not-your-item", *_MEETING_RUNNERS, Role.OPENER),
+    "minutes-noting": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS),
+    "witnessing": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS),
+    "minutes-sending": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS),
+    "minutes-copying": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS, rule="minutes"),
+    "minutes-release": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS, rule="minutes"),
+    "correction": _permit_at_meeting(Phase.AFTER, "not-with-this-body", *_PARTICIPANTS),
+    "minutes-approval": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS),
+    "action": _permit_at_meeting(Phase.WHENEVER, "not-running-it", *_MEETING_RUNNERS),
 }
-"""Opening has no row, nor have calling, moving, setting the agenda, standing down and closing a meeting: the terms
-alone say who may (`may_open`, `may_call`, ...). Closing a decision has none either: its deadline does that."""
+"""The permission for each act.
+
+Some acts have no row because the terms alone say who may perform them (see `may_open`, `may_call` and so on): opening a
+decision, setting an agenda, and calling, moving, cancelling or closing a meeting. Closing a decision has no row because
+its deadline closes it.
+"""
 
 
 def check_permission(
     act: str, roles: frozenset[Role], *, decision: Decision, terms: Terms, now: datetime, **facts: Fact
 ) -> Finding | None:
-    """Why somebody in these roles may not do this now, or None; `facts` go with a refusal for lack of right."""
-    row = PERMISSIONS[act]
-    if roles.isdisjoint(row.roles):
-        return not_met(terms, row.otherwise, row.rule, **facts)
+    """Return the reason why someone with these roles may not perform the act on this decision now, or None.
+
+    `facts` are attached to the finding if the person lacks the role.
+    """
+    permission = PERMISSIONS[act]
+    if roles.isdisjoint(permission.roles):
+        return not_met(terms, permission.otherwise, permission.rule, **facts)
     return check_timing(act, decision, now)
 
 
 def check_role(act: str, roles: frozenset[Role], terms: Terms, **facts: Fact) -> Finding | None:
-    """Why somebody in these roles may not do what is about the body and not about one of its decisions, or None."""
-    row = PERMISSIONS[act]
-    return not_met(terms, row.otherwise, row.rule, **facts) if roles.isdisjoint(row.roles) else None
+    """Return the reason why someone with these roles may not perform an act that concerns the body, or None."""
+    permission = PERMISSIONS[act]
+    return (
+        not_met(terms, permission.otherwise, permission.rule, **facts) if roles.isdisjoint(permission.roles) else None
+    )
 
 
 def check_timing(act: str, decision: Decision, now: datetime) -> Finding | None:
-    """Why the act has no place at this point of the decision's life, or None.
+    """Return the reason why the act is not allowed at the decision's current stage, or None.
 
-    The deadline counts from its very instant, whether or not the close has been recorded yet.
+    A decision counts as closed from the instant of its deadline, even if the close has not been recorded yet.
     """
     when = PERMISSIONS[act].when
-    closes = decision.closes_at
-    past = closes is not None and now >= closes
+    closes_at = decision.closes_at
+    is_past_deadline = closes_at is not None and now >= closes_at
     match decision.state:
         case DecisionState.WITHDRAWN:
             return Finding(code="decision-withdrawn", met=False, facts={"ref": decision.ref}, reading="state")
         case DecisionState.CLOSED if when is When.RUNNING:
-            return _over(decision, decision.closed_at)
-        case DecisionState.OPEN if when is When.RUNNING and past:
-            return _over(decision, closes)
+            return _explain_closed(decision, decision.closed_at)
+        case DecisionState.OPEN if when is When.RUNNING and is_past_deadline:
+            return _explain_closed(decision, closes_at)
         case DecisionState.OPEN if when is When.CLOSED:
-            facts = {"ref": decision.ref, "closes_at": closes.isoformat() if closes else ""}
+            facts = {"ref": decision.ref, "closes_at": closes_at.isoformat() if closes_at else ""}
             return Finding(code="decision-still-open", met=False, facts=facts, reading="state")
         case DecisionState.OPEN | DecisionState.CLOSED:
             return None
 
 
 def not_met(terms: Terms, code: str, rule: str, **facts: Fact) -> Finding:
-    """A refusal with the clause (and the reading) on which the part `rule` of the terms stands.
+    """Build a failed finding that cites the clause and reading of the section of the terms named by `rule`.
 
-    Where the terms have no such part, the clause on membership stands for all that members do.
+    If the terms have no such section, cite the membership clause, which covers everything that members do.
     """
-    said = TERMS_SECTIONS[rule](terms) or terms.membership
-    return Finding(code=code, clause=said.clause, met=False, facts=facts, reading=said.reading)
+    section = TERMS_SECTIONS[rule](terms) or terms.membership
+    return Finding(code=code, clause=section.clause, met=False, facts=facts, reading=section.reading)
 
 
-def _over(decision: Decision, at: datetime | None) -> Finding:
-    facts = {"ref": decision.ref, "closed_at": at.isoformat() if at else ""}
+def _explain_closed(decision: Decision, closed_at: datetime | None) -> Finding:
+    facts = {"ref": decision.ref, "closed_at": closed_at.isoformat() if closed_at else ""}
     return Finding(code="decision-closed", met=False, facts=facts, reading="state")

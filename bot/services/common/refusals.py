@@ -1,4 +1,4 @@
-"""How a "no" is given: nothing is recorded but that it was refused, and the person is told which clause says so."""
+"""Refuse an act: record only that it was refused, and tell the person which clause prevents it."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ if TYPE_CHECKING:
 
 
 CARD_REFUSAL_CODES = frozenset({"not-a-voting-member", "money-by-members"})
-"""How those are answered who tap what stands on a card, and do not vote."""
+"""Refusal codes for non-voters who press a button on a card. Outsiders get these refusals unchanged."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TellUnseen:
-    """A refusal on a page about a meeting, which the page could not show."""
+    """Command to send a refusal as a message, because the meeting's page could not show it."""
 
     act: Act
     meeting: str
@@ -33,7 +33,7 @@ class TellUnseen:
 
 
 def serialize_finding(finding: Finding) -> dict[str, object]:
-    """A finding as plain JSON data, for a parcel or an audit event."""
+    """Convert a finding to JSON data for an outbox message or an audit event."""
     facts = {name: list(fact) if isinstance(fact, tuple) else fact for name, fact in finding.facts.items()}
     return {
         "code": finding.code,
@@ -45,60 +45,63 @@ def serialize_finding(finding: Finding) -> dict[str, object]:
 
 
 def refuse_unknown(code: str, **facts: Fact) -> Refusal:
-    """The answer to an act upon something that is not in this workspace: there is no log to write it to."""
+    """Refuse an act on something that does not exist in this workspace. There is no audit log to write to."""
     return Refusal(finding=Finding(code=code, met=False, facts=facts, reading="register"))
 
 
 def refuse(tx: Transaction, act: str, finding: Finding, decision: Decision) -> Refusal:
-    """Log that `act` on a decision was refused and owe the person a private answer; returns the refusal."""
+    """Log that `act` on a decision was refused, queue a private explanation and return the refusal."""
     return refuse_in(tx, act, finding, body=decision.body, decision=decision)
 
 
 def refuse_in(tx: Transaction, act: str, finding: Finding, *, body: str, decision: Decision | None = None) -> Refusal:
-    """Log that `act` in a body was refused and owe the person a private answer; there may be no decision yet.
+    """Log that `act` in a body was refused, and queue a private explanation unless a form or page will show it.
 
-    The parcel's data: `finding` (see `finding_data`), `act`, and the decision's `ref` and `title` where there is one;
-    neither for those to whom the decision does not exist.
+    There may be no decision yet. The message data holds `finding` (see `serialize_finding`) and `act`. It also holds
+    the decision's `ref` and `title`, if there is a decision and the person may know that it exists.
     """
-    ident = decision.id if decision else None
-    tx.log(body, f"slack:{act}:refused", {"code": finding.code, "clause": finding.clause}, decision=ident)
+    decision_id = decision.id if decision else None
+    tx.log(body, f"slack:{act}:refused", {"code": finding.code, "clause": finding.clause}, decision=decision_id)
     if decision is not None and _is_outsider(tx, decision):
-        decision, ident, finding = None, None, _to_outsider(act, finding)
+        decision, decision_id, finding = None, None, _redact_for_outsider(act, finding)
     title = WITHHELD if decision and decision.confidential is not None else decision.title if decision else ""
     about = {"ref": decision.ref, "title": title} if decision else {}
     if tx.act.via != "form" and not tx.act.on_page:
-        _tell(tx, finding, body, ident, {"act": act, **about})
+        _queue_refusal(tx, finding, body, decision_id, {"act": act, **about})
     return Refusal(finding=finding)
 
 
 def _is_outsider(tx: Transaction, decision: Decision) -> bool:
-    """Whether the decision does not exist for whoever acts, nor ever did: those who were asked to act on it knew it."""
+    """Return whether the actor cannot see the decision and never could. Anyone once asked to act on it knows of it."""
     person = tx.act.person
     if tx.elector_seats(decision.id, person) or find_visible_decision(tx, decision.id, person) is not None:
         return False
-    asked = {one.person for one in tx.nominations(decision=decision.id)}
-    return person not in asked | {one.holder_person for one in tx.proxies(decision.id)}
+    nominees = {nomination.person for nomination in tx.nominations(decision=decision.id)}
+    return person not in nominees | {proxy.holder_person for proxy in tx.proxies(decision.id)}
 
 
-def _to_outsider(act: str, finding: Finding) -> Finding:
-    """What somebody without a part in the body is told: the clause, for the card in the channel may be before them.
+def _redact_for_outsider(act: str, finding: Finding) -> Finding:
+    """Return the finding that a person with no part in the body may be given.
 
-    An answer that names anybody or anything of the body is the one for what does not exist.
+    They may be looking at the card in the channel, so they can be told the clause. A finding that names anyone or
+    anything in the body is replaced by the one for something that does not exist.
     """
-    row = PERMISSIONS.get(act)
-    if row is None or not finding.facts or row.otherwise in CARD_REFUSAL_CODES:
+    permission = PERMISSIONS.get(act)
+    if permission is None or not finding.facts or permission.otherwise in CARD_REFUSAL_CODES:
         return finding
-    return refuse_unknown(row.matter).finding
+    return refuse_unknown(permission.matter).finding
 
 
 def notify_unseen_refusal(tx: Transaction, command: TellUnseen) -> None:
-    """Owe the message after all: the page was closed, or shows something else."""
+    """Queue a refusal as a message, because its page has been closed or now shows something else."""
     meeting = tx.meeting(command.meeting)
     if meeting is not None:
-        _tell(tx, command.finding, meeting.body, None, {})
+        _queue_refusal(tx, command.finding, meeting.body, None, {})
 
 
-def _tell(tx: Transaction, finding: Finding, body: str, decision: str | None, about: Mapping[str, str]) -> None:
+def _queue_refusal(
+    tx: Transaction, finding: Finding, body: str, decision: str | None, about: Mapping[str, str]
+) -> None:
     tx.post(
         "refusal",
         body=body,

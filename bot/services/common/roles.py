@@ -1,4 +1,4 @@
-"""What a person can be to a decision, a meeting or an offer, and in which part of its life an act has its place."""
+"""The types behind the permission tables: a person's roles, and the stages at which an act is allowed."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from enum import StrEnum
 
 
 class Role(StrEnum):
-    """What a person is to one decision, to one meeting, or to one offer made on it."""
+    """A person's relationship to a decision, a meeting, or an offer made on one."""
 
     HOLDER = "holder"
     ALTERNATE = "alternate"
     CHAIR = "chair"
     VICE_CHAIR = "vice-chair"
     CHAIRS_ALTERNATE = "chair's alternate"
-    """Named by whoever may take the chair to act for them at the meeting."""
+    """Named to act at the meeting for someone who may take the chair."""
     PRESIDING = "presiding"
     SECRETARIAT = "secretariat"
     SIGNATORY = "signatory"
@@ -23,25 +23,25 @@ class Role(StrEnum):
     PROXY_HOLDER = "proxy-holder"
     GRANTOR = "grantor"
     RECORDED_FOR = "recorded-for"
-    """The member in whose name the secretariat took down a vote."""
+    """The member on whose behalf the secretariat recorded a vote."""
     ATTENDEE = "attendee"
     DECLARANT = "declarant"
     AGENDA_SETTER = "agenda-setter"
-    """Whose agreement the terms ask for an agenda."""
+    """Someone who must agree the agenda under the terms."""
     INVITED = "invited"
-    """For an item of the meeting, without a seat or a place in attendance."""
+    """A guest invited for one agenda item, who has no seat and is not a regular attendee."""
     OWING = "owing"
-    """Whoever owes the duty, or said that it is done."""
+    """The person responsible for a duty, or the one who marked it as done."""
     OFFICER = "officer"
-    """In any office of the body, also one that only gets copies."""
+    """The holder of any office in the body, including one that only receives copies."""
     INVOLVED = "involved"
-    """Whoever has, or had, a part in this very decision."""
+    """Someone who has, or had, a part in this particular decision."""
     IN_CHANNEL = "in the channel"
-    """Whoever asks in the body's own channel, its guests too."""
+    """Anyone who makes a request in the body's own channel, including its guests."""
 
 
 class State(StrEnum):
-    """How far a decision, or a meeting, has come."""
+    """The lifecycle state of a decision or a meeting."""
 
     OPEN = "open"
     CLOSED = "closed"
@@ -53,7 +53,7 @@ class State(StrEnum):
 
 
 class When(StrEnum):
-    """In which part of a decision's life an act has its place."""
+    """The stage of a decision at which an act is allowed."""
 
     RUNNING = "running"
     """Open, and before the deadline."""
@@ -61,11 +61,11 @@ class When(StrEnum):
     NOT_WITHDRAWN = "not-withdrawn"
     """Open or closed."""
     ALWAYS = "always"
-    """It is about the body, not about one of its decisions."""
+    """The act concerns the body, not one of its decisions."""
 
     @property
     def states(self) -> frozenset[State]:
-        """The states of a decision in which the act has its place."""
+        """The decision states in which the act is allowed."""
         match self:
             case When.RUNNING:
                 return frozenset({State.OPEN})
@@ -78,20 +78,20 @@ class When(StrEnum):
 
 
 class Phase(StrEnum):
-    """In which part of a meeting's life an act has its place."""
+    """The stage of a meeting at which an act is allowed."""
 
     AHEAD = "ahead"
-    """Called, and neither begun nor stood down."""
+    """Called, and neither started nor cancelled."""
     DURING = "during"
     OPEN = "open"
     """Ahead or during."""
     AFTER = "after"
     WHENEVER = "whenever"
-    """Ahead, during or after; unless it was stood down."""
+    """Ahead, during or after, unless the meeting was cancelled."""
 
     @property
     def states(self) -> frozenset[State]:
-        """The states of a meeting in which the act has its place."""
+        """The meeting states in which the act is allowed."""
         match self:
             case Phase.AHEAD:
                 return frozenset({State.CALLED})
@@ -106,7 +106,7 @@ class Phase(StrEnum):
 
 
 class Matter(StrEnum):
-    """What an act is done to; the value is how a person of another workspace is answered, where it does not exist."""
+    """The target of an act. Each value is the refusal code for a target that is not in the person's workspace."""
 
     DECISION = "no-such-decision"
     OFFER = "no-such-offer"
@@ -119,9 +119,10 @@ class Matter(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Authority:
-    """One row: who may, when, and how somebody else is answered (a code, and the part of the terms that says so).
+    """A row of the permission table: which roles may perform an act, and when.
 
-    `roles` are of the body that the act is about: nobody has any in another body, or from another workspace.
+    Anyone else is refused with the code `otherwise`, citing the section of the terms named by `rule`. The roles are
+    those held in the body that the act concerns. Roles in another body or workspace never count.
     """
 
     roles: frozenset[Role]

@@ -1,4 +1,4 @@
-"""Who may see what of a body: one table, asked before a page, a message or a file shows any of it."""
+"""Who may see what in a body. Check the `VISIBILITY` table before a page, message or file shows anything."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 class Shown(StrEnum):
-    """What there is to see; the value is how the page of documentation calls it."""
+    """The kinds of information. Each value is its description in the generated documentation."""
 
     DECISION = "a decision: its text, its result, and the votes where the terms show them"
     MEETING = "a meeting: when and where"
@@ -33,11 +33,11 @@ class Shown(StrEnum):
 
 
 class Readers(StrEnum):
-    """For whom a document is: what they may not read is left out of it while it is drawn up."""
+    """The audience of a document. Anything they may not read is left out when the document is built."""
 
     MEMBERS = "members"
     OUTSIDE = "outside"
-    """Parent bodies, and those whom the terms name for copies."""
+    """Parent bodies, and the people who receive copies under the terms."""
     PUBLIC = "public"
 
 
@@ -61,16 +61,18 @@ VISIBILITY: Mapping[Shown, frozenset[Role]] = {
     Shown.EVIDENCE: frozenset({Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}),
     Shown.VIEWS: frozenset({Role.PRESIDING}),
 }
-"""Whoever is in the body's channel sees what is said there; all else is for those who belong to the body, or fewer.
+"""The roles that may see each kind of information.
 
-Somebody is `invited` for one item, and sees no other. Nobody's choice is in this table: before the close it is shown to
-whoever made it, and after it as the terms say. Nor is what is confidential shown to whom a ruling keeps from it.
+Anyone in the body's channel sees what is posted there. Everything else is limited to people who belong to the body, or
+to some of them. An invited guest sees only the item they were invited for.
+
+Two things are decided elsewhere. A person's vote is visible only to them before the close, and as the terms say
+afterwards. Confidential material is also hidden from anyone whom a ruling excludes from it.
 """
 
 WITHHELD = Title("A confidential matter", {"cy": "Mater cyfrinachol"})
-"""What others read in place of the title of what is confidential."""
+"""The title shown in place of a confidential one."""
 
 
 def can_see(shown: Shown, roles: frozenset[Role]) -> bool:
-    """Whether somebody in these roles may see it."""
     return not roles.isdisjoint(VISIBILITY[shown])

@@ -1,4 +1,4 @@
-"""The deadline closes a decision, once: what the terms make of the record is announced and never changes."""
+"""Close a decision, at its deadline or early. It closes once, and the outcome stored at the close never changes."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 JUST_AFTER = timedelta(microseconds=1)
-"""A ballot counts that was handed in before the close, so an early close comes after the last one."""
+"""Only ballots cast strictly before the close count, so an early close is timed this long after the last one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,7 +56,7 @@ class CloseEarly:
 @answerable
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Closed:
-    """What was announced; the full outcome stands with the decision."""
+    """A summary of the announced result. The full outcome is stored with the decision."""
 
     decision: str
     ref: str
@@ -72,7 +72,7 @@ class Closed:
 @answerable
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NotDue:
-    """Nothing was to be closed: not there, closed or withdrawn before, or its deadline lies ahead."""
+    """Nothing was closed: the decision is missing, already closed, withdrawn, or not yet due."""
 
     decision: str
     state: str
@@ -80,54 +80,58 @@ class NotDue:
 
 
 def close_decision(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
-    """Close a decision whose deadline has come, as of its deadline, however late the program is."""
+    """Close a decision whose deadline has passed. It closes as of the deadline, however late this runs."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return NotDue(decision=command.decision, state="missing", closes_at="")
     now = tx.now()
-    closes = decision.closes_at
-    if decision.state is not DecisionState.OPEN or closes is None or now < closes:
-        return NotDue(decision=decision.id, state=decision.state.value, closes_at=closes.isoformat() if closes else "")
+    closes_at = decision.closes_at
+    if decision.state is not DecisionState.OPEN or closes_at is None or now < closes_at:
+        return NotDue(
+            decision=decision.id, state=decision.state.value, closes_at=closes_at.isoformat() if closes_at else ""
+        )
     return close_and_announce(tx, decision, now)
 
 
 def may_close_now(tx: Transaction, command: CloseEarly) -> bool:
-    """Whether the terms let an open decision close before its deadline, as things stand. Writes nothing."""
+    """Return whether the terms currently allow an open decision to close before its deadline. Read-only."""
     decision = tx.decision(command.decision)
-    return decision is not None and _early(tx, decision, tx.now()) is not None
+    return decision is not None and _find_early_close(tx, decision, tx.now()) is not None
 
 
 def close_early(tx: Transaction, command: CloseEarly) -> Closed | NotDue:
-    """Close a decision before its deadline, where the terms let it: all have answered, or nothing can change it."""
+    """Close a decision before its deadline, if the terms allow: everyone has answered, or the result cannot change."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return NotDue(decision=command.decision, state="missing", closes_at="")
     now = tx.now()
-    found = _early(tx, decision, now)
-    if found is None:
-        closes = decision.closes_at
-        return NotDue(decision=decision.id, state=decision.state.value, closes_at=closes.isoformat() if closes else "")
-    at, finding = found
-    return close_and_announce(tx, decision, now, early=at, why=finding)
+    early_close = _find_early_close(tx, decision, now)
+    if early_close is None:
+        closes_at = decision.closes_at
+        return NotDue(
+            decision=decision.id, state=decision.state.value, closes_at=closes_at.isoformat() if closes_at else ""
+        )
+    closed_at, finding = early_close
+    return close_and_announce(tx, decision, now, early=closed_at, why=finding)
 
 
-def _early(tx: Transaction, decision: Decision, now: datetime) -> tuple[datetime, Finding] | None:
-    """As of when an open decision may close early, after the last ballot, and why; None where it may not."""
+def _find_early_close(tx: Transaction, decision: Decision, now: datetime) -> tuple[datetime, Finding] | None:
+    """Return the time at which an open decision may close early, and the finding that allows it, or None."""
     terms = tx.terms_on(decision)
     if decision.state is not DecisionState.OPEN or terms.channels[decision.channel].early_close is None:
         return None
     if decision.closes_at is not None and now >= decision.closes_at:
         return None
     facts = load_facts(tx, decision)
-    at = max([now, *(ballot.cast_at + JUST_AFTER for ballot in facts.ballots)])
-    finding = check_early_close(terms, facts, at)
-    return (at, finding) if finding.met else None
+    closed_at = max([now, *(ballot.cast_at + JUST_AFTER for ballot in facts.ballots)])
+    finding = check_early_close(terms, facts, closed_at)
+    return (closed_at, finding) if finding.met else None
 
 
 def check_early_close(terms: Terms, facts: DecisionFacts, at: datetime) -> Finding:
-    """What the terms say about closing at a moment before the deadline. It looks at the votes: show it to nobody.
+    """Check whether the terms allow an early close at `at`. The finding depends on the votes, so never show it.
 
-    Once somebody said that it commits money, and took that back, others have the time that is left to say so.
+    If a member said that the decision commits money and then retracted, others keep the remaining time to say so.
     """
     pending = [conflict.seat for conflict in facts.conflicts if conflict.ruling is None]
     record = build_record(facts, at_close=True)
@@ -139,9 +143,10 @@ def check_early_close(terms: Terms, facts: DecisionFacts, at: datetime) -> Findi
 def close_and_announce(
     tx: Transaction, decision: Decision, now: datetime, *, early: datetime | None = None, why: Finding | None = None
 ) -> Closed:
-    """Decide a locked, open decision as of its deadline, and owe everybody the news. Only for one that is due.
+    """Decide an open decision as of its deadline, store and log the outcome, and queue every resulting message.
 
-    `early`: as of when instead, where the terms let it close before, and `why`.
+    The caller must hold the decision's lock and have checked that it is due. For an early close, `early` is the closing
+    time and `why` is the finding that allows it.
     """
     closed_at = early or decision.closes_at or now
     terms = tx.terms_on(decision)
@@ -150,8 +155,8 @@ def close_and_announce(
     outcome = decide(terms, record, at=closed_at)
     tx.update_decision(decision.id, state=DecisionState.CLOSED, closed_at=closed_at, processed_at=now, outcome=outcome)
     reason = {} if why is None else {"early": why.facts["why"], "clause": why.clause}
-    logged = {**_on_record(facts, outcome), "record": tx.text(serialize_record(record)), **reason}
-    tx.log(decision.body, "clock:decision:closed", logged, decision=decision.id)
+    log_entry = {**_build_log_entry(facts, outcome), "record": tx.text(serialize_record(record)), **reason}
+    tx.log(decision.body, "clock:decision:closed", log_entry, decision=decision.id)
     tx.checkpoint(decision.body, closes=decision.id)
     alone = is_decided_alone(tx, decision)
     if not alone:
@@ -161,15 +166,15 @@ def close_and_announce(
     retire(tx, facts)
     redraw_earlier(tx, decision)
     facts = replace(facts, decision=replace(facts.decision, state=DecisionState.CLOSED))
-    asked = ask_to_rule(tx, facts)
-    for person in sorted(set() if alone else find_result_recipients(tx, facts, outcome) - asked):
+    asked_to_rule = ask_to_rule(tx, facts)
+    for person in sorted(set() if alone else find_result_recipients(tx, facts, outcome) - asked_to_rule):
         notify(tx, "result-notice", decision, person, decision.id)
     if decision.channel is Channel.REMOTE:
         tell_missed(tx, get_body(tx, decision), closed_at, after=decision.id, votes=True)
     ask_signatories(tx, facts)
     ask_presider(tx, facts.decision, terms, outcome)
-    for one in doubted(facts.sendings):
-        tx.redraw(key=f"alternate-noted:{one.id}:{one.member}")  # the question says what hangs on it
+    for sending in doubted(facts.sendings):
+        tx.redraw(key=f"alternate-noted:{sending.id}:{sending.member}")  # The question shows what depends on it.
     return Closed(
         decision=decision.id,
         ref=decision.ref,
@@ -183,8 +188,8 @@ def close_and_announce(
     )
 
 
-def _on_record(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:
-    """What the audit log keeps of a close: the result, its numbers, and which ballots stood."""
+def _build_log_entry(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:
+    """Return the audit log entry for a close: the result, its counts and the live ballots."""
     return {
         "ref": facts.decision.ref,
         "result": outcome.result.value,
@@ -202,17 +207,21 @@ def _on_record(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:
 
 
 def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outcome) -> set[str]:
-    """Who hears of the result in person: whoever opened it, the secretariat, those who acted in a seat of another's.
+    """Return the people who get the result by direct message.
 
-    So does everybody whose vote was handed in and not counted, and whoever could vote between meetings: at a meeting
-    people hear it there, and very many read it in the channel. Whoever is asked to rule on it hears of it with that
-    question.
+    They are the opener, the secretariat, alternates who voted, and anyone whose ballot or proxy was not counted.
+    Between meetings, all voters get it too, unless there are so many that the channel must do. At a meeting, voters
+    hear it in the room. The caller leaves out anyone asked for a ruling, because that request includes the result.
     """
     people = {facts.decision.opened_by, *tx.officers(facts.decision.body, SECRETARIAT)}
     if facts.decision.channel is Channel.REMOTE:
         terms = tx.terms_on(facts.decision)
         voters = {person for seat, person in facts.holders.items() if person and terms.seat(seat).votes}
         people |= set() if is_crowd(voters) else voters
-    people |= {b.cast_by for b in facts.ballots if b.capacity is Capacity.ALTERNATE or b.seat in outcome.refused}
-    people |= {p.lodged_by for p in facts.proxies_in_force if p.grantor in outcome.refused}
+    people |= {
+        ballot.cast_by
+        for ballot in facts.ballots
+        if ballot.capacity is Capacity.ALTERNATE or ballot.seat in outcome.refused
+    }
+    people |= {proxy.lodged_by for proxy in facts.proxies_in_force if proxy.grantor in outcome.refused}
     return people

@@ -1,4 +1,4 @@
-"""Everything that is on record of one decision."""
+"""The stored facts of one decision, and the values derived directly from them."""
 
 from __future__ import annotations
 
@@ -31,102 +31,102 @@ if TYPE_CHECKING:
     from storage.facts.around_meetings import Denial, Sending
 
 CONSENSUS_ANSWERS = frozenset({Said.AGREE, Said.CONCERN, Said.BLOCK})
-"""The answers to the question of agreement."""
+"""The possible answers at the consensus stage."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecisionFacts:
-    """What the database holds of one decision, and what can be read from it at once: who has voted, who is barred."""
+    """Everything the database holds on one decision, with derived views such as who has voted and who is recused."""
 
     decision: Decision
     electorate: tuple[Elector, ...]
     ballots: tuple[CastBallotFact, ...]
-    """Only what stands, no ballot that was replaced or made void."""
+    """Live ballots only, without those that were replaced or voided."""
     conflicts: tuple[Conflict, ...]
     nominations: tuple[Nomination, ...]
     proxies: tuple[LodgedProxy, ...]
     signature: Signature | None
     ratification: Ratification | None
     statements: tuple[Statement, ...] = ()
-    """Only what stands, nothing that was taken back."""
+    """Live statements only, without those that were withdrawn."""
     steps: tuple[Step, ...] = ()
     objecting: frozenset[str] | None = None
-    """While agreement is sought, the seats that stand in its way; None once there is a vote."""
+    """The seats that block agreement at the consensus stage. None if the decision is being voted on."""
     room: Room | None = None
-    """Who was there, where it was put to a meeting."""
+    """Who was present, if the decision was put to a meeting."""
     put_there: frozenset[str] = frozenset()
-    """The seats of members whom the chair had named to preside there."""
+    """The seats of the members whom the chair named to preside at that meeting."""
     sendings: tuple[Sending, ...] = ()
-    """What members said of whom they had sent to that meeting."""
+    """Members' confirmations or denials that they sent an alternate to that meeting."""
     holders: Mapping[str, str | None] = field(default_factory=dict)
-    """By seat: who sits there now; once it has closed, who did when it was opened."""
+    """Each seat's current holder or, once the decision has closed, its holder when the decision opened."""
     doubled: frozenset[str] = frozenset()
-    """Seats that do not count, for their holder sits in another as well, and counts there."""
+    """Seats that do not count, because their holder also has another seat and counts there."""
     acted_in_second_seat: frozenset[str] = frozenset()
-    """Second seats of a holder in which somebody else acts: they count only if that person was sent."""
+    """Doubled seats in which an alternate acts. They count only if the member really sent that person."""
     vouched: frozenset[str] = frozenset()
-    """Seats of which somebody else noted that their members were there, where a vote was held."""
+    """Seats whose members were marked present by someone else, at a meeting that held a vote."""
     presence_unsure: frozenset[str] = frozenset()
-    """Seats of which only somebody else says so, whose members gave a proxy and did not vote."""
+    """Seats whose members were marked present only by someone else, gave a proxy and did not vote."""
     denials: tuple[Denial, ...] = ()
-    """What members have said since the close of whether they were there."""
+    """What members have said since the close about whether they were present."""
     proxy_votes: tuple[ProxyVote, ...] = ()
     lapses: Lapses = NO_LAPSES
-    """Members who have missed so much that the terms leave them out."""
+    """Members whom the terms exclude for missing too many meetings or votes."""
     alone: str | None = None
-    """The seat in which an urgent decision was taken."""
+    """The seat of the person who took an urgent decision."""
     fallen: bool = False
-    """Its ratification does not stand: some who were counted there say that it was not so."""
+    """True if the ratification no longer holds, because people who were counted at the meeting dispute it."""
     weighed: Weighed = Weighed.ALL
     discussing: bool = False
-    """Nobody votes yet."""
+    """True during the discussion period, before voting starts."""
     wants_reasons: bool = False
-    """A vote against counts only with its reason."""
+    """True if a vote against counts only with a reason."""
 
     @property
     def consenting(self) -> bool:
-        """Whether agreement is sought, and no vote is held."""
+        """Whether the decision is at the consensus stage, with no vote being held."""
         return self.objecting is not None
 
     @property
     def consensus(self) -> dict[str, Statement]:
-        """By seat: what was answered to the question of consensus."""
-        return {one.seat: one for one in self.statements if one.kind in CONSENSUS_ANSWERS}
+        """Each seat's answer at the consensus stage."""
+        return {statement.seat: statement for statement in self.statements if statement.kind in CONSENSUS_ANSWERS}
 
     @property
     def responded(self) -> frozenset[str]:
-        """The seats that have answered: by a ballot, or while agreement is sought in words."""
+        """The seats that have cast a ballot or, at the consensus stage, given an answer."""
         return frozenset(self.consensus if self.consenting else self.answered)
 
     @property
     def unreasoned(self) -> frozenset[str]:
-        """Seats with a vote against that lacks the reason with which alone it counts."""
-        against = (one for one in self.ballots if self.wants_reasons and one.choice is Choice.AGAINST)
-        return frozenset(one.seat for one in against if not one.reason)
+        """The seats whose vote against lacks the reason that the terms require."""
+        against = (ballot for ballot in self.ballots if self.wants_reasons and ballot.choice is Choice.AGAINST)
+        return frozenset(ballot.seat for ballot in against if not ballot.reason)
 
     @property
     def casting(self) -> Step | None:
-        """The casting vote, once it is given."""
+        """The casting vote, if one has been given."""
         return next((step for step in self.steps if step.kind is StepKind.CASTING), None)
 
     @property
     def not_objecting(self) -> tuple[Statement, ...]:
-        """What was answered, while agreement is sought, by those who do not stand in its way."""
-        return tuple(one for one in self.consensus.values() if one.seat not in (self.objecting or ()))
+        """The consensus answers of the seats that do not block agreement."""
+        return tuple(answer for answer in self.consensus.values() if answer.seat not in (self.objecting or ()))
 
     @property
     def ruled(self) -> Recusals:
-        """Whom the rulings on declared interests bar."""
+        """The seats and people barred by rulings on declared interests."""
         return recusals(self.conflicts)
 
     @property
     def unruled(self) -> Recusals:
-        """Whom the rulings that are missing could bar."""
+        """The seats and people that outstanding rulings could bar."""
         return possible_recusals(self.conflicts)
 
     @property
     def cleared(self) -> frozenset[str]:
-        """Seats of members who are barred, in which an alternate acts who may."""
+        """The seats of recused members in which an alternate is allowed to act, and does."""
         seats = self.ruled.for_alternates
         return seats & self.acting if seats else seats
 
@@ -137,45 +137,67 @@ class DecisionFacts:
 
     @property
     def voted_themselves(self) -> dict[str, str]:
-        """By seat: the member who has voted in it, and no alternate."""
+        """The member who voted in each seat, leaving out votes by alternates."""
         return {ballot.seat: ballot.cast_by for ballot in self.ballots if ballot.capacity is Capacity.SELF}
 
     @property
     def alternates(self) -> dict[str, str]:
-        """By seat: who acts in it: whoever has voted, else who was sent for this decision or time (none stands by)."""
-        sent = [n for n in self.nominations if n.state is OfferState.ACCEPTED and not n.standing]
-        sent.sort(key=lambda n: n.mandate is not None)
-        by_order = {n.seat: n.person for n in reversed(sent)}
-        by_order |= {s.seat: s.person for s in self.consensus.values() if s.capacity is Capacity.ALTERNATE}
-        return by_order | {b.seat: b.cast_by for b in self.ballots if b.capacity is Capacity.ALTERNATE}
+        """The alternate who acts in each seat.
+
+        An alternate who has voted or answered takes precedence, then one named for this decision, then one named for a
+        meeting or period. Standing alternates are left out until they act.
+        """
+        sent = [
+            nomination
+            for nomination in self.nominations
+            if nomination.state is OfferState.ACCEPTED and not nomination.standing
+        ]
+        sent.sort(key=lambda nomination: nomination.mandate is not None)
+        by_seat = {nomination.seat: nomination.person for nomination in reversed(sent)}
+        by_seat |= {
+            answer.seat: answer.person for answer in self.consensus.values() if answer.capacity is Capacity.ALTERNATE
+        }
+        return by_seat | {
+            ballot.seat: ballot.cast_by for ballot in self.ballots if ballot.capacity is Capacity.ALTERNATE
+        }
 
     @property
     def acting(self) -> frozenset[str]:
-        """Seats that an alternate may act in; at a meeting, those in which one is there, or has voted."""
+        """The seats in which an alternate acts.
+
+        Between meetings, the alternate was named for this decision or has responded. At a meeting, the alternate is
+        present or has voted.
+        """
         if self.room is None:
-            sent = {n.seat for n in self.nominations if n.state is OfferState.ACCEPTED and n.mandate is None}
+            sent = {
+                nomination.seat
+                for nomination in self.nominations
+                if nomination.state is OfferState.ACCEPTED and nomination.mandate is None
+            }
             answers = self.not_objecting if self.consenting else self.ballots
-            return frozenset(sent | {one.seat for one in answers if one.capacity is Capacity.ALTERNATE})
-        voted = {b.seat for b in self.ballots if b.capacity is Capacity.ALTERNATE}
-        return self.room.acting({e.seat: e.person for e in self.electorate}) | voted
+            return frozenset(sent | {answer.seat for answer in answers if answer.capacity is Capacity.ALTERNATE})
+        voted = {ballot.seat for ballot in self.ballots if ballot.capacity is Capacity.ALTERNATE}
+        return self.room.acting({elector.seat: elector.person for elector in self.electorate}) | voted
 
     @property
     def answered(self) -> dict[str, CastBallotFact]:
-        """By seat: the ballot that stands for it."""
-        return {b.seat: b for b in self.ballots}
+        """Each seat's live ballot."""
+        return {ballot.seat: ballot for ballot in self.ballots}
 
     @property
     def proxies_in_force(self) -> tuple[LodgedProxy, ...]:
-        """Accepted proxies in the order in which they were lodged; a free one with what its holder has chosen."""
+        """Accepted proxies in the order they were lodged. A free proxy has its holder's choice as its instruction."""
         chosen = {vote.proxy: vote.choice for vote in self.proxy_votes}
-        accepted = (p for p in self.proxies if p.state is OfferState.ACCEPTED)
-        voting = (p if p.instruction else replace(p, instruction=chosen.get(p.id)) for p in accepted)
-        return tuple(sorted(voting, key=lambda p: (p.lodged_at, p.id)))
+        accepted = (proxy for proxy in self.proxies if proxy.state is OfferState.ACCEPTED)
+        voting = (
+            proxy if proxy.instruction else replace(proxy, instruction=chosen.get(proxy.id)) for proxy in accepted
+        )
+        return tuple(sorted(voting, key=lambda proxy: (proxy.lodged_at, proxy.id)))
 
 
 def is_casting_vote_disowned(facts: DecisionFacts) -> bool:
-    """Whether the casting vote came from somebody whom the member did not send, or not to vote."""
+    """Return whether the casting vote came from an alternate whom the member did not send, or sent only to attend."""
     if facts.casting is None:
         return False
-    said = latest(facts.sendings).get((facts.casting.seat, facts.casting.person))
-    return said is not None and (said.sent is False or said.attends)
+    sending = latest(facts.sendings).get((facts.casting.seat, facts.casting.person))
+    return sending is not None and (sending.sent is False or sending.attends)

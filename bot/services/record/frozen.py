@@ -1,4 +1,4 @@
-"""Digests of what is frozen when a decision is opened: its words, and who may vote on it."""
+"""Digests of what is frozen when a decision opens: its text and its electorate."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ if TYPE_CHECKING:
 
 
 def text_digest(decision: Decision) -> str:
-    """SHA-256 (hex) of what is decided: every word and number that the card shows, in each of its languages."""
-    said: dict[str, object] = {
+    """Return the hex SHA-256 of the proposal: every word and number on its card, in each language."""
+    content: dict[str, object] = {
         "title": decision.title,
         "text": decision.text,
         "class": decision.decision_class,
@@ -27,25 +27,25 @@ def text_digest(decision: Decision) -> str:
         "plan_line": decision.plan_line,
     }
     if decision.papers:
-        said["papers"] = decision.papers
-    elsewhere = {name: dict(elsewhere_of(str(said[name]))) for name in ("title", "text")}
-    if any(elsewhere.values()):
-        said["elsewhere"] = elsewhere
-    return _digest(said)
+        content["papers"] = decision.papers
+    translations = {name: dict(elsewhere_of(str(content[name]))) for name in ("title", "text")}
+    if any(translations.values()):
+        content["elsewhere"] = translations
+    return _digest(content)
 
 
 def electorate_digest(electorate: Iterable[Elector]) -> str:
-    """SHA-256 (hex) of the seats and their holders, in the order of the seats' names."""
+    """Return the hex SHA-256 of the seats and their holders, sorted by seat."""
     return _digest(sorted([elector.seat, elector.person or ""] for elector in electorate))
 
 
 def _digest(data: object) -> str:
-    written = json.dumps(data, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
-    return hashlib.sha256(written.encode()).hexdigest()
+    serialized = json.dumps(data, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
+    return hashlib.sha256(serialized.encode()).hexdigest()
 
 
 def build_opening_log_entry(tx: Transaction, decision: Decision) -> dict[str, object]:
-    """What the audit log keeps of the opening: hashes and numbers, and the free text by its commitment alone."""
+    """Return the audit log entry for an opening: hashes and numbers, with free text only as a commitment."""
     return {
         "decision": decision.id,
         "ref": decision.ref,

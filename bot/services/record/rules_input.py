@@ -1,4 +1,4 @@
-"""What the rules are told of a decision, and from which rows; `heard_in_time` leaves out what came too late."""
+"""Build the input of the rules engine: `load_facts` reads a decision's rows, and `build_record` converts them."""
 
 from __future__ import annotations
 
@@ -31,15 +31,15 @@ if TYPE_CHECKING:
 
 
 def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
-    """Read what is on record of a decision."""
+    """Load everything that is stored about a decision."""
     terms, electorate = tx.terms_on(decision), tx.electorate(decision.id)
     conflicts, proxies = tx.conflicts(decision.id), tx.proxies(decision.id)
     statements, steps = tx.statements(decision.id), tx.steps(decision.id)
     barred = recusals(drop_later_rulings(conflicts, decision.closed_at)).people
     room = room_of(tx, decision, without=frozenset() if terms.conflicts.counts_as_present else barred)
-    answer = tx.ratification(decision.id)
-    free = any(one.state is OfferState.ACCEPTED and one.instruction is None for one in proxies)
-    seated = {one.seat: one.person for one in electorate}
+    ratification = tx.ratification(decision.id)
+    has_free_proxy = any(proxy.state is OfferState.ACCEPTED and proxy.instruction is None for proxy in proxies)
+    seated = {elector.seat: elector.person for elector in electorate}
     facts = DecisionFacts(
         decision=decision,
         electorate=electorate,
@@ -53,33 +53,39 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         nominations=tx.nominations(decision=decision.id),
         conflicts=conflicts,
         proxies=proxies,
-        proxy_votes=tx.proxy_votes(decision.id) if free else (),
+        proxy_votes=tx.proxy_votes(decision.id) if has_free_proxy else (),
         ballots=tx.ballots(decision.id),
         statements=statements,
         steps=steps,
         objecting=find_objecting_seats(terms, decision, statements, steps),
         signature=tx.signature(decision.id),
-        ratification=answer,
-        fallen=answer is not None and fallen(tx, decision, answer),
+        ratification=ratification,
+        fallen=ratification is not None and fallen(tx, decision, ratification),
         discussing=decision.votes_from is not None and decision.discussed_at(tx.now()),
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
-    facts = _as_weighed(_on_whose_word(facts, terms), terms)
+    facts = _infer_weighing(_mark_second_hand_presence(facts, terms), terms)
     return replace(facts, denials=tx.denials(decision.id)) if facts.presence_unsure else facts
 
 
 def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
-    """What the rules are told. `at_close`: without the casting vote, and what was ruled, signed and ratified since."""
+    """Convert stored facts to the `Record` that the rules engine decides.
+
+    With `at_close`, leave out what came after the close: the casting vote, later rulings and confirmations, the
+    signature and the ratification.
+    """
     facts = rewind_to_close(facts) if at_close else apply_denials(facts)
-    decision, room, said, ballots = facts.decision, facts.room, facts.statements, build_ballots(facts)
+    decision, room, statements, ballots = facts.decision, facts.room, facts.statements, build_ballots(facts)
     seats = {elector.seat: elector.person for elector in facts.electorate}
-    # an alternate acts only where the seat's holder has not voted
-    others = facts.acting - {ballot.seat for ballot in ballots if ballot.capacity is Capacity.SELF}
-    alternates = build_alternates(facts, others, until=decision.closed_at if at_close else None)
-    doubled = (facts.doubled - facts.acting) | (facts.acted_in_second_seat - {one.seat for one in alternates})
+    # An alternate acts only if the seat's holder has not voted.
+    alternate_seats = facts.acting - {ballot.seat for ballot in ballots if ballot.capacity is Capacity.SELF}
+    alternates = build_alternates(facts, alternate_seats, until=decision.closed_at if at_close else None)
+    doubled = (facts.doubled - facts.acting) | (
+        facts.acted_in_second_seat - {alternate.seat for alternate in alternates}
+    )
     casting = facts.casting if not at_close and not is_casting_vote_disowned(facts) else None
     presiding = casting.seat if casting else (room.presiding or None) if room else None
-    told = Record(
+    record = Record(
         decision_class=decision.judged_as,
         opened_as=decision.decision_class if decision.said_money else "",
         channel=decision.channel,
@@ -99,10 +105,10 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         proxies=build_proxies(facts),
         ballots=ballots,
         objections=room.objecting if room is not None and room.agreed else facts.objecting,
-        lacks_authority=frozenset(one.seat for one in said if one.kind is Said.LACKS_AUTHORITY),
+        lacks_authority=frozenset(statement.seat for statement in statements if statement.kind is Said.LACKS_AUTHORITY),
         unreasoned=facts.unreasoned,
         had_quorum=room is not None and room.had_quorum,
-        positions=build_positions(said),
+        positions=build_positions(statements),
         presiding=presiding,
         stands_in=presiding in facts.put_there,
         casting=casting.choice if casting else None,
@@ -112,136 +118,174 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         weighed=facts.weighed,
         edition=decision.edition,
     )
-    return exclude_lapsed(told, facts.lapses)
+    return exclude_lapsed(record, facts.lapses)
 
 
 def build_positions(said: tuple[Statement, ...]) -> dict[str, Choice]:
-    """By organisation: what it wrote beforehand."""
-    return {one.organisation: one.choice for one in said if one.kind is Said.POSITION and one.choice is not None}
+    """Return the written position that each organisation submitted in advance."""
+    return {
+        statement.organisation: statement.choice
+        for statement in said
+        if statement.kind is Said.POSITION and statement.choice is not None
+    }
 
 
 def serialize_record(record: Record) -> str:
-    """What the rules were told, as the log stands for it: whoever has it can count the decision again."""
+    """Serialise a record canonically for the audit log, so that anyone who has it can recount the decision."""
     return canonical(asdict(record)).decode()
 
 
 def rewind_to_close(facts: DecisionFacts) -> DecisionFacts:
-    """The facts as they stood when it closed: a ruling that came later was none yet."""
+    """Return the facts without the rulings that were given after the close."""
     return replace(facts, conflicts=drop_later_rulings(facts.conflicts, facts.decision.closed_at))
 
 
 def drop_later_rulings(conflicts: tuple[Conflict, ...], closed: datetime | None) -> tuple[Conflict, ...]:
-    """The declared interests without the rulings that came after a moment; None: with all of them."""
+    """Return the declared interests with any ruling after `closed` removed. If `closed` is None, keep every ruling."""
     return tuple(
-        one
-        if closed is None or one.ruled_at is None or one.ruled_at <= closed
-        else replace(one, ruling=None, ruled_by=None, ruled_at=None)
-        for one in conflicts
+        conflict
+        if closed is None or conflict.ruled_at is None or conflict.ruled_at <= closed
+        else replace(conflict, ruling=None, ruled_by=None, ruled_at=None)
+        for conflict in conflicts
     )
 
 
 def apply_denials(facts: DecisionFacts) -> DecisionFacts:
-    """The facts with what members have said since of whether they were there: whoever was not has voted by proxy."""
-    said = {one.seat: one.said for one in facts.denials if one.seat in facts.presence_unsure}
-    if facts.room is None or not said:
+    """Apply what members have since said about their presence. A member who was absent has voted by proxy."""
+    answers = {denial.seat: denial.said for denial in facts.denials if denial.seat in facts.presence_unsure}
+    if facts.room is None or not answers:
         return facts
-    there = {seat: who for seat, who in facts.room.there.items() if said.get(seat) is not Denies.ABSENT}
-    return replace(facts, room=replace(facts.room, there=there), presence_unsure=facts.presence_unsure - said.keys())
+    present = {seat: person for seat, person in facts.room.there.items() if answers.get(seat) is not Denies.ABSENT}
+    return replace(
+        facts, room=replace(facts.room, there=present), presence_unsure=facts.presence_unsure - answers.keys()
+    )
 
 
-def _on_whose_word(facts: DecisionFacts, terms: Terms) -> DecisionFacts:
-    """The facts with what only somebody else says of who is there; not where that made no difference when it closed.
+def _mark_second_hand_presence(facts: DecisionFacts, terms: Terms) -> DecisionFacts:
+    """Mark the seats whose presence rests only on someone else's word.
 
-    For a time a proxy counted as if whoever gave it was away, whatever somebody else said.
+    A closed decision must replay to the outcome that was announced, so try the current treatment first and then the
+    older ones. Under one of them, a proxy counted as if its grantor was absent, whatever anyone else said. If no
+    marking reproduces the outcome, return the facts unmarked.
     """
     room = facts.room
-    seconds = facts.doubled & facts.acting if facts.sendings else frozenset()
+    second_seats = facts.doubled & facts.acting if facts.sendings else frozenset()
     vouched = frozenset(room.vouched) if room is not None and facts.proxies and not room.agreed else frozenset()
-    if not (seconds or vouched):
+    if not (second_seats or vouched):
         return facts
-    given = {one.grantor for one in facts.proxies_in_force if one.instruction is not None}
-    unsure = vouched & given - facts.responded - facts.acting
-    known = (
-        replace(facts, acted_in_second_seat=seconds, presence_unsure=unsure),
-        replace(facts, acted_in_second_seat=seconds, vouched=vouched),
+    grantors = {proxy.grantor for proxy in facts.proxies_in_force if proxy.instruction is not None}
+    unsure = vouched & grantors - facts.responded - facts.acting
+    candidates = (
+        replace(facts, acted_in_second_seat=second_seats, presence_unsure=unsure),
+        replace(facts, acted_in_second_seat=second_seats, vouched=vouched),
     )
-    return next((one for one in known if _was_announced(one, terms)), facts)
+    return next((candidate for candidate in candidates if _matches_announced_outcome(candidate, terms)), facts)
 
 
-def _as_weighed(facts: DecisionFacts, terms: Terms) -> DecisionFacts:
-    """The facts with how many missing answers were weighed together when the decision closed."""
+def _infer_weighing(facts: DecisionFacts, terms: Terms) -> DecisionFacts:
+    """Set `weighed` to the method of weighing many missing answers that reproduces the announced outcome."""
     if len(facts.sendings) + len(facts.conflicts) <= MAX_MISSING_ANSWERS:
         return facts
-    return next((one for one in (replace(facts, weighed=how) for how in Weighed) if _was_announced(one, terms)), facts)
+    return next(
+        (
+            candidate
+            for candidate in (replace(facts, weighed=method) for method in Weighed)
+            if _matches_announced_outcome(candidate, terms)
+        ),
+        facts,
+    )
 
 
-def _was_announced(facts: DecisionFacts, terms: Terms) -> bool:
-    """Whether these facts make of a closed decision what was announced; True of one that is not closed."""
-    closed, outcome = facts.decision.closed_at, facts.decision.outcome
-    return outcome is None or closed is None or decide(terms, build_record(facts, at_close=True), at=closed) == outcome
+def _matches_announced_outcome(facts: DecisionFacts, terms: Terms) -> bool:
+    """Return whether these facts reproduce the announced outcome. True for a decision that has not closed."""
+    closed_at, outcome = facts.decision.closed_at, facts.decision.outcome
+    return (
+        outcome is None
+        or closed_at is None
+        or decide(terms, build_record(facts, at_close=True), at=closed_at) == outcome
+    )
 
 
 def build_alternates(facts: DecisionFacts, seats: frozenset[str], *, until: datetime | None) -> tuple[Alternate, ...]:
-    """Who acts in these seats, the first notified first: terms may let only so many act at once.
+    """Return the alternates acting in `seats`, in order of nomination, because the terms may limit how many act.
 
-    As their members speak for them by a moment, and without those whom the member did not send.
+    Use the members' confirmations up to `until`, and leave out anyone whom the member denies sending.
     """
-    named = dict.fromkeys(one.seat for one in facts.nominations if one.state is OfferState.ACCEPTED)
-    cleared, barred, possibly = facts.cleared, facts.ruled.people, facts.unruled.people
-    sent, said = facts.alternates, latest(facts.sendings, until)
-    there = {**sent, **(facts.room.there if facts.room else {}), **{one.seat: one.cast_by for one in facts.ballots}}
-    told = []
+    named = dict.fromkeys(
+        nomination.seat for nomination in facts.nominations if nomination.state is OfferState.ACCEPTED
+    )
+    cleared, barred, possibly_barred = facts.cleared, facts.ruled.people, facts.unruled.people
+    sent, sendings = facts.alternates, latest(facts.sendings, until)
+    person_by_seat = {
+        **sent,
+        **(facts.room.there if facts.room else {}),
+        **{ballot.seat: ballot.cast_by for ballot in facts.ballots},
+    }
+    alternates = []
     for seat in (*named, *sorted(seats - named.keys())):
-        word = said.get((seat, there.get(seat, "")))
-        if seat in seats and (word is None or word.sent is not False):
-            one = Alternate(
+        sending = sendings.get((seat, person_by_seat.get(seat, "")))
+        if seat in seats and (sending is None or sending.sent is not False):
+            alternate = Alternate(
                 seat=seat,
                 cleared=seat in cleared,
-                unruled=sent.get(seat) in possibly - barred,
+                unruled=sent.get(seat) in possibly_barred - barred,
                 recused=sent.get(seat) in barred,
-                unconfirmed=word is not None and word.sent is None,
-                attends=word is not None and word.attends,
+                unconfirmed=sending is not None and sending.sent is None,
+                attends=sending is not None and sending.attends,
             )
-            told.append(one)
-    return tuple(told)
+            alternates.append(alternate)
+    return tuple(alternates)
 
 
 def find_unruled_seats(facts: DecisionFacts) -> frozenset[str]:
-    """The seats that a ruling could still bar, whoever acts in them."""
+    """Return the seats that an outstanding ruling could still bar, regardless of who acts in them."""
     return facts.unruled.barred(facts.voted_themselves) - facts.recused
 
 
 def build_proxies(facts: DecisionFacts) -> tuple[Proxy, ...]:
-    """The proxies in force. A ruling on whoever gave one, or chose how it votes, bars it."""
-    barred, possibly, unruled = facts.ruled.people, facts.unruled.people, find_unruled_seats(facts)
-    free = {one.id for one in facts.proxies if one.instruction is None}
-    told = []
-    for one in facts.proxies_in_force:
-        by = {one.lodged_by, one.holder_person} if one.id in free else {one.lodged_by}
-        recused = not by.isdisjoint(barred)
-        doubtful = one.grantor not in unruled and not recused and not by.isdisjoint(possibly)
-        proxy = Proxy(grantor=one.grantor, holder=one.holder, instruction=one.instruction)
-        told.append(replace(proxy, unruled=doubtful, recused=recused))
-    return tuple(told)
+    """Return the proxies in force. A ruling against the person who gave a proxy, or chose its vote, bars the proxy."""
+    barred, possibly_barred, unruled = facts.ruled.people, facts.unruled.people, find_unruled_seats(facts)
+    free = {lodged.id for lodged in facts.proxies if lodged.instruction is None}
+    proxies = []
+    for lodged in facts.proxies_in_force:
+        deciders = {lodged.lodged_by, lodged.holder_person} if lodged.id in free else {lodged.lodged_by}
+        recused = not deciders.isdisjoint(barred)
+        doubtful = lodged.grantor not in unruled and not recused and not deciders.isdisjoint(possibly_barred)
+        proxy = Proxy(grantor=lodged.grantor, holder=lodged.holder, instruction=lodged.instruction)
+        proxies.append(replace(proxy, unruled=doubtful, recused=recused))
+    return tuple(proxies)
 
 
 def build_ballots(facts: DecisionFacts) -> tuple[Ballot, ...]:
-    """The ballots that stand; while agreement is sought, what was answered: a concern is presence and no assent."""
+    """Return the live ballots or, at the consensus stage, the answers of those who do not object, as ballots.
+
+    Agreement becomes a vote for. A concern becomes an abstention: it counts as presence but not as assent.
+    """
     if not facts.consenting:
-        cast = sorted(facts.ballots, key=lambda one: (one.cast_at, one.id))
-        return tuple(Ballot(seat=b.seat, choice=b.choice, capacity=b.capacity, cast_at=b.cast_at) for b in cast)
-    chosen = {Said.AGREE: Choice.FOR}
+        cast = sorted(facts.ballots, key=lambda ballot: (ballot.cast_at, ballot.id))
+        return tuple(
+            Ballot(seat=ballot.seat, choice=ballot.choice, capacity=ballot.capacity, cast_at=ballot.cast_at)
+            for ballot in cast
+        )
+    choices = {Said.AGREE: Choice.FOR}
     return tuple(
-        Ballot(seat=one.seat, choice=chosen.get(one.kind, Choice.ABSTAIN), capacity=one.capacity, cast_at=one.at)
-        for one in sorted(facts.not_objecting, key=lambda one: (one.at, one.id))
+        Ballot(
+            seat=answer.seat,
+            choice=choices.get(answer.kind, Choice.ABSTAIN),
+            capacity=answer.capacity,
+            cast_at=answer.at,
+        )
+        for answer in sorted(facts.not_objecting, key=lambda answer: (answer.at, answer.id))
     )
 
 
 def find_objecting_seats(
     terms: Terms, decision: Decision, statements: tuple[Statement, ...], steps: tuple[Step, ...]
 ) -> frozenset[str] | None:
-    """Who stands in the way of agreement; None where no agreement is sought, or the chair moved on to the vote."""
+    """Return the seats that block agreement. None if no consensus is sought, or the chair has moved on to a vote."""
     if not seeks_consensus(terms, decision) or any(step.kind is StepKind.VOTE for step in steps):
         return None
-    said = {kind: [one.seat for one in statements if one.kind is kind] for kind in CONSENSUS_ANSWERS}
-    return find_objectors(terms, concerned=said[Said.CONCERN], blocking=said[Said.BLOCK])
+    seats_by_answer = {
+        kind: [statement.seat for statement in statements if statement.kind is kind] for kind in CONSENSUS_ANSWERS
+    }
+    return find_objectors(terms, concerned=seats_by_answer[Said.CONCERN], blocking=seats_by_answer[Said.BLOCK])

@@ -1,4 +1,7 @@
-"""One look at a body: what time has brought it since the last one, and when time alone may bring something next."""
+"""The periodic check of one body: find the time-driven work that is due, and the time of the next check.
+
+`bot.jobs` calls `find_due_work`, does the work, and then calls `record_check`, or `retry_check` after a failure.
+"""
 
 from __future__ import annotations
 
@@ -35,15 +38,15 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 MAX_CHECK_INTERVAL = timedelta(hours=24)
-"""However little seems to come, no body is left alone for longer."""
+"""Every body is checked at least this often, even if nothing seems to be coming."""
 RETRY_DELAY = timedelta(minutes=1)
-"""After something went wrong, or while a message that is to be drawn anew is just being sent."""
+"""The delay before checking again after a failure, or while a message that needs refreshing is being sent."""
 OPEN_LIMIT = 10_000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LookAt:
-    """`body`: its id."""
+    """A request to check the body whose ID is `body`."""
 
     act: Act
     body: str
@@ -51,104 +54,134 @@ class LookAt:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Look:
-    """What there is to do now, and when to look again (UTC) if nobody does anything meanwhile.
+    """The result of a check: the work that is due, and when to check again.
 
-    `discussed`, `unopposed`, `early`, `remind`, `unsigned`, `settled`: decisions.
-    `size`: of the log as it was seen; `since`: the last look.
+    Tuples hold decision IDs. Each flag says whether that kind of work is due.
     """
 
     body: str
     size: int
+    """The length of the body's audit log at the time of the check."""
     at: datetime
     since: datetime | None
+    """The time of the previous check."""
     early: tuple[str, ...]
+    """Decisions that may close early."""
     remind: tuple[str, ...]
+    """Decisions with a voting reminder due."""
     unsigned: tuple[str, ...]
+    """Decisions with a message due about a missing signature."""
     ratify: bool
+    """Prompt a meeting to ratify."""
     places: bool
+    """Start or end appointments, or bring new terms into force."""
     acting: bool
+    """Start the mandates of people who act for a member for a period."""
     yearly: bool
+    """Run the yearly confirmation round."""
     duties: bool
+    """Queue reminders of duties."""
     told: bool
+    """Refresh digests whose lines have changed."""
     guests: bool
+    """Add guests to the body's channel, or remove them."""
     meetings: bool
+    """Send the notices due on the last working day before a meeting."""
     settled: tuple[str, ...]
+    """Ended decisions that no longer wait for anything."""
     next: datetime
+    """When to check again (UTC), if no one acts in the meantime."""
     discussed: tuple[str, ...] = ()
+    """Decisions whose discussion period has ended, so that voting starts."""
     unopposed: tuple[str, ...] = ()
+    """Decisions whose veto period has ended."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Looked:
+    """Command to record that all the work found by a check is done."""
+
     act: Act
     look: Look
 
 
 def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
-    """What time brings a body now. None: there is no such body, or nothing was ever done in it. Writes nothing."""
+    """Return the work that is due in a body. None if the body is missing or has no audit log yet. Read-only."""
     body = tx.body(query.body)
-    state = tx.last_look(query.body)
-    if body is None or state is None:
+    last_check = tx.last_look(query.body)
+    if body is None or last_check is None:
         return None
     read_ahead(tx, (body,))
     now = tx.now()
-    size, since = state
+    size, since = last_check
     act = query.act
-    opened = tx.decisions(body=body.id, state=DecisionState.OPEN, limit=OPEN_LIMIT)
-    owed = owed_now(tx, body, now)
-    reminders, told = reminders_coming(tx, body, owed, since, now), told_changes(tx, body, owed, now)
-    early = tuple(d.id for d in opened if may_close_now(tx, CloseEarly(act=act, decision=d.id)))
+    open_decisions = tx.decisions(body=body.id, state=DecisionState.OPEN, limit=OPEN_LIMIT)
+    duties = owed_now(tx, body, now)
+    reminders, digest_changes = reminders_coming(tx, body, duties, since, now), told_changes(tx, body, duties, now)
+    early = tuple(
+        decision.id for decision in open_decisions if may_close_now(tx, CloseEarly(act=act, decision=decision.id))
+    )
     return Look(
         body=body.id,
         size=size,
         at=now,
         since=since,
-        discussed=tuple(one.id for one in opened if voting_due(one, now)),
-        unopposed=tuple(one.id for one in tx.unsettled(body.id) if veto_over(one, now)),
+        discussed=tuple(decision.id for decision in open_decisions if voting_due(decision, now)),
+        unopposed=tuple(decision.id for decision in tx.unsettled(body.id) if veto_over(decision, now)),
         early=early,
-        remind=tuple(d.id for d in opened if d.id not in early and due_slot(tx.terms_on(d), d, now)),
-        unsigned=tuple(one.id for one in tx.unsettled(body.id) if due_steps(tx, one)),
+        remind=tuple(
+            decision.id
+            for decision in open_decisions
+            if decision.id not in early and due_slot(tx.terms_on(decision), decision, now)
+        ),
+        unsigned=tuple(decision.id for decision in tx.unsettled(body.id) if due_steps(tx, decision)),
         ratify=ratification_due(tx, PromptRatification(act=act, body=body.id)),
         places=changes_due(tx, SettlePlaces(act=act, body=body.id)),
         acting=begun_since(tx, body.id, since, now),
         yearly=yearly_due(tx, AskYearly(act=act, body=body.id)),
         duties=reminders.due,
-        told=bool(told.lines),
+        told=bool(digest_changes.lines),
         guests=guests_due(tx, SettleGuests(act=act, body=body.id)),
         meetings=any((since or now) < at <= now for at, _ in mornings_before(tx, body, now)),
-        settled=tuple(one.id for one in tx.unsettled(body.id) if is_settled(tx, one)),
+        settled=tuple(decision.id for decision in tx.unsettled(body.id) if is_settled(tx, decision)),
         next=min(
             at
-            for at in (*_coming(tx, body, opened, now), reminders.next, now + RETRY_DELAY if told.busy else None)
+            for at in (
+                *_list_check_times(tx, body, open_decisions, now),
+                reminders.next,
+                now + RETRY_DELAY if digest_changes.busy else None,
+            )
             if at is not None and at > now
         ),
     )
 
 
 def record_check(tx: Transaction, command: Looked) -> bool:
-    """Note that a look's work is done; False where a later look has said so already.
+    """Record that a check's work is done, and take the daily checkpoint. False if a later check is already recorded.
 
-    An act that was committed since the look keeps the body waiting for another one.
+    If an act was committed after the check, the body stays due for another one.
     """
-    seen = command.look
-    check_daily(tx, seen.body, seen.at)
-    return tx.looked(seen.body, size=seen.size, at=seen.at, look_at=seen.next)
+    check = command.look
+    check_daily(tx, check.body, check.at)
+    return tx.looked(check.body, size=check.size, at=check.at, look_at=check.next)
 
 
 def retry_check(tx: Transaction, command: LookAt) -> bool:
-    """Something went wrong: all that was to be done is tried again, though not at once. False: there is no such log."""
-    state = tx.last_look(command.body)
-    if state is None:
+    """Schedule all of a failed check's work again after `RETRY_DELAY`. False if the body has no audit log."""
+    last_check = tx.last_look(command.body)
+    if last_check is None:
         return False
-    tx.look_later(command.body, size=state[0], look_at=tx.now() + RETRY_DELAY)
+    tx.look_later(command.body, size=last_check[0], look_at=tx.now() + RETRY_DELAY)
     return True
 
 
-def _coming(tx: Transaction, body: Body, opened: tuple[Decision, ...], now: datetime) -> Iterator[datetime | None]:
-    """Moments at which time alone may bring a body something; some may lie behind, and some there may not be."""
+def _list_check_times(
+    tx: Transaction, body: Body, open_decisions: tuple[Decision, ...], now: datetime
+) -> Iterator[datetime | None]:
+    """Yield the times at which work may fall due without anyone acting. Some may be in the past, or None."""
     yield now + MAX_CHECK_INTERVAL
-    for decision in opened:
-        yield from _of_decision(tx, decision)
+    for decision in open_decisions:
+        yield from _list_decision_check_times(tx, decision)
     yield from (step.at for decision in tx.unsettled(body.id) for step in steps_of(tx, decision))
     yield from (decision.veto_until for decision in tx.unsettled(body.id))
     yield from (meeting.held_at for meeting in tx.meetings(body.id, after=now)[:1])
@@ -161,14 +194,17 @@ def _coming(tx: Transaction, body: Body, opened: tuple[Decision, ...], now: date
     yield next_check(tx, body.id)
 
 
-def _of_decision(tx: Transaction, decision: Decision) -> Iterator[datetime]:
-    """Reminders of an open decision, and from when on it may close early; its deadline has an index of its own."""
-    terms, begins = tx.terms_on(decision), decision.votes_from or decision.opened_at
-    yield begins
+def _list_decision_check_times(tx: Transaction, decision: Decision) -> Iterator[datetime]:
+    """Yield when an open decision's voting starts, its reminders fall due and it may first close early.
+
+    The deadline is not included, because due decisions are found through their own index.
+    """
+    terms, voting_starts = tx.terms_on(decision), decision.votes_from or decision.opened_at
+    yield voting_starts
     yield from (at for _, at in reminder_times(terms, decision))
     early = terms.channels[decision.channel].early_close
     if early is not None:
-        yield later(begins, early.after_days)
+        yield later(voting_starts, early.after_days)
         silence = terms.decision_class(decision.judged_as).silence
         if silence is not None:
-            yield later(begins, silence.after_days)
+            yield later(voting_starts, silence.after_days)

@@ -1,4 +1,4 @@
-"""Handing in a ballot: a tap becomes a vote, or the clause that stands in the way is named."""
+"""Cast a ballot: store the vote, or refuse it and cite the clause that prevents it."""
 
 from __future__ import annotations
 
@@ -31,24 +31,23 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CastBallot:
-    """`seat`: for somebody who holds several. A free proxy's holder votes by `CastForProxy`.
-
-    `asked_at`: the conversation and time stamp of the private message on which they tapped; the receipt stands there.
-    """
+    """Command to vote as a seat's holder or alternate. The holder of a free proxy uses `CastForProxy` instead."""
 
     act: Act
     decision: str
     choice: Choice
     seat: str | None = None
+    """The seat to vote in, for someone who holds several."""
     asked_at: tuple[str, str] = ("", "")
+    """The conversation and timestamp of the direct message whose button was pressed. The receipt replaces it."""
     reason: str = ""
-    """Why it is against, where such a vote counts only with its reason."""
+    """The reason for a vote against, if the terms require one."""
 
 
 @answerable
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BallotCast:
-    """The voter's own receipt. `ballot` is the reference to quote; `closes_at` an ISO instant."""
+    """The voter's receipt. `ballot` is the reference to quote, and `closes_at` is an ISO 8601 timestamp."""
 
     decision: str
     ref: str
@@ -60,13 +59,13 @@ class BallotCast:
     replaced: Choice | None
     closes_at: str
     stands: bool = True
-    """False: a later tap of the same voter had arrived before this one; it stands, and this one is on record."""
+    """False if a later click by the same voter arrived first. That ballot counts, and this one is only recorded."""
 
 
 def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | FieldErrors:
-    """Hand in a ballot for the voter's seat. A changed mind is a new ballot; the earlier one stays on record.
+    """Cast a ballot for the voter's seat. A changed vote is a new ballot, and the earlier one stays on record.
 
-    FieldErrors: it needs a reason, which nobody gave, so nothing was handed in.
+    Return FieldErrors, and store nothing, if a required reason is missing or invalid.
     """
     decision = tx.lock_decision(command.decision)
     if decision is None:
@@ -75,15 +74,16 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
     right = right_to_vote(tx, decision, terms, person, command.seat)
     if isinstance(right, Finding):
         return refuse(tx, "ballot", right, decision)
-    before, elsewhere = tx.ballots_met(decision.id, right.seat, person)
-    own = before is not None and before.cast_by == person
-    bar = check_timing("ballot", decision, now) or still_discussed(tx, terms, decision)
-    bar = bar or _bar(tx, decision, terms, right, person, voted=own)
-    in_the_way = elsewhere if before is None or own else before
-    if bar is None and in_the_way is not None:
-        bar = _taken(terms, right, in_the_way)
-    if bar is not None:
-        return refuse(tx, "ballot", bar, decision)
+    previous, in_other_seat = tx.ballots_met(decision.id, right.seat, person)
+    has_voted = previous is not None and previous.cast_by == person
+    obstacle = check_timing("ballot", decision, now) or still_discussed(tx, terms, decision)
+    obstacle = obstacle or _check_eligibility(tx, decision, terms, right, person, voted=has_voted)
+    # Voters may replace their own ballot, but not another person's, and may not vote in a second seat.
+    conflicting = in_other_seat if previous is None or has_voted else previous
+    if obstacle is None and conflicting is not None:
+        obstacle = _explain_conflicting_ballot(terms, right, conflicting)
+    if obstacle is not None:
+        return refuse(tx, "ballot", obstacle, decision)
     reason = validate_reason(terms, command.choice, command.reason)
     if isinstance(reason, FieldErrors):
         return reason
@@ -104,38 +104,44 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
     )
 
     tx.answer_in_place(f"receipt:{decision.id}:{ballot.id}:{person}", decision.id, command.asked_at)
-    return _tell(tx, decision, ballot, before)
+    return _log_and_notify(tx, decision, ballot, previous)
 
 
 def validate_reason(terms: Terms, choice: Choice, typed: str) -> str | FieldErrors | None:
-    """Why a vote is against, where it counts only with that; None where nobody need say."""
+    """Return the cleaned reason for a vote against, FieldErrors if it is invalid, or None if none is required."""
     if choice is not Choice.AGAINST or not needs_reason(terms, "against"):
         return None
     reason = clean_text(typed, lines=True)
-    wrong = check_words(reason, name="reason", limit=REASON_LIMIT)
-    return reason if wrong is None else FieldErrors(errors={"reason": wrong})
+    error = check_words(reason, name="reason", limit=REASON_LIMIT)
+    return reason if error is None else FieldErrors(errors={"reason": error})
 
 
-def _bar(
+def _check_eligibility(
     tx: Transaction, decision: Decision, terms: Terms, right: Right, person: str, *, voted: bool
 ) -> Finding | None:
-    """Why somebody has no vote for this seat now, or None. `voted`: they have, and may have changed their mind."""
-    if (away := not_in_the_room(tx, decision, terms, right.seat, person)) is not None:
-        return away
+    """Return the reason why the person cannot vote in this seat now, or None if they can.
+
+    `voted` is true if they have already voted in it, so that this ballot would change their vote.
+    """
+    if (absent := not_in_the_room(tx, decision, terms, right.seat, person)) is not None:
+        return absent
     if at_consensus(tx, terms, decision):
         return not_met(terms, "vote-comes-later", "consensus", ref=decision.ref)
-    if (powerless := without_authority(tx, decision, terms, right, person)) is not None:
-        return powerless
-    if (lost := vote_lost(tx, decision, terms, right.seat)) is not None:
-        return lost
+    if (unauthorised := without_authority(tx, decision, terms, right, person)) is not None:
+        return unauthorised
+    if (lapsed := vote_lost(tx, decision, terms, right.seat)) is not None:
+        return lapsed
     acting = right.capacity is Capacity.ALTERNATE
     recused = recusals_on(tx, decision.id).barred({right.seat: person}, acting=acting)
     finding = may_cast(terms, by=right.seat, channel=decision.channel, recused=recused, acting=acting, voted=voted)
     return None if finding.met else finding
 
 
-def _taken(terms: Terms, right: Right, other: CastBallotFact) -> Finding:
-    """That somebody else has voted for the seat already, or this person in another, held or acted in before."""
+def _explain_conflicting_ballot(terms: Terms, right: Right, other: CastBallotFact) -> Finding:
+    """Explain why `other` blocks a new ballot.
+
+    Either someone else has voted in this seat, or this person has voted in another seat that they held or acted in.
+    """
     if other.seat != right.seat:
         return not_met(terms, "one-person-one-vote", "membership", seat=other.seat)
     by_holder = other.capacity is Capacity.SELF
@@ -147,23 +153,26 @@ def _taken(terms: Terms, right: Right, other: CastBallotFact) -> Finding:
     return not_met(terms, code, "alternates", seat=right.seat, person=other.cast_by)
 
 
-def _tell(tx: Transaction, decision: Decision, ballot: CastBallotFact, before: CastBallotFact | None) -> BallotCast:
-    """Log a ballot that was stored, and owe the voter a receipt and everybody the refreshed card."""
-    replaced = before.choice if before is not None and ballot.live else None
+def _log_and_notify(
+    tx: Transaction, decision: Decision, ballot: CastBallotFact, previous: CastBallotFact | None
+) -> BallotCast:
+    """Log a stored ballot, queue the voter's receipt and a refresh of the card, and return the result."""
+    replaced = previous.choice if previous is not None and ballot.live else None
     facts = {"ballot": ballot.id, "seat": ballot.seat, "capacity": ballot.capacity.value, "choice": ballot.choice.value}
-    logged = {**facts, "choice": tx.text(ballot.choice.value), "stands": ballot.live}
-    logged |= {"reason": tx.text(ballot.reason)} if ballot.reason else {}
-    tx.log(decision.body, "slack:ballot:cast", logged, decision=decision.id)
+    log_entry = {**facts, "choice": tx.text(ballot.choice.value), "stands": ballot.live}
+    log_entry |= {"reason": tx.text(ballot.reason)} if ballot.reason else {}
+    tx.log(decision.body, "slack:ballot:cast", log_entry, decision=decision.id)
+    # The voter took over this seat after the decision opened, and must not also vote by an earlier proxy.
     if ballot.capacity is Capacity.SELF and ballot.seat not in tx.elector_seats(decision.id, ballot.cast_by):
         end_proxies_by(tx, decision, ballot.cast_by, "voted-elsewhere")
 
     refresh_card(tx, decision)
-    said = {**facts, "replaced": replaced.value if replaced else None, "stands": ballot.live}
-    notify(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=said)
-    if before is None:
+    receipt_data = {**facts, "replaced": replaced.value if replaced else None, "stands": ballot.live}
+    notify(tx, "receipt", decision, ballot.cast_by, f"{decision.id}:{ballot.id}", data=receipt_data)
+    if previous is None:
         tx.redraw(decision=decision.id, to=ballot.cast_by)
     elif ballot.live:
-        refresh_receipt(tx, before)
+        refresh_receipt(tx, previous)
     return BallotCast(
         decision=decision.id,
         ref=decision.ref,

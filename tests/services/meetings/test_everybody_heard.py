@@ -160,7 +160,7 @@ async def test_what_was_announced_when_a_proxy_counted_whatever_somebody_else_sa
     with monkeypatch.context() as then:
         then.setattr(
             rules_input,
-            "_on_whose_word",
+            "_mark_second_hand_presence",
             lambda facts, _: replace(facts, vouched=frozenset(facts.room.vouched) if facts.room else frozenset()),
         )
         decision, closed = await ticked(world)
@@ -174,7 +174,7 @@ async def test_what_was_announced_when_a_tick_took_a_proxy_away_stays_as_it_was(
     await gives_proxy(world, meeting, Choice.FOR)
     await sits(world, meeting, seats=(*SEVEN[:5], "medicines"))
     with monkeypatch.context() as then:
-        then.setattr(rules_input, "_on_whose_word", lambda facts, _: facts)
+        then.setattr(rules_input, "_mark_second_hand_presence", lambda facts, _: facts)
         decision = (await put(world, meeting)).decision
         await world.votes(decision, ("lead", *SEVEN[:5]))
         assert (await close(world, decision)).result == "lost"
