@@ -1,4 +1,4 @@
-"""The one way to write a document down as bytes, so that its hash is the same for everybody (RFC 8785, restricted)."""
+"""Canonical JSON (a subset of RFC 8785), so that everyone computes the same hash for a document."""
 
 from __future__ import annotations
 
@@ -11,36 +11,36 @@ from typing import Any
 
 from pydantic_core import to_json
 
-_LARGEST = 2**53 - 1
+_MAX_SAFE_INTEGER = 2**53 - 1
 
 
 def moment(at: datetime) -> str:
-    """An instant as the log writes it: UTC, microseconds, `Z`."""
+    """Format a timestamp for the audit log: UTC, with microseconds and a `Z`."""
     return at.astimezone(UTC).isoformat(timespec="microseconds").removesuffix("+00:00") + "Z"
 
 
 def plain(value: Any) -> Any:
-    """What JSON can say of a value, names in order.
+    """Convert a value to plain JSON types, with sorted keys.
 
-    TypeError: nothing (a float, an unknown class). ValueError: a number too large.
+    Raises TypeError for a float or an unsupported class, and ValueError for an integer that JSON cannot hold exactly.
     """
     if value is None or isinstance(value, bool):
         return value
     if isinstance(value, str):
         return value if value.isascii() else unicodedata.normalize("NFC", value)
     if isinstance(value, int):
-        if abs(value) > _LARGEST:
+        if abs(value) > _MAX_SAFE_INTEGER:
             raise ValueError(f"{value} is too large a number for a log")
         return int(value)
     if isinstance(value, Mapping):
-        named = {_key(key): one for key, one in value.items()}
-        return {key: plain(named[key]) for key in sorted(named)}
+        items = {_normalise_key(key): item for key, item in value.items()}
+        return {key: plain(items[key]) for key in sorted(items)}
     if isinstance(value, list | tuple):
-        return [plain(one) for one in value]
-    return _rarer(value)
+        return [plain(item) for item in value]
+    return _convert_other(value)
 
 
-def _key(key: Any) -> str:
+def _normalise_key(key: Any) -> str:
     if isinstance(key, str) and key.isascii():
         return key
     if not isinstance(key, str) or max(key, default="") > "\ud7ff":
@@ -48,9 +48,9 @@ def _key(key: Any) -> str:
     return unicodedata.normalize("NFC", key)
 
 
-def _rarer(value: Any) -> Any:
+def _convert_other(value: Any) -> Any:
     if isinstance(value, AbstractSet):
-        return sorted(plain(one) for one in value)
+        return sorted(plain(item) for item in value)
     if isinstance(value, Fraction):
         return f"{value.numerator}/{value.denominator}"
     if isinstance(value, datetime):
@@ -59,15 +59,15 @@ def _rarer(value: Any) -> Any:
 
 
 def encode(document: Any) -> bytes:
-    """The canonical bytes of a `plain` document. ValueError: a text holds half a character.
+    """Encode the result of `plain` as canonical bytes. Raises ValueError if a string has a lone surrogate.
 
-    There are no floats, no names whose order UTF-16 would change, and all names are in order: then pydantic's encoder
-    writes the very bytes that RFC 8785 asks for, many times faster. A test holds it against `rfc8785`, and verifying
-    always goes through `rfc8785`.
+    The input has no floats, and its keys are sorted and would sort the same in UTF-16. For such input, pydantic's
+    encoder writes exactly the bytes that RFC 8785 requires, many times faster than the `rfc8785` package. A test
+    compares the two, and verification always uses `rfc8785`.
     """
     return to_json(document)
 
 
 def canonical(value: Any) -> bytes:
-    """The canonical bytes of any value that `plain` takes."""
+    """Return the canonical bytes of any value that `plain` accepts."""
     return encode(plain(value))

@@ -1,4 +1,4 @@
-"""How moments, words of a closed list and small documents are written in a column, the same in both databases."""
+"""Column types for timestamps, enums and small JSON documents that behave the same on SQLite and PostgreSQL."""
 
 from __future__ import annotations
 
@@ -18,17 +18,20 @@ from bot.rules.terms.titles import Title
 from storage.canonical import canonical
 
 Number = BigInteger().with_variant(Integer(), "sqlite")
-"""A row's place in the order of arrival."""
-_IN_UTC = methodcaller("astimezone", UTC)
+"""The type of an auto-incrementing column, which gives the order of insertion."""
+_TO_UTC = methodcaller("astimezone", UTC)
 
 
 @lru_cache(maxsize=256)
-def _text(value: datetime) -> str:
+def _format_utc(value: datetime) -> str:
     return value.astimezone(UTC).isoformat(timespec="microseconds")
 
 
 class Instant(TypeDecorator[datetime]):
-    """An aware moment, kept to the microsecond: `timestamptz`, or fixed-width UTC text that sorts by time."""
+    """An aware datetime, to the microsecond.
+
+    PostgreSQL stores a `timestamptz`. SQLite stores fixed-width UTC text, which sorts chronologically.
+    """
 
     impl = String
     cache_ok = True
@@ -43,7 +46,7 @@ class Instant(TypeDecorator[datetime]):
             return None
         if value.tzinfo is None:
             raise ValueError(f"a moment needs its zone: {value!r}")
-        return value if dialect.name == "postgresql" else _text(value)
+        return value if dialect.name == "postgresql" else _format_utc(value)
 
     def process_result_value(self, value: Any, dialect: Dialect) -> datetime | None:
         if value is None:
@@ -51,12 +54,12 @@ class Instant(TypeDecorator[datetime]):
         return self.reader(dialect)(value)
 
     def reader(self, dialect: Dialect) -> Callable[[Any], datetime]:
-        """What reads a value that is not NULL, without SQLAlchemy's wrapping: a page reads thousands."""
-        return _IN_UTC if dialect.name == "postgresql" else datetime.fromisoformat
+        """Return a converter for non-NULL values that skips SQLAlchemy's wrapper. One page can read thousands."""
+        return _TO_UTC if dialect.name == "postgresql" else datetime.fromisoformat
 
 
 class Words(TypeDecorator[StrEnum]):
-    """A word of a closed list, kept as the word itself."""
+    """A `StrEnum`, stored as its value."""
 
     impl = String
     cache_ok = True
@@ -75,12 +78,12 @@ class Words(TypeDecorator[StrEnum]):
         return None if value is None else self.known[value]
 
     def reader(self, _dialect: Dialect) -> Callable[[Any], StrEnum]:
-        """As that of an `Instant`."""
+        """Return a converter for non-NULL values, like `Instant.reader`."""
         return self.known.__getitem__
 
 
 class Document(TypeDecorator[Mapping[str, object]]):
-    """A small mapping, kept as JSON text."""
+    """A small mapping, stored as canonical JSON."""
 
     impl = Text
     cache_ok = True
@@ -93,35 +96,37 @@ class Document(TypeDecorator[Mapping[str, object]]):
 
 
 class Told(Document):
-    """A document from which a message is drawn: its titles come back with their names in other languages."""
+    """The data that an outbox message is rendered from. Each `Title` in it keeps its translations."""
 
     cache_ok = True
 
     def process_bind_param(self, value: Mapping[str, object] | None, dialect: Dialect) -> str | None:
-        return super().process_bind_param(value and {name: _written(one) for name, one in value.items()}, dialect)
+        return super().process_bind_param(
+            value and {name: _encode_titles(item) for name, item in value.items()}, dialect
+        )
 
     def process_result_value(self, value: str | None, dialect: Dialect) -> Mapping[str, object] | None:  # noqa: ARG002 - SQLAlchemy's signature
-        return None if value is None else json.loads(value, object_hook=_read)
+        return None if value is None else json.loads(value, object_hook=_decode_title)
 
 
-_TITLE = "$title"
+_TITLE_KEY = "$title"
 
 
-def _written(value: object) -> object:
+def _encode_titles(value: object) -> object:
     if isinstance(value, Title):
-        return {**value.elsewhere, _TITLE: value}
+        return {**value.elsewhere, _TITLE_KEY: value}
     if isinstance(value, Mapping):
-        return {name: _written(one) for name, one in value.items()}
-    return [_written(one) for one in value] if isinstance(value, list | tuple) else value
+        return {name: _encode_titles(item) for name, item in value.items()}
+    return [_encode_titles(item) for item in value] if isinstance(value, list | tuple) else value
 
 
-def _read(found: dict[str, Any]) -> object:
-    title = found.pop(_TITLE, None)
-    return found if title is None else Title(title, found)
+def _decode_title(mapping: dict[str, Any]) -> object:
+    title = mapping.pop(_TITLE_KEY, None)
+    return mapping if title is None else Title(title, mapping)
 
 
 class Kept(TypeDecorator[Any]):
-    """A frozen dataclass, kept as JSON text and read back as an equal one."""
+    """A frozen dataclass, stored as JSON."""
 
     impl = Text
     cache_ok = True

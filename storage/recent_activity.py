@@ -1,25 +1,25 @@
-"""Who has just done something: what answers them goes out before what can wait."""
+"""Tracks who acted recently, so that delivery can update their messages first."""
 
 from __future__ import annotations
 
 import time
 
 MANY = 1000
+"""Stale entries are dropped once more than this many people are tracked."""
 
 
 class RecentActivity:
-    """People, and when each of them last acted in this process."""
+    """When each person last ran a command in this process."""
 
     def __init__(self) -> None:
-        self._acted: dict[str, float] = {}
+        self._last_active: dict[str, float] = {}
 
     def note(self, person: str) -> None:
-        """Somebody acts now."""
-        self._acted[person] = time.monotonic()
+        self._last_active[person] = time.monotonic()
 
     def within(self, person: str, seconds: float) -> bool:
-        """Whether this person acted within the last so many seconds."""
+        """Return whether the person acted in the last `seconds`."""
         since = time.monotonic() - seconds
-        if len(self._acted) > MANY:
-            self._acted = {who: at for who, at in self._acted.items() if at > since}
-        return self._acted.get(person, since) > since
+        if len(self._last_active) > MANY:
+            self._last_active = {user: at for user, at in self._last_active.items() if at > since}
+        return self._last_active.get(person, since) > since

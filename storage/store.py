@@ -1,4 +1,4 @@
-"""The one door to what is kept: an act goes in, and when it comes back it is stored."""
+"""The entry point to storage: runs services in transactions and gives delivery access to the outbox."""
 
 from __future__ import annotations
 
@@ -19,8 +19,7 @@ from storage.facts import Act, Body, Decision, OutboxMessage
 from storage.facts.feeds import Feed
 from storage.installed import Installations
 from storage.migrations import migrate, schema_is_current
-from storage.queries import everywhere, inbox, outbox
-from storage.queries import next_check as looking
+from storage.queries import everywhere, inbox, next_check, outbox
 from storage.queries.channels import PRACTICES_OVER
 from storage.queries.claiming import backlog, claim, coming
 from storage.queries.decisions import DECISIONS
@@ -31,7 +30,7 @@ from storage.transaction import Transaction
 
 
 class Command(Protocol):
-    """What every command carries."""
+    """The input to a service. Its `act` names the tenant, the user and the idempotency key."""
 
     @property
     def act(self) -> Act: ...
@@ -42,139 +41,154 @@ C = TypeVar("C", bound=Command)
 
 
 def open_store(url: str, clock: Callable[[], timedelta] | None = None) -> Store:
-    """A store for `sqlite:///path` or `postgresql://...`. `clock` is how far the rehearsal has moved the time on."""
-    kind = url.partition(":")[0].partition("+")[0]
-    if kind == "sqlite":
+    """Create a store for `sqlite:///path` or `postgresql://...`.
+
+    `clock` returns an offset to add to the database's time. The demo uses it to move time forward.
+    """
+    scheme = url.partition(":")[0].partition("+")[0]
+    if scheme == "sqlite":
         return Store(SqliteEngine(url), clock)
-    if kind in ("postgresql", "postgres"):
-        from storage.database.postgres import PostgresEngine  # noqa: PLC0415  its driver takes a tenth of a second to load
+    if scheme in ("postgresql", "postgres"):
+        from storage.database.postgres import PostgresEngine  # noqa: PLC0415  importing psycopg takes 0.1 s
 
         return Store(PostgresEngine(url), clock)
-    raise ValueError(f"a database is sqlite:///path or postgresql://..., not {kind}:...")
+    raise ValueError(f"a database is sqlite:///path or postgresql://..., not {scheme}:...")
 
 
 class Store:
-    """Runs services, each in one transaction of one workspace, and hands out the messages that they owe."""
+    """Runs each service in one transaction, scoped to one tenant, and leases outbox messages to senders.
+
+    The methods that end or renew a lease return False, and change nothing, if another sender has claimed the message
+    since.
+    """
 
     def __init__(self, engine: Engine, offset: Callable[[], timedelta] | None = None) -> None:
         self._engine = engine
         self._offset = offset or timedelta
-        self._posted = asyncio.Event()
-        self._taking = False
-        self._heard = datetime.now(UTC), time.monotonic()
+        self._messages_queued = asyncio.Event()
+        self._running = False
+        self._last_clock_reading = datetime.now(UTC), time.monotonic()
         self.acts = self.under_way = 0
-        """How many acts were begun here since the start, and how many of them are not answered yet."""
+        """The number of commands started in this process, and the number still in flight."""
         self.lately = RecentActivity()
         self.installations, self.clearing = Installations(self._read, self._write), Cleanup(self._write)
 
     async def start(self) -> None:
-        """Begin to take acts. SchemaError: the tables are not this program's."""
+        """Start accepting work. Raises SchemaError if the schema does not match this version."""
         if not await asyncio.to_thread(self.schema_is_current):
             raise SchemaError("the database's tables are not those of this program: run quorate migrate")
-        await self._engine.start(self._posted.set)
-        self._taking = True
+        await self._engine.start(self._messages_queued.set)
+        self._running = True
 
     async def stop(self) -> None:
-        """Finish acts in flight within ten seconds; new ones are refused."""
-        self._taking = False
+        """Refuse new work, and wait up to ten seconds for transactions in flight."""
+        self._running = False
         await self._engine.stop()
 
     async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
-        """Do one act and return its answer after the commit. The same request again gets the first answer.
+        """Run a service in a transaction, and return its result after the commit.
 
-        What the service raises comes back, and nothing is stored. NotStoredError: the database did not take it.
+        A duplicate request returns the stored result of the first. If the service raises, the transaction is rolled
+        back and the exception propagates. Raises NotStoredError if the commit fails or its outcome is unknown.
         """
         self.acts += 1
         self.lately.note(command.act.person)
         self.under_way += 1
         try:
-            self._must_take()
+            self._require_running()
             return await self._engine.write(
-                partial(self._perform, service, command), repeatable=bool(command.act.request)
+                partial(self._run_idempotently, service, command), repeatable=bool(command.act.request)
             )
         finally:
             self.under_way -= 1
 
     async def read(self, query: Callable[[Transaction, C], R], command: C) -> R:
-        """Ask what is committed, without keeping writers waiting. The query must not write."""
+        """Run a read-only query on a snapshot of committed data, without blocking writers."""
         return await self._read(lambda link: query(self._transaction(link, command.act, writing=False), command))
 
     def migrate(self, role: str = "") -> None:
-        """Bring the tables up to this program's; data stay. `role`: who runs the program, if it is not their owner."""
+        """Upgrade the schema, keeping the data.
+
+        `role` is the PostgreSQL role that runs the app, if that role does not own the tables.
+        """
         migrate(self._engine.database)
         if role:
             grant(self._engine.database, role)
 
     def schema_is_current(self) -> bool:
-        """Whether the tables are this program's."""
         return schema_is_current(self._engine.database)
 
     def dispose(self) -> None:
-        """Let go of a store that was only migrated, never started."""
+        """Close the connections of a store that was never started, such as one opened only to migrate."""
         self._engine.database.dispose()
 
     async def ping(self) -> None:
-        """Raises if an act could not be recorded now: something is written, and it is on disk."""
+        """Commit a small write to disk. Raises if the database could not record a vote now."""
         await self._write(lambda link: link.change(everywhere.PING, at=self._engine.clock(link)), repeatable=True)
 
     async def now(self) -> datetime:
-        """The database's time, with the rehearsal's offset."""
+        """Return the database's time, plus the demo's offset."""
         return await self._read(self._clock)
 
     async def due(self, now: datetime) -> list[tuple[str, str]]:
-        """`(team, decision)` of all open decisions whose deadline has come, in the order of the deadlines."""
+        """Return `(team, decision)` for each open decision whose deadline has passed, earliest first."""
         return [(decision.team, decision.id) for decision in await self._decisions(everywhere.DUE, now=now)]
 
     async def practices_over(self, now: datetime) -> list[tuple[str, str]]:
-        """`(team, practice)` of all practice votes whose time is up."""
-        return [(team, one) for team, one in await self._read(lambda link: link.rows(PRACTICES_OVER, now=now))]
+        """Return `(team, practice)` for each practice vote that has expired."""
+        return [
+            (team, practice) for team, practice in await self._read(lambda link: link.rows(PRACTICES_OVER, now=now))
+        ]
 
     async def overdue(self, now: datetime) -> tuple[int, datetime | None]:
-        """How many deadlines have come and are not closed yet, and when the first of them was."""
+        """Return the number of open decisions past their deadline, and the earliest of those deadlines."""
         row = await self._read(lambda link: link.row(everywhere.OVERDUE, now=now))
         return (0, None) if row is None else (row[0], row[1])
 
     async def to_look_at(self, now: datetime, *, rest: timedelta, most: int) -> list[tuple[str, str]]:
-        """`(team, body)` of the bodies to which time may bring something, or whose log went on: see `looking`."""
-        return await self._read(lambda link: looking.to_look_at(link, now, rest=rest, most=most))
+        """Return `(team, body)` for each body that is due a periodic check. See `storage.queries.next_check`."""
+        return await self._read(lambda link: next_check.to_look_at(link, now, rest=rest, most=most))
 
     async def next_look(self, now: datetime) -> datetime | None:
-        """When the next look at a body is planned."""
-        return await self._read(lambda link: looking.next_look(link, now))
+        """Return the time of the next scheduled check of any body."""
+        return await self._read(lambda link: next_check.next_look(link, now))
 
     async def open_decisions(self) -> tuple[Decision, ...]:
-        """All open decisions of all workspaces, in the order of their deadlines."""
+        """Return the open decisions of all tenants, ordered by deadline."""
         return await self._decisions(everywhere.OPEN)
 
     async def feed(self, feed: str) -> Feed | None:
-        """The private address of a calendar by its id, in whichever workspace; ended ones too."""
+        """Find a private calendar feed by ID in any tenant, even if it has been revoked."""
         return await self._read(lambda link: feed_of(link, feed))
 
     async def bodies(self) -> tuple[Body, ...]:
-        """All bodies of all workspaces."""
+        """Return the bodies of all tenants."""
         return await self._read(lambda link: BODIES.all(link, everywhere.BODIES))
 
     def time(self) -> datetime:
-        """The database's time as it was when parcels were last claimed, and what has passed since; without asking."""
-        asked, at = self._heard
-        return asked + timedelta(seconds=time.monotonic() - at)
+        """Estimate the database's time without a query: its time at the last claim, plus the time elapsed since."""
+        database_time, read_at = self._last_clock_reading
+        return database_time + timedelta(seconds=time.monotonic() - read_at)
 
     async def claim(self, limit: int, now: datetime | None, lease_seconds: int) -> list[OutboxMessage]:
-        """Take parcels to send: one a recipient, the oldest first; others get them after the lease. None: it is now."""
+        """Lease up to `limit` ready messages, oldest first and at most one per recipient.
+
+        Other senders can claim them once the lease expires. If `now` is None, the database's clock is used.
+        """
         lease = timedelta(seconds=lease_seconds)
         return await self._write(
-            lambda link: claim(link, limit=limit, now=now or self._pace(link), lease=lease), repeatable=False
+            lambda link: claim(link, limit=limit, now=now or self._delivery_clock(link), lease=lease), repeatable=False
         )
 
     async def renew(self, parcel: OutboxMessage, now: datetime, lease_seconds: int) -> bool:
-        """Have it for as long again from now on. False: the lease was lost to somebody else."""
+        """Extend the lease to `lease_seconds` from `now`."""
         work = partial(outbox.renew, parcel=parcel, until=now + timedelta(seconds=lease_seconds))
         return await self._write(work, repeatable=True)
 
     async def settle(
         self, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
     ) -> bool:
-        """It was sent; nothing more to the same recipient until it has rested. False: the lease was lost."""
+        """Mark a message as sent, and hold back the recipient's other messages until `rest_until`."""
         work = partial(outbox.settle, parcel=parcel, sent_channel=sent_channel, sent_ts=sent_ts, rest_until=rest_until)
         return await self._write(work, repeatable=True)
 
@@ -187,44 +201,45 @@ class Store:
         *,
         unsent: bool = False,
     ) -> bool:
-        """Try it later, and nothing to the same recipient until it has rested. False: the lease was lost.
+        """Schedule a retry at `until`, and hold back the recipient's other messages until `rest_until`.
 
-        `unsent`: this try surely sent nothing, so that it is looked for only if an earlier one may have.
+        Pass `unsent` if this attempt definitely sent nothing. The retry then searches Slack for a duplicate only if an
+        earlier attempt may have got through.
         """
         work = partial(outbox.postpone, parcel=parcel, until=until, why=why, rest_until=rest_until, unsent=unsent)
         return await self._write(work, repeatable=True)
 
     async def bury(self, parcel: OutboxMessage, why: str) -> bool:
-        """It can never be sent. False: the lease was lost."""
+        """Mark a message as permanently undeliverable."""
         return await self._write(lambda link: outbox.bury(link, parcel, why), repeatable=True)
 
     async def backlog(self, now: datetime) -> tuple[int, datetime | None]:
-        """How many parcels are overdue, and since when the oldest is."""
+        """Return the number of pending messages that are due, and when the oldest became due."""
         return await self._read(lambda link: backlog(link, now))
 
     async def next_parcel(self, now: datetime) -> datetime | None:
-        """When a parcel that waits for its time is ready."""
+        """Return when the next delayed message becomes due."""
         return await self._read(lambda link: coming(link, now))
 
-    async def wait_for_post(self, timeout: float) -> None:  # noqa: ASYNC109 - not to be told is ordinary here
-        """Return when an act here has owed a message, or after so many seconds."""
+    async def wait_for_post(self, timeout: float) -> None:  # noqa: ASYNC109 - a timeout is not an error here
+        """Wait until a transaction in this process queues a message, or for `timeout` seconds."""
         try:
-            await asyncio.wait_for(self._posted.wait(), timeout)
+            await asyncio.wait_for(self._messages_queued.wait(), timeout)
         except TimeoutError:
             return
-        self._posted.clear()
+        self._messages_queued.clear()
 
     def wake(self) -> None:
-        """Let whoever waits for a message look again now."""
-        self._posted.set()
+        """Wake the delivery loop if it is waiting for messages."""
+        self._messages_queued.set()
 
-    def _perform(self, service: Callable[[Transaction, C], R], command: C, link: DbConnection) -> R:
-        answered = None if link.hopeful else inbox.recall(link, command.act)
-        if answered is not None:
-            first: R = answered.value
-            if answered.recorded or command.act.via != "form":
-                return first
-            inbox.forget(link, command.act)  # the same form once more: what was in its way may be out of it now
+    def _run_idempotently(self, service: Callable[[Transaction, C], R], command: C, link: DbConnection) -> R:
+        previous = None if link.hopeful else inbox.recall(link, command.act)
+        if previous is not None:
+            first_answer: R = previous.value
+            if previous.recorded or command.act.via != "form":
+                return first_answer
+            inbox.forget(link, command.act)  # a refused form was resubmitted, and may be acceptable now
         tx = self._transaction(link, command.act, writing=True)
         answer = service(tx, command)
         tx.finish(answer)
@@ -236,23 +251,23 @@ class Store:
     def _clock(self, link: DbConnection) -> datetime:
         return self._engine.clock(link) + self._offset()
 
-    def _pace(self, link: DbConnection) -> datetime:
-        """The clock by which messages wait, and are somebody's to send."""
-        asked = self._engine.pace(link)
-        self._heard = asked, time.monotonic()
-        return asked + self._offset()
+    def _delivery_clock(self, link: DbConnection) -> datetime:
+        """Return the time used for outbox delays and leases, and remember it for `time`."""
+        database_time = self._engine.pace(link)
+        self._last_clock_reading = database_time, time.monotonic()
+        return database_time + self._offset()
 
     async def _decisions(self, statement: Prepared, **values: datetime) -> tuple[Decision, ...]:
         return await self._read(lambda link: DECISIONS.all(link, statement, **values))
 
     async def _write(self, work: Work[R], *, repeatable: bool) -> R:
-        self._must_take()
+        self._require_running()
         return await self._engine.write(work, repeatable=repeatable)
 
     async def _read(self, work: Work[R]) -> R:
-        self._must_take()
+        self._require_running()
         return await self._engine.read(work)
 
-    def _must_take(self) -> None:
-        if not self._taking:
+    def _require_running(self) -> None:
+        if not self._running:
             raise NotStoredError("the store is not running")

@@ -1,4 +1,4 @@
-"""One act's transaction: all that a service may ask and write, in one workspace, and what ends it."""
+"""The `Transaction` that services receive: all queries for one tenant, plus the outbox."""
 
 from __future__ import annotations
 
@@ -31,19 +31,19 @@ class Transaction(
     ChannelQueries,
     ErasureQueries,
 ):
-    """What a service gets.
+    """One service call's access to the database.
 
-    Its queries come from mixins, one for each aggregate, in `storage/queries/` and `storage/proof/`.
+    The queries come from mixins, one per aggregate, in `storage/queries/` and `storage/proof/`.
 
-    Rows are locked in one order: decision, seat and ballot as the service asks; then, when the act ends, the answer to
-    its request and its messages by key; and last, just before the commit, what many acts write alike: shared messages
-    and the ends of the logs, by their places.
+    To avoid deadlocks, rows are always locked in this order. First come the decision, seat and ballot, as the service
+    asks for them. Then `finish` writes the inbox row, and the outbox messages sorted by key. Last, just before the
+    commit, come the rows that many transactions contend for, also sorted: shared messages and audit log heads.
     """
 
     def __init__(self, *given: Any, **named: Any) -> None:
         super().__init__(*given, **named)
-        self._posts: list[tuple[dict[str, Any], bool]] = []
-        self._places: dict[str, tuple[str, str]] = {}
+        self._messages: list[tuple[dict[str, Any], bool]] = []
+        self._replacements: dict[str, tuple[str, str]] = {}
 
     def post(
         self,
@@ -58,42 +58,49 @@ class Transaction(
         not_before: datetime | None = None,
         share: bool = False,
     ) -> None:
-        """Owe a message to a channel or a person. It is written when the act ends, and sent after the commit.
+        """Queue an outbox message for a channel or person. It is written by `finish` and sent after the commit.
 
-        `key` says what it is about: with `share` one row is owed anew each time (many votes, one refresh of a card);
-        without, the same key again is nothing new. A reminder is sent at most once.
+        `key` deduplicates: posting a key again does nothing. With `share`, it makes the existing row pending again
+        instead, so many votes cause one refresh of a card. A reminder is sent at most once.
         """
         if not self._writing:
             raise TypeError("a reading act owes no message")
-        posted: dict[str, Any] = {"kind": kind, "body": body or None, "to": to, "key": key, "decision": decision}
-        posted |= {"data": data or {}, "reminder": reminder, "ready_at": not_before}
-        self._posts.append((posted, share))
+        message: dict[str, Any] = {"kind": kind, "body": body or None, "to": to, "key": key, "decision": decision}
+        message |= {"data": data or {}, "reminder": reminder, "ready_at": not_before}
+        self._messages.append((message, share))
 
     def answer_in_place(self, key: str, decision: str, place: tuple[str, str]) -> None:
-        """Have what is posted under this key stand where its reader was asked: at this conversation and time stamp."""
+        """Make the message posted under `key` replace the request that the user has just answered.
+
+        `place` is that request's `(channel, ts)`. If no request about the decision was sent to the user there, the
+        message is posted normally.
+        """
         if place[1] and outbox.give_up_place(self._link, self.team, decision, self.act.person, place[1]):
-            self._places[key] = place
+            self._replacements[key] = place
 
     def put_in_place(self, key: str, earlier: str) -> bool:
-        """Have what is posted under this key stand where an earlier message to the same person does, if it was sent."""
+        """Make the message posted under `key` replace the same person's message with the key `earlier`.
+
+        Returns False if the earlier message was never sent.
+        """
         place = outbox.leave_place(self._link, self.team, earlier)
         if place is not None:
-            self._places[key] = place
+            self._replacements[key] = place
         return place is not None
 
     def redraw(self, *, decision: str = "", to: str = "", key: str = "") -> None:
-        """Have drawn anew what was sent: under this key, or what asks for something about this decision.
+        """Queue a re-render of sent messages: the one with `key`, or the requests about `decision`.
 
-        `to`: only what that person got. Nothing is sent that was not sent before.
+        `to` limits the requests to one recipient. This never creates a new outbox message.
         """
         outbox.redraw(self._link, self.team, self.now(), decision=decision, to=to, key=key)
 
     def finish(self, answer: Any) -> None:
-        """End the act (the store does): keep its answer, write its messages and its events."""
+        """Write the result to the inbox, then the outbox messages and audit events. Only the store calls this."""
         inbox.keep(self._link, self.act, answer)
-        for posted, share in sorted(self._posts, key=lambda post: str(post[0]["key"])):
-            place = self._places.get(str(posted["key"]))
-            not_before = posted["ready_at"] if place is None else None  # what is only drawn anew wakes nobody
-            named = {**posted, "ready_at": not_before or self._asked or self.now()}
-            outbox.put(self._link, {**named, "team": self.team, "id": self.new_id()}, share=share, place=place)
+        for message, share in sorted(self._messages, key=lambda entry: str(entry[0]["key"])):
+            place = self._replacements.get(str(message["key"]))
+            not_before = message["ready_at"] if place is None else None  # an edit notifies no one, so need not wait
+            row = {**message, "ready_at": not_before or self._asked or self.now()}
+            outbox.put(self._link, {**row, "team": self.team, "id": self.new_id()}, share=share, place=place)
         self._write_log()

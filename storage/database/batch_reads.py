@@ -1,8 +1,8 @@
-"""The wire of somebody who only reads, of many things of a kind: what is asked of one of them is asked of all at once.
+"""Read-only connection that batches queries, to avoid the N+1 problem.
 
-A page about twenty bodies would ask each of them the same forty questions. Who reads says beforehand of which bodies,
-decisions or meetings it will be (`together`); from then on the first question about one of them is one statement for
-all, and the others find their answers here. A reading sees the database as it was at one moment, so they stay true.
+A page about twenty bodies would run the same forty queries for each. Instead, the caller first declares the bodies,
+decisions or meetings it will read (`together`). The first query about one of them is rewritten to fetch rows for all of
+them, and the rest are answered from a cache. A read transaction sees one snapshot, so the cache cannot go stale.
 """
 
 from __future__ import annotations
@@ -31,9 +31,9 @@ from sqlalchemy.sql.visitors import replacement_traverse
 from storage.database.connection import DbConnection, Driver, Prepared
 
 F = TypeVar("F")
-_Asked = tuple[object, ...]
+_CacheKey = tuple[object, ...]
 ALIKE = "alike"
-"""The name under which a statement is given all the ids at once."""
+"""The bind parameter that holds a batch's IDs."""
 KINDS = {
     "decision": "decisions",
     "again_of": "decisions",
@@ -43,140 +43,140 @@ KINDS = {
     "origin": "heads",
     "sha": "terms",
 }
-"""By the name of a column: the table of what it names."""
+"""Maps a column name to the table that it refers to."""
 
 
 class Each(FunctionElement[str]):
-    """Is one of the ids in a JSON list: all that follows the column."""
+    """The SQL that follows a column to test whether its value is in a JSON list."""
 
     inherit_cache = True
 
 
 @compiles(Each)
-def _sqlite(element: Any, compiler: Any, **more: Any) -> str:
-    return f"IN (SELECT value FROM json_each({compiler.process(element.clauses, **more)}))"  # noqa: S608 - a bound value
+def _compile_sqlite(element: Any, compiler: Any, **kwargs: Any) -> str:
+    return f"IN (SELECT value FROM json_each({compiler.process(element.clauses, **kwargs)}))"  # noqa: S608 - a bound value
 
 
 @compiles(Each, "postgresql")
-def _postgres(element: Any, compiler: Any, **more: Any) -> str:
-    """As an array they are looked up in an index; joined as rows, the whole table is read."""
-    return f"= ANY(ARRAY(SELECT json_array_elements_text(CAST({compiler.process(element.clauses, **more)} AS json))))"
+def _compile_postgres(element: Any, compiler: Any, **kwargs: Any) -> str:
+    """Compare with an array, which uses the index. A join on the elements would scan the whole table."""
+    return f"= ANY(ARRAY(SELECT json_array_elements_text(CAST({compiler.process(element.clauses, **kwargs)} AS json))))"
 
 
 def among(column: ColumnElement[Any], name: str = ALIKE) -> ColumnElement[bool]:
-    """Whether a column has one of many values; they are given under this name by `listed`."""
+    """Build a `column IN (...)` condition. Bind the parameter `name` to the result of `listed`."""
     return column.op("", is_comparison=True)(Each(bindparam(name, type_=Text)))
 
 
 def listed(values: Iterable[str]) -> str:
-    """Many values as a statement with `among` takes them."""
+    """Encode values as the parameter for `among`."""
     return json.dumps(list(values))
 
 
 @dataclass(frozen=True, slots=True)
-class _OfMany:
-    """A query as it is asked of many at once; the last column of a row says of which it is."""
+class _BatchQuery:
+    """A query rewritten for a batch. Its extra last column holds the ID that each row belongs to."""
 
     statement: Prepared
-    given: str
-    """The name under which the query is given the one of which it is asked."""
+    parameter: str
+    """The bind parameter that holds the single ID in the original query."""
     kind: str
-    """The table of such things."""
+    """The table that the IDs refer to."""
 
 
 class BatchReadConnection(DbConnection):
-    """One transaction that writes nothing."""
+    """A read-only transaction. It caches and batches queries once `together` has been called."""
 
-    __slots__ = ("_alike", "_facts", "_found")
+    __slots__ = ("_batches", "_facts", "_rows")
 
     def __init__(self, driver: Driver, dialect: Dialect, known: dict[str, Any]) -> None:
         super().__init__(driver, dialect, known)
-        self._alike: dict[str, tuple[str, ...]] = {}
-        self._found: dict[_Asked, list[tuple[Any, ...]]] = {}
-        self._facts: dict[_Asked, Any] = {}
+        self._batches: dict[str, tuple[str, ...]] = {}
+        self._rows: dict[_CacheKey, list[tuple[Any, ...]]] = {}
+        self._facts: dict[_CacheKey, Any] = {}
 
     def together(self, kind: str, ids: Iterable[str]) -> None:
-        """From now on what is asked of one of these is asked of all of them; `kind`: the table in which they are."""
-        self._alike[kind] = tuple(dict.fromkeys(ids))
+        """Batch later queries about any of these IDs. `kind` is the table that they refer to."""
+        self._batches[kind] = tuple(dict.fromkeys(ids))
 
     @property
     def remembers(self) -> bool:
-        return bool(self._alike)
+        return bool(self._batches)
 
     def rows(self, statement: Prepared, **values: Any) -> list[tuple[Any, ...]]:
-        if not self._alike or not statement.ready(self.dialect).asks:
+        if not self._batches or not statement.ready(self.dialect).asks:
             return super().rows(statement, **values)
-        asked = (statement, *values.items())
-        if asked not in self._found:
-            self._ask(statement, values)
-        return self._found[asked]
+        key = (statement, *values.items())
+        if key not in self._rows:
+            self._load(statement, values)
+        return self._rows[key]
 
     def row(self, statement: Prepared, **values: Any) -> tuple[Any, ...] | None:
-        if not self._alike:
+        if not self._batches:
             return super().row(statement, **values)
-        found = self.rows(statement, **values)
-        return found[0] if found else None
+        rows = self.rows(statement, **values)
+        return rows[0] if rows else None
 
     def facts(self, statement: Prepared, make: Callable[[Sequence[Any]], F], **values: Any) -> tuple[F, ...]:
-        if not self._alike:
+        if not self._batches:
             return super().facts(statement, make, **values)
-        asked = (statement, make, *values.items())
-        found: tuple[F, ...] | None = self._facts.get(asked)
-        if found is None:
-            found = self._facts[asked] = tuple(map(make, self.rows(statement, **values)))
-        return found
+        key = (statement, make, *values.items())
+        facts: tuple[F, ...] | None = self._facts.get(key)
+        if facts is None:
+            facts = self._facts[key] = tuple(map(make, self.rows(statement, **values)))
+        return facts
 
-    def _ask(self, statement: Prepared, values: dict[str, Any]) -> None:
-        for many in _of_many(statement):
-            ids = self._alike.get(many.kind, ())
-            if len(ids) > 1 and values[many.given] in ids:
-                answers: dict[str, list[tuple[Any, ...]]] = {one: [] for one in ids}
-                others = {name: value for name, value in values.items() if name != many.given}
-                for row in self._answer(many.statement, {**others, ALIKE: listed(ids)}):
-                    answers[row[-1]].append(row[:-1])
-                given, place = tuple(values.items()), [*values].index(many.given)
-                before, after = (statement, *given[:place]), given[place + 1 :]
-                for one, found in answers.items():
-                    self._found[*before, (many.given, one), *after] = found
+    def _load(self, statement: Prepared, values: dict[str, Any]) -> None:
+        for batch in _find_batch_queries(statement):
+            ids = self._batches.get(batch.kind, ())
+            if len(ids) > 1 and values[batch.parameter] in ids:
+                rows_by_id: dict[str, list[tuple[Any, ...]]] = {ident: [] for ident in ids}
+                others = {name: value for name, value in values.items() if name != batch.parameter}
+                for row in self._answer(batch.statement, {**others, ALIKE: listed(ids)}):
+                    rows_by_id[row[-1]].append(row[:-1])
+                items, position = tuple(values.items()), [*values].index(batch.parameter)
+                before, after = (statement, *items[:position]), items[position + 1 :]
+                for ident, rows in rows_by_id.items():
+                    self._rows[*before, (batch.parameter, ident), *after] = rows
                 return
-        self._found[statement, *values.items()] = self._answer(statement, values)
+        self._rows[statement, *values.items()] = self._answer(statement, values)
 
     def _answer(self, statement: Prepared, values: dict[str, Any]) -> list[tuple[Any, ...]]:
         return super().rows(statement, **values)
 
 
 @cache
-def _of_many(statement: Prepared) -> tuple[_OfMany, ...]:
-    """The ways in which a query can be asked of many at once; none where it takes only so many rows, or counts them."""
+def _find_batch_queries(statement: Prepared) -> tuple[_BatchQuery, ...]:
+    """Return each way to batch a query. There are none if it limits, locks or aggregates rows."""
     query = statement.build
     if not isinstance(query, Select) or not all(isinstance(column, Column) for column in query.exported_columns):
         return ()
-    if query.whereclause is None or _takes_some(query):
+    if query.whereclause is None or _limits_or_groups(query):
         return ()
     clauses = query.whereclause.clauses if isinstance(query.whereclause, BooleanClauseList) else (query.whereclause,)
     return tuple(
-        _OfMany(Prepared(_asked_of_all(query, one)), one.right.key, kind)
-        for one in clauses
-        if isinstance(one, BinaryExpression) and one.operator is eq and isinstance(one.right, BindParameter)
-        if isinstance(one.left, Column) and (kind := _kind(one.left))
+        _BatchQuery(Prepared(_rewrite_for_batch(query, clause)), clause.right.key, kind)
+        for clause in clauses
+        if isinstance(clause, BinaryExpression) and clause.operator is eq and isinstance(clause.right, BindParameter)
+        if isinstance(clause.left, Column) and (kind := _referenced_table(clause.left))
     )
 
 
-def _takes_some(query: Select[Any]) -> bool:
-    """Whether it takes only so many of the rows, locks them or puts them together; not what a query within it does."""
+def _limits_or_groups(query: Select[Any]) -> bool:
+    """Return whether the outer query has LIMIT, FOR UPDATE or GROUP BY. Subqueries are ignored."""
     end = str(query).rpartition(")")[2]
     return any(word in end for word in ("LIMIT", "FOR UPDATE", "GROUP BY"))
 
 
-def _asked_of_all(query: Select[Any], one: BinaryExpression[Any]) -> Select[Any]:
-    def replaced(element: Any, **_: Any) -> Any:
-        return among(one.left) if element is one else None
+def _rewrite_for_batch(query: Select[Any], clause: BinaryExpression[Any]) -> Select[Any]:
+    def replace_clause(element: Any, **_: Any) -> Any:
+        return among(clause.left) if element is clause else None
 
-    made = replacement_traverse(query, {}, replaced)
-    assert isinstance(made, Select)  # noqa: S101 - narrows for mypy: it is the query with another condition
-    return made.add_columns(one.left)
+    rewritten = replacement_traverse(query, {}, replace_clause)
+    assert isinstance(rewritten, Select)  # noqa: S101 - narrows for mypy: it is the query with another condition
+    return rewritten.add_columns(clause.left)
 
 
-def _kind(column: Column[Any]) -> str:
-    """The table of the things that a column names; "": none."""
+def _referenced_table(column: Column[Any]) -> str:
+    """Return the table that a column refers to, or "" if there is none."""
     return str(column.table.name) if column.name == "id" else KINDS.get(column.name, "")

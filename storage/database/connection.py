@@ -1,6 +1,6 @@
-"""The wire to the database: SQLAlchemy writes each statement once, the driver's own cursor runs it.
+"""The database connection: SQLAlchemy compiles each statement once, and the driver's cursor executes it.
 
-Measured on the vote's path, a statement costs a quarter of what it costs through a SQLAlchemy connection.
+Measured on the path of a vote, this costs a quarter as much as executing through a SQLAlchemy connection.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from storage.columns import Instant, Words
 F = TypeVar("F")
 Converter = Callable[[Any], Any]
 Place = tuple[str, ...]
+"""Identifies a row that many transactions write, such as `("log", team, origin)`."""
 
 
 class Cursor(Protocol):
@@ -31,14 +32,14 @@ class Cursor(Protocol):
 
 
 class Driver(Protocol):
-    """What `sqlite3` and `psycopg` connections have in common."""
+    """The interface that `sqlite3` and `psycopg` connections share."""
 
     def execute(self, sql: Any, values: Any = ..., /) -> Cursor: ...
 
 
 @dataclass(frozen=True, slots=True)
-class _Ready:
-    """A statement as one driver takes it, and where its values need converting on the way in and out."""
+class _Compiled:
+    """A statement compiled for one dialect, with converters for its parameters and result columns."""
 
     sql: str
     names: tuple[str, ...]
@@ -47,40 +48,40 @@ class _Ready:
     results: tuple[tuple[int, Converter], ...]
     positional: bool
     reads: str | None
-    """The one table that a query reads; None where it reads several, or writes."""
+    """The table that a single-table query reads. None for writes and for other queries."""
     changes: str | None
-    """The table that it changes; None for a query."""
+    """The table that a write changes. None for queries."""
     asks: bool
-    """Whether it asks what is in some table, and not the time, say."""
+    """Whether this is a query on at least one table, unlike a query for the time."""
     pick: Callable[[dict[str, Any]], Sequence[Any]]
 
     def read(self, row: Sequence[Any]) -> tuple[Any, ...]:
         if not self.results:
             return tuple(row)
-        read = list(row)
-        for place, convert in self.results:
-            if read[place] is not None:
-                read[place] = convert(read[place])
-        return tuple(read)
+        converted = list(row)
+        for index, convert in self.results:
+            if converted[index] is not None:
+                converted[index] = convert(converted[index])
+        return tuple(converted)
 
 
 class Prepared:
-    """One statement, written by SQLAlchemy once for each dialect. `bindparam` names are the values that a run gives."""
+    """A statement that is compiled once per dialect. Its `bindparam` values are supplied on each execution."""
 
-    __slots__ = ("_ready", "build")
+    __slots__ = ("_compiled", "build")
 
     def __init__(self, build: ClauseElement | Callable[[Any], ClauseElement]) -> None:
-        """Take a statement, or a function that makes one from the dialect's own `insert` (for ON CONFLICT)."""
+        """Take a statement, or a function that builds one from the dialect's `insert` (needed for ON CONFLICT)."""
         self.build = build
-        self._ready: dict[str, _Ready] = {}
+        self._compiled: dict[str, _Compiled] = {}
 
-    def ready(self, dialect: Dialect) -> _Ready:
-        ready = self._ready.get(dialect.name)
+    def ready(self, dialect: Dialect) -> _Compiled:
+        ready = self._compiled.get(dialect.name)
         if ready is None:
-            ready = self._ready[dialect.name] = self._compile(dialect)
+            ready = self._compiled[dialect.name] = self._compile(dialect)
         return ready
 
-    def _compile(self, dialect: Dialect) -> _Ready:
+    def _compile(self, dialect: Dialect) -> _Compiled:
         insert = {"sqlite": sqlite.insert, "postgresql": postgresql.insert}[dialect.name]
         statement = self.build if isinstance(self.build, ClauseElement) else self.build(insert)
         compiled = statement.compile(dialect=dialect)
@@ -89,114 +90,118 @@ class Prepared:
         names = tuple(compiled.positiontup or ()) if compiled.positional else tuple(params)
         bound = [compiled.binds[name] for name in names]
         columns = getattr(statement, "exported_columns", ())
-        tables, writes = _tables(statement), isinstance(statement, UpdateBase)
-        return _Ready(
+        tables, writes = _table_names(statement), isinstance(statement, UpdateBase)
+        return _Compiled(
             sql=str(compiled),
             names=names,
             given={name: params[name] for name, bind in zip(names, bound, strict=True) if not bind.required},
-            binds=_converters(bind.type.dialect_impl(dialect).bind_processor(dialect) for bind in bound),
-            results=_converters(_reader(one.type, dialect) for one in columns),
+            binds=_index_converters(bind.type.dialect_impl(dialect).bind_processor(dialect) for bind in bound),
+            results=_index_converters(_result_converter(column.type, dialect) for column in columns),
             positional=bool(compiled.positional),
             reads=None if writes or len(tables) != 1 else tables[0],
             changes=tables[0] if writes else None,
             asks=bool(tables) and not writes,
-            pick=_picker(names),
+            pick=_make_picker(names),
         )
 
 
-def _reader(kind: TypeEngine[Any], dialect: Dialect) -> Converter | None:
-    if isinstance(kind, Instant | Words):
-        return kind.reader(dialect)
-    return kind.dialect_impl(dialect).result_processor(dialect, None)
+def _result_converter(column_type: TypeEngine[Any], dialect: Dialect) -> Converter | None:
+    if isinstance(column_type, Instant | Words):
+        return column_type.reader(dialect)
+    return column_type.dialect_impl(dialect).result_processor(dialect, None)
 
 
-def _tables(statement: ClauseElement) -> tuple[str, ...]:
-    found = find_tables(statement, include_crud=True, check_columns=True)
-    return tuple(sorted({table.name for table in found if isinstance(table, Table)}))
+def _table_names(statement: ClauseElement) -> tuple[str, ...]:
+    tables = find_tables(statement, include_crud=True, check_columns=True)
+    return tuple(sorted({table.name for table in tables if isinstance(table, Table)}))
 
 
-def _picker(names: tuple[str, ...]) -> Callable[[dict[str, Any]], Sequence[Any]]:
+def _make_picker(names: tuple[str, ...]) -> Callable[[dict[str, Any]], Sequence[Any]]:
     if len(names) > 1:
         return itemgetter(*names)
-    return lambda run: [run[name] for name in names]
+    return lambda values: [values[name] for name in names]
 
 
-def _converters(of_each: Iterable[Converter | None]) -> tuple[tuple[int, Converter], ...]:
-    return tuple((place, convert) for place, convert in enumerate(of_each) if convert is not None)
+def _index_converters(converters: Iterable[Converter | None]) -> tuple[tuple[int, Converter], ...]:
+    return tuple((index, convert) for index, convert in enumerate(converters) if convert is not None)
 
 
 class DbConnection:
-    """One connection inside one transaction. `posted` tells the store that somebody owes a message now."""
+    """A driver connection for the duration of one transaction.
+
+    `posted` is set when an outbox message is queued, so that the store can wake delivery after the commit.
+    """
 
     __slots__ = ("dialect", "driver", "found", "hopeful", "known", "noted", "posted")
 
     def __init__(self, driver: Driver, dialect: Dialect, known: dict[str, Any]) -> None:
-        """`known` is what never changes in this database, so that it is asked only once.
+        """Wrap a connection. `known` is a cache of immutable data, shared by all connections to this database.
 
-        It outlives an act that is undone: each thing goes by its hash, or by an identity that is never drawn again.
+        The cache survives rollbacks, so each entry must be keyed by a content hash or by an ID that is never reused.
         """
         self.driver = driver
         self.dialect = dialect
         self.known = known
         self.posted = False
         self.hopeful = False
-        """Whether an act may take its request for a new one: where it was not, the act fails and is run again."""
+        """Whether to skip the inbox lookup. A duplicate request then fails on the inbox's key and is rerun."""
         self.noted: dict[Place, Any] = {}
-        """What acts of this transaction leave for each other instead of reading it again."""
+        """Values that services in this transaction pass to each other, to save reading them again."""
         self.found: dict[str | None, Any] = {}
-        """What queries found, by table, where that is kept until somebody writes to the table."""
+        """Cached query results by table, if the subclass caches. A write to a table drops its entry."""
 
     def together(self, kind: str, ids: Iterable[str]) -> None:
-        """What is asked of one of these will be asked of all: only who reads gains by it."""
+        """Hint that the same queries will be run for each of these IDs. Only read-only connections use it."""
 
     def at_once(self, questions: Iterable[Callable[[], object]]) -> None:
-        """These will be asked: only who reads from a server gains by it."""
+        """Hint that these queries will be run. Only read-only PostgreSQL connections use it."""
 
     @property
     def remembers(self) -> bool:
-        """Whether what was asked once is known."""
+        """Whether batching is on, so that a repeated query is answered from the cache."""
         return False
 
     @property
     def locks_rows(self) -> bool:
-        """Whether others write at the same time, so that rows must be locked. SQLite's writer is alone."""
+        """Whether rows must be locked against concurrent writers. SQLite has only one writer."""
         return self.dialect.name == "postgresql"
 
-    def at_the_end(self, place: Place, statement: Prepared, **values: Any) -> None:  # noqa: ARG002 - alone, an act puts nothing off
-        """Write this before the commit; for acts that share one, the last word for a `place` is written once."""
+    def at_the_end(self, place: Place, statement: Prepared, **values: Any) -> None:  # noqa: ARG002 - used by subclasses
+        """Write at some point before the commit. Subclasses defer it, and keep only the last write per `place`."""
         self.change(statement, **values)
 
     def run(self, statement: Prepared, values: dict[str, Any]) -> Cursor:
-        """Hand a statement to the driver, with its values as the driver takes them: all that is asked or written.
+        """Convert the parameters and execute a statement. Every query and write goes through here.
 
-        What `values` gives goes before what the statement itself holds. KeyError: neither has it.
+        `values` override those built into the statement. Raises KeyError if a parameter is in neither.
         """
         ready = statement.ready(self.dialect)
         if ready.changes in self.found:
             del self.found[ready.changes]
-        taken = list(ready.pick({**ready.given, **values} if ready.given else values))
-        for place, convert in ready.binds:
-            if taken[place] is not None:
-                taken[place] = convert(taken[place])
-        return self.driver.execute(ready.sql, taken if ready.positional else dict(zip(ready.names, taken, strict=True)))
+        params = list(ready.pick({**ready.given, **values} if ready.given else values))
+        for index, convert in ready.binds:
+            if params[index] is not None:
+                params[index] = convert(params[index])
+        return self.driver.execute(
+            ready.sql, params if ready.positional else dict(zip(ready.names, params, strict=True))
+        )
 
     def rows(self, statement: Prepared, **values: Any) -> list[tuple[Any, ...]]:
-        """All rows of a query."""
         return self._fetch(statement, self.run(statement, values))
 
     def _fetch(self, statement: Prepared, cursor: Cursor) -> list[tuple[Any, ...]]:
-        found, ready = cursor.fetchall(), statement.ready(self.dialect)
-        return [*map(ready.read, found)] if ready.results else found
+        rows, ready = cursor.fetchall(), statement.ready(self.dialect)
+        return [*map(ready.read, rows)] if ready.results else rows
 
     def facts(self, statement: Prepared, make: Callable[[Sequence[Any]], F], **values: Any) -> tuple[F, ...]:
-        """What `make` makes of each row of a query."""
+        """Run a query and convert each row with `make`."""
         return tuple([make(row) for row in self.rows(statement, **values)])
 
     def row(self, statement: Prepared, **values: Any) -> tuple[Any, ...] | None:
-        """The first row of a query, or None."""
-        found = self.run(statement, values).fetchone()
-        return None if found is None else statement.ready(self.dialect).read(found)
+        """Return the first row of a query, or None."""
+        row = self.run(statement, values).fetchone()
+        return None if row is None else statement.ready(self.dialect).read(row)
 
     def change(self, statement: Prepared, **values: Any) -> int:
-        """Write, and tell how many rows were touched."""
+        """Execute a write and return the number of rows affected."""
         return self.run(statement, values).rowcount

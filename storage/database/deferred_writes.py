@@ -1,7 +1,8 @@
-"""The wire to a server where many write: what others would wait for is written last, and in one round trip.
+"""PostgreSQL write connection that sends contended writes last, in one round trip.
 
-A crowd that votes on one decision meets at two rows, the decision's card and the end of the body's log. Each act holds
-them until it is on disk, so what lies between decides how many votes a second there can be.
+Concurrent votes on a decision contend for two rows: the card's outbox message and the head of the audit log. A
+transaction holds those locks until its commit is on disk, so the time between locking and committing limits the votes
+per second.
 """
 
 from __future__ import annotations
@@ -15,8 +16,8 @@ from sqlalchemy import Dialect
 from storage.database.connection import Cursor, DbConnection, Place, Prepared
 
 
-class _OneRow:
-    """What a statement is taken to have done that will surely add its row, or fail."""
+class _QueuedCursor:
+    """The result reported for a queued statement, which will either affect one row or fail later."""
 
     rowcount = 1
 
@@ -28,64 +29,65 @@ class _OneRow:
 
 
 class Wire:
-    """A connection that sends on what was put off when somebody asks it something, together with the question.
+    """Wraps a connection to queue statements, and pipelines them with the next one whose result is needed.
 
-    A plain INSERT waits for the next statement, and fails there if it fails; with `holding` everything waits.
+    A plain INSERT is always queued, so any error from it is raised by a later statement. While `holding` is set, every
+    statement is queued.
     """
 
-    __slots__ = ("_connection", "_waiting", "holding")
+    __slots__ = ("_connection", "_queued", "holding")
 
     def __init__(self, connection: psycopg.Connection[Any]) -> None:
         self._connection = connection
-        self._waiting: list[tuple[Any, Any]] = []
+        self._queued: list[tuple[Any, Any]] = []
         self.holding = False
 
     def execute(self, sql: Any, values: Any = None, /) -> Cursor:
-        """Run what waits, and this, in one round trip; or let this wait."""
-        if self.holding or _surely_adds_one(sql):
-            self._waiting.append((sql, values))
-            return _OneRow()
+        """Queue the statement if possible. Otherwise send it, after the queued ones, in one round trip."""
+        if self.holding or _is_plain_insert(sql):
+            self._queued.append((sql, values))
+            return _QueuedCursor()
         return self._send(sql, values)
 
     def flush(self) -> None:
-        """Run what waits."""
-        if self._waiting:
-            self._send(*self._waiting.pop())
+        """Send the queued statements."""
+        if self._queued:
+            self._send(*self._queued.pop())
 
     def _send(self, sql: Any, values: Any) -> Cursor:
-        if not self._waiting:
+        if not self._queued:
             return self._connection.execute(sql, values)
         with self._connection.pipeline():
-            for waiting in self._waiting:
-                self._connection.execute(*waiting)
-            self._waiting.clear()
+            for statement in self._queued:
+                self._connection.execute(*statement)
+            self._queued.clear()
             return self._connection.execute(sql, values)
 
 
 class DeferredWriteConnection(DbConnection):
-    """One act's transaction, on a `Wire`. What `at_the_end` takes waits for the end."""
+    """One write transaction. Writes passed to `at_the_end` are deferred until `finish`."""
 
-    __slots__ = ("_later", "_wire")
+    __slots__ = ("_deferred", "_pipeline")
 
     def __init__(self, connection: psycopg.Connection[Any], dialect: Dialect, known: dict[str, Any]) -> None:
-        self._wire = Wire(connection)
-        super().__init__(self._wire, dialect, known)
-        self._later: dict[Place, tuple[Prepared, dict[str, Any]]] = {}
+        self._pipeline = Wire(connection)
+        super().__init__(self._pipeline, dialect, known)
+        self._deferred: dict[Place, tuple[Prepared, dict[str, Any]]] = {}
 
     def at_the_end(self, place: Place, statement: Prepared, **values: Any) -> None:
-        """The last word for a place is written, before the commit."""
-        self._later[place] = (statement, values)
+        """Defer a write, replacing any earlier one for the same `place`."""
+        self._deferred[place] = (statement, values)
 
     def finish(self) -> None:
-        """Write what was put off; always in the same order, so that no two acts wait for each other."""
-        self._wire.holding = True
-        for place in sorted(self._later):
-            self.run(*self._later[place])
-        self._later.clear()
-        self._wire.flush()
+        """Send the deferred writes, in sorted order so that two transactions cannot deadlock."""
+        self._pipeline.holding = True
+        for place in sorted(self._deferred):
+            self.run(*self._deferred[place])
+        self._deferred.clear()
+        self._pipeline.flush()
 
 
 @cache
-def _surely_adds_one(sql: str) -> bool:
-    """Whether nobody need wait to learn what a statement did: it adds its row or fails."""
+def _is_plain_insert(sql: str) -> bool:
+    """Return whether the statement either inserts its row or fails, so that its result is not needed."""
     return sql.startswith("INSERT") and "ON CONFLICT" not in sql and "RETURNING" not in sql

@@ -1,4 +1,4 @@
-"""What the store asks of a database: run a piece of work in a transaction, and say what time it is."""
+"""The interface that the store needs from a database: run work in a transaction, and read the clock."""
 
 from __future__ import annotations
 
@@ -14,35 +14,38 @@ from storage.database.connection import DbConnection
 R = TypeVar("R")
 Work = Callable[[DbConnection], R]
 STOP_WITHIN = 10
-"""Seconds in which acts in flight are finished, or given up."""
+"""Seconds to wait at shutdown for transactions in flight."""
 
 
 class Engine(Protocol):
-    """One for each database."""
+    """Implemented once for SQLite and once for PostgreSQL."""
 
     database: Database
 
     async def start(self, posted: Callable[[], None]) -> None:
-        """Begin to take work. `posted` is called in the event loop after each commit that owes messages."""
+        """Start accepting work. `posted` is called on the event loop after each commit that queued messages."""
 
     async def stop(self) -> None:
-        """Finish the work in flight, take no more."""
+        """Finish the work in flight and close the connections."""
 
     async def write(self, work: Work[R], *, repeatable: bool) -> R:
-        """Run the work and return after its commit. `repeatable`: run twice, it has one effect."""
+        """Run the work and return after its commit.
+
+        `repeatable` means that the work is idempotent, so it can be retried if the outcome of a commit is unknown.
+        """
 
     async def read(self, work: Work[R]) -> R:
-        """Run the work on what is committed, without keeping anybody waiting."""
+        """Run the work on a snapshot of committed data, without blocking writers."""
 
     def clock(self, link: DbConnection) -> datetime:
-        """The time by the database's clock (UTC), asked now."""
+        """Return the current time by the database's clock, in UTC."""
 
     def pace(self, link: DbConnection) -> datetime:
-        """The same, but it never stands: messages wait by it, and nobody's rights hang on it."""
+        """Like `clock`, but never stands still. Used for outbox delays and leases, never for anyone's rights."""
 
 
 def resolve(future: asyncio.Future[Any], value: Any, error: BaseException | None) -> None:
-    """Tell whoever waits how it ended, unless they went away."""
+    """Set a future's result or exception, unless its caller has cancelled it."""
     if future.done():
         return
     if error is None:

@@ -1,4 +1,4 @@
-"""Ways in which the database did not take an act. Whoever did it must hear that nothing is recorded."""
+"""Storage errors. After any of these, the user must be told that their action was not recorded."""
 
 from __future__ import annotations
 
@@ -6,21 +6,21 @@ from datetime import datetime
 
 
 class NotStoredError(Exception):
-    """The act was not committed, or nobody can know that it was: it must not be acknowledged."""
+    """The commit failed or its outcome is unknown, so the request must not be acknowledged."""
 
 
 class SchemaError(Exception):
-    """The database's tables are not those of this program: migrate first, or run the newer program."""
+    """The schema does not match this version. Migrate the database, or run the newer version."""
 
 
 class ForgetfulError(Exception):
-    """The database is set so that it may forget what it said it kept: no vote is safe in it."""
+    """The database's configuration is not durable, so committed votes could be lost."""
 
 
 class FrozenError(Exception):
-    """A body's record was put back to an earlier one. Nothing is entered until an officer has accepted the loss."""
+    """A body's record was restored from an older copy. It accepts no events until an officer accepts the loss."""
 
     def __init__(self, since: datetime) -> None:
-        """`since`: what was done after that is missing."""
+        """Events after `since` are missing."""
         super().__init__(since)
         self.since = since

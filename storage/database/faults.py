@@ -1,4 +1,4 @@
-"""Breaks a database on purpose, as failing hosts do: for a rehearsal, and for tests. `quorate serve` never loads it."""
+"""Database fault injection, for the demo and for tests. `quorate serve` never imports it."""
 
 from __future__ import annotations
 
@@ -17,26 +17,26 @@ from storage.database.engine import Engine
 from storage.database.sqlite import SqliteEngine
 
 Fault = Callable[[Engine], AbstractAsyncContextManager[None]]
-_HOLD = "SET idle_in_transaction_session_timeout = 0; LOCK TABLE heads, outbox IN ACCESS EXCLUSIVE MODE"
+_LOCK_TABLES = "SET idle_in_transaction_session_timeout = 0; LOCK TABLE heads, outbox IN ACCESS EXCLUSIVE MODE"
 
 
 @asynccontextmanager
-async def _struck(engine: Engine, strike: Callable[[Any, Any, Any], None]) -> AsyncIterator[None]:
-    """Do this to each connection that is taken from now on."""
-    event.listen(engine.database, "checkout", strike)
+async def _on_checkout(engine: Engine, inject: Callable[[Any, Any, Any], None]) -> AsyncIterator[None]:
+    """Call `inject` on each connection that is checked out of the pool while the context is open."""
+    event.listen(engine.database, "checkout", inject)
     try:
-        await _connect_anew(engine)
+        await _reconnect(engine)
         yield
     finally:
-        event.remove(engine.database, "checkout", strike)
-        await _connect_anew(engine)
+        event.remove(engine.database, "checkout", inject)
+        await _reconnect(engine)
 
 
-async def _connect_anew(engine: Engine) -> None:
-    """SQLite's writer keeps its connection until that breaks."""
+async def _reconnect(engine: Engine) -> None:
+    """Make SQLite's writer check out a new connection. It keeps its current one until that fails."""
 
     def close(link: DbConnection) -> None:
-        link.driver.close()  # type: ignore[attr-defined]  # sqlite3's own
+        link.driver.close()  # type: ignore[attr-defined]  # a sqlite3 connection
 
     if isinstance(engine, SqliteEngine):
         with suppress(Exception):
@@ -45,57 +45,59 @@ async def _connect_anew(engine: Engine) -> None:
 
 @asynccontextmanager
 async def only_reads(engine: Engine) -> AsyncIterator[None]:
-    def strike(connection: Any, _record: Any, _pooled: Any) -> None:
+    """Make every connection read-only."""
+
+    def inject(connection: Any, _record: Any, _pooled: Any) -> None:
         if isinstance(connection, sqlite3.Connection):
             connection.execute("PRAGMA query_only = ON")
         else:
             connection.read_only = True
 
-    async with _struck(engine, strike):
+    async with _on_checkout(engine, inject):
         yield
 
 
 @asynccontextmanager
 async def away(engine: Engine) -> AsyncIterator[None]:
-    """Connections are lost, and nobody can connect; when it ends, somebody has taken over."""
-    lost = sqlite3.OperationalError if isinstance(engine, SqliteEngine) else psycopg.OperationalError
+    """Simulate an outage: connections are lost and new ones fail. Leaving the context is like a failover."""
+    error_type = sqlite3.OperationalError if isinstance(engine, SqliteEngine) else psycopg.OperationalError
 
-    def strike(_connection: Any, _record: Any, _pooled: Any) -> None:
-        raise lost("the server is gone")
+    def inject(_connection: Any, _record: Any, _pooled: Any) -> None:
+        raise error_type("the server is gone")
 
-    async with _struck(engine, strike):
+    async with _on_checkout(engine, inject):
         yield
 
 
 @asynccontextmanager
 async def silent(engine: Engine) -> AsyncIterator[None]:
-    """Whoever writes waits for an answer: another connection holds what all of them need."""
-    held = await asyncio.to_thread(engine.database.raw_connection)
-    connection: Any = held.driver_connection
+    """Block all writers, by holding the locks they need on another connection."""
+    pooled = await asyncio.to_thread(engine.database.raw_connection)
+    connection: Any = pooled.driver_connection
     try:
         sqlite = isinstance(engine, SqliteEngine)
-        await asyncio.to_thread(connection.execute, "BEGIN IMMEDIATE" if sqlite else _HOLD)
+        await asyncio.to_thread(connection.execute, "BEGIN IMMEDIATE" if sqlite else _LOCK_TABLES)
         yield
     finally:
         connection.rollback()
-        held.invalidate()
+        pooled.invalidate()
 
 
 def clock_off_by(skew: timedelta) -> Fault:
-    """The host's clock is set. On PostgreSQL nobody asks it."""
+    """Return a fault that skews the host's clock. It has no effect on PostgreSQL, which uses the server's clock."""
 
     @asynccontextmanager
-    async def off(engine: Engine) -> AsyncIterator[None]:
+    async def skew_clock(engine: Engine) -> AsyncIterator[None]:
         if not isinstance(engine, SqliteEngine):
             yield
             return
-        right, engine.host = engine.host, lambda: datetime.now(UTC) + skew
+        real_clock, engine.host = engine.host, lambda: datetime.now(UTC) + skew
         try:
             yield
         finally:
-            engine.host = right
+            engine.host = real_clock
 
-    return off
+    return skew_clock
 
 
 FAULTS: dict[str, Fault] = {
@@ -108,18 +110,18 @@ FAULTS: dict[str, Fault] = {
 
 
 class Breaking:
-    """One fault at a time, until another is chosen or none."""
+    """Keeps at most one fault active."""
 
     def __init__(self, engine: Engine) -> None:
         self._engine = engine
-        self._mending = AsyncExitStack()
+        self._cleanup = AsyncExitStack()
         self.fault = ""
 
     async def choose(self, fault: str) -> None:
-        """KeyError: there is no such fault. "": all is well again."""
+        """Replace the active fault, or clear it with "". Raises KeyError for an unknown fault."""
         chosen = FAULTS[fault] if fault else None
-        await self._mending.aclose()
+        await self._cleanup.aclose()
         self.fault = ""
         if chosen is not None:
-            await self._mending.enter_async_context(chosen(self._engine))
+            await self._cleanup.enter_async_context(chosen(self._engine))
             self.fault = fault

@@ -1,4 +1,4 @@
-"""The wire of acts that share a commit: what one has read the next need not ask, and what all write is written once."""
+"""Connection wrapper for group commit on SQLite: caches reads and coalesces writes to shared rows."""
 
 from __future__ import annotations
 
@@ -10,99 +10,104 @@ from sqlalchemy import Dialect
 from storage.database.connection import DbConnection, Driver, Place, Prepared
 
 F = TypeVar("F")
-_Later = tuple[Prepared, dict[str, Any]]
-_Asked = tuple[Prepared, object, tuple[tuple[str, Any], ...]]
+_DeferredWrite = tuple[Prepared, dict[str, Any]]
+_CacheKey = tuple[Prepared, object, tuple[tuple[str, Any], ...]]
 MAX_SEEN = 4_096
-"""Queries of one table whose answers are kept at most."""
+"""The maximum number of cached results per table."""
 
 
 class Seen:
-    """What queries found, by table, until somebody writes to the table; shared by the transactions of one connection.
+    """A cache of query results by table, shared by successive transactions on the writer's connection.
 
-    It holds for as long as the file's data version stays: nobody else has written meanwhile.
+    A write on this connection drops the table's entries. A write on any other changes SQLite's `data_version`, which
+    drops them all.
     """
 
     __slots__ = ("by_table", "version")
 
     def __init__(self) -> None:
-        self.by_table: dict[str | None, dict[_Asked, Any]] = {}
+        self.by_table: dict[str | None, dict[_CacheKey, Any]] = {}
         self.version: int | None = None
 
     def hold(self, version: int) -> None:
-        """Forget everything where somebody else has written."""
+        """Clear the cache if `data_version` has changed."""
         if version != self.version:
             self.by_table.clear()
             self.version = version
 
-    def of(self, table: str) -> dict[_Asked, Any]:
-        known = self.by_table.setdefault(table, {})
-        if len(known) >= MAX_SEEN:
-            known.clear()
-        return known
+    def of(self, table: str) -> dict[_CacheKey, Any]:
+        """Return the cache for a table, emptying it first if it is full."""
+        results = self.by_table.setdefault(table, {})
+        if len(results) >= MAX_SEEN:
+            results.clear()
+        return results
 
 
 class GroupCommitConnection(DbConnection):
-    """One transaction of several acts on a database where nobody else writes meanwhile.
+    """One transaction shared by several service calls, while this connection holds SQLite's write lock.
 
-    A query's rows are kept until a table that it reads is written; an act that is undone takes its traces with it.
+    The results of single-table queries are cached until that table is written or a savepoint is rolled back.
     """
 
-    __slots__ = ("_before", "_later", "_seen")
+    __slots__ = ("_cache", "_deferred", "_savepoint")
 
     def __init__(self, driver: Driver, dialect: Dialect, known: dict[str, Any], seen: Seen) -> None:
         super().__init__(driver, dialect, known)
-        self._seen = seen
+        self._cache = seen
         self.found = seen.by_table
-        self._later: dict[Place, _Later | None] = {}
-        self._before: tuple[dict[Place, Any], dict[Place, _Later | None]] = ({}, {})
+        self._deferred: dict[Place, _DeferredWrite | None] = {}
+        self._savepoint: tuple[dict[Place, Any], dict[Place, _DeferredWrite | None]] = ({}, {})
 
     def begin_act(self) -> None:
-        """The next act starts: what it leaves can be told from what was there."""
-        self._before = (dict(self.noted), dict(self._later))
+        """Record the in-memory state that goes with a new savepoint."""
+        self._savepoint = (dict(self.noted), dict(self._deferred))
 
     def undo_act(self) -> None:
-        """The act was rolled back: nothing that it noted, put off or read is true any more."""
-        self.noted, self._later = self._before
+        """After a rollback to the savepoint, restore the notes and deferred writes, and clear the cache."""
+        self.noted, self._deferred = self._savepoint
         self.found.clear()
 
     def finish(self) -> None:
-        """Write what was put off, before the commit; always in the same order."""
-        for place in sorted(self._later):
-            later = self._later[place]
-            if later is not None:
-                self.change(later[0], **later[1])
-        self._later.clear()
+        """Execute the deferred writes in sorted order. Call this just before the commit."""
+        for place in sorted(self._deferred):
+            write = self._deferred[place]
+            if write is not None:
+                self.change(write[0], **write[1])
+        self._deferred.clear()
 
     def rows(self, statement: Prepared, **values: Any) -> list[tuple[Any, ...]]:
         ready = statement.ready(self.dialect)
         if ready.reads is None:
             return super().rows(statement, **values)
-        known = self._seen.of(ready.reads)
-        asked = (statement, None, tuple(values.items()))
-        found: list[tuple[Any, ...]] | None = known.get(asked)
-        if found is None:
-            found = known[asked] = super().rows(statement, **values)
-        return found
+        cache = self._cache.of(ready.reads)
+        key = (statement, None, tuple(values.items()))
+        rows: list[tuple[Any, ...]] | None = cache.get(key)
+        if rows is None:
+            rows = cache[key] = super().rows(statement, **values)
+        return rows
 
     def facts(self, statement: Prepared, make: Callable[[Sequence[Any]], F], **values: Any) -> tuple[F, ...]:
         ready = statement.ready(self.dialect)
         if ready.reads is None:
             return super().facts(statement, make, **values)
-        known = self._seen.of(ready.reads)
-        asked = (statement, make, tuple(values.items()))
-        found: tuple[F, ...] | None = known.get(asked)
-        if found is None:
-            found = known[asked] = tuple([make(row) for row in super().rows(statement, **values)])
-        return found
+        cache = self._cache.of(ready.reads)
+        key = (statement, make, tuple(values.items()))
+        facts: tuple[F, ...] | None = cache.get(key)
+        if facts is None:
+            facts = cache[key] = tuple([make(row) for row in super().rows(statement, **values)])
+        return facts
 
     def row(self, statement: Prepared, **values: Any) -> tuple[Any, ...] | None:
-        found = self.rows(statement, **values)
-        return found[0] if found else None
+        rows = self.rows(statement, **values)
+        return rows[0] if rows else None
 
     def at_the_end(self, place: Place, statement: Prepared, **values: Any) -> None:
-        """The first word for a place is written at once: if the database refuses it, that act alone fails."""
-        if place in self._later:
-            self._later[place] = (statement, values)
+        """Execute the first write for a `place` now, and defer later ones, keeping only the last.
+
+        If the database rejects the statement, it therefore fails one service call instead of the whole batch.
+        """
+        if place in self._deferred:
+            self._deferred[place] = (statement, values)
         else:
             self.change(statement, **values)
-            self._later[place] = None
+            self._deferred[place] = None

@@ -1,4 +1,4 @@
-"""SQLite's journal is carried over into the file beside the commits, and best while nobody acts."""
+"""Checkpoints SQLite's write-ahead log (WAL) in a background thread, preferably while the writer is idle."""
 
 from __future__ import annotations
 
@@ -9,47 +9,51 @@ from concurrent.futures import Executor
 from sqlalchemy import Engine as Database
 
 CARRY_OVER_AFTER, CARRY_OVER_AT_REST, REST_SECONDS = 1024, 64, 1.0
-"""Commits after which the journal is carried over, in a thread of its own; fewer where nobody has acted for a while.
-It keeps the disk busy, so that a commit beside it takes several times as long."""
+"""Commits between checkpoints under load, the lower threshold when idle, and the seconds that count as idle.
+
+A checkpoint keeps the disk busy, so a concurrent commit takes several times as long.
+"""
 
 
 class Journal:
-    """Counts the commits that the file itself does not have yet."""
+    """Counts the commits since the last WAL checkpoint, and starts the next one."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
         self._threads: Executor | None = None
-        self._uncarried = 0
-        self._rest: asyncio.TimerHandle | None = None
+        self._commits = 0
+        self._idle_timer: asyncio.TimerHandle | None = None
 
     def start(self, threads: Executor) -> None:
-        """From now on one of these threads may be taken to carry it over."""
+        """Allow checkpoints, which will run on `threads`."""
         self._threads = threads
 
     def stop(self) -> None:
-        """Begin nothing more."""
+        """Start no more checkpoints."""
         self._threads = None
-        if self._rest is not None:
-            self._rest.cancel()
+        if self._idle_timer is not None:
+            self._idle_timer.cancel()
 
     def committed(self) -> None:
-        """One more commit is in the journal."""
-        self._uncarried += 1
-        self._carry_over_from(CARRY_OVER_AFTER)
+        """Count a commit, and start a checkpoint if enough have built up."""
+        self._commits += 1
+        self._checkpoint_if_over(CARRY_OVER_AFTER)
 
     def rest(self) -> None:
-        """Nobody waits to write; perhaps nobody will for a while."""
-        if self._rest is not None:
-            self._rest.cancel()
-        self._rest = asyncio.get_running_loop().call_later(REST_SECONDS, self._carry_over_from, CARRY_OVER_AT_REST)
+        """Restart the idle timer. Call this when the write queue is empty."""
+        if self._idle_timer is not None:
+            self._idle_timer.cancel()
+        self._idle_timer = asyncio.get_running_loop().call_later(
+            REST_SECONDS, self._checkpoint_if_over, CARRY_OVER_AT_REST
+        )
 
-    def _carry_over_from(self, commits: int) -> None:
-        if self._uncarried >= commits and self._threads is not None:
-            self._uncarried = 0
-            self._threads.submit(self._carry_over)
+    def _checkpoint_if_over(self, commits: int) -> None:
+        if self._commits >= commits and self._threads is not None:
+            self._commits = 0
+            self._threads.submit(self._checkpoint)
 
-    def _carry_over(self) -> None:
-        """What cannot be carried over now, because somebody reads what was there before, is so the next time."""
+    def _checkpoint(self) -> None:
+        """Run a passive checkpoint. Pages that an open reader still depends on are left for the next one."""
         pooled = self._database.raw_connection()
         try:
             pooled.cursor().execute("PRAGMA wal_checkpoint(PASSIVE)")

@@ -1,4 +1,4 @@
-"""The newest decisions of many bodies: they are chosen in an index, and only their rows are read."""
+"""The query for the newest decisions across many bodies. It picks IDs from an index, then reads only those rows."""
 
 from __future__ import annotations
 
@@ -13,18 +13,23 @@ from storage.database.connection import Prepared
 
 @cache
 def newest(columns: tuple[str, ...], dialect: str, *, of_state: bool) -> Prepared:
-    """The query. SQLite stops early in each body by itself; PostgreSQL has to be told, or sorts all that there are."""
+    """Build the query for a dialect.
+
+    SQLite stops scanning each body early by itself. PostgreSQL needs a lateral join, or it sorts every decision.
+    """
     table = t.table_of(t.Decisions)
-    one, bodies, most = table.alias().c, t.table_of(t.Bodies), bindparam("most", type_=Integer)
-    ids = select(one.id).where(one.team == bindparam("team"), *([one.state == bindparam("state")] if of_state else []))
-    ids = ids.order_by(one.opened_at.desc(), one.id.desc()).limit(most)
+    candidate, bodies, limit = table.alias().c, t.table_of(t.Bodies), bindparam("most", type_=Integer)
+    ids = select(candidate.id).where(
+        candidate.team == bindparam("team"), *([candidate.state == bindparam("state")] if of_state else [])
+    )
+    ids = ids.order_by(candidate.opened_at.desc(), candidate.id.desc()).limit(limit)
     if dialect == "postgresql":
-        each = ids.add_columns(one.opened_at).where(one.body == bodies.c.id).lateral()
-        ids = select(each.c.id).select_from(bodies.join(each, true()))
+        per_body = ids.add_columns(candidate.opened_at).where(candidate.body == bodies.c.id).lateral()
+        ids = select(per_body.c.id).select_from(bodies.join(per_body, true()))
         ids = ids.where(bodies.c.team == bindparam("team"), among(bodies.c.id))
-        ids = ids.order_by(each.c.opened_at.desc(), each.c.id.desc()).limit(most)
+        ids = ids.order_by(per_body.c.opened_at.desc(), per_body.c.id.desc()).limit(limit)
     else:
-        ids = ids.where(among(one.body))
+        ids = ids.where(among(candidate.body))
     row = table.c
     chosen = select(*(row[name] for name in columns)).where(row.team == bindparam("team"), row.id.in_(ids))
     return Prepared(chosen.order_by(row.opened_at.desc(), row.id.desc()))

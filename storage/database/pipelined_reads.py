@@ -1,4 +1,4 @@
-"""Reading from a server, where each question costs the way there and back: several go together."""
+"""Read-only PostgreSQL connection that pipelines queries to save round trips."""
 
 from __future__ import annotations
 
@@ -13,42 +13,43 @@ from storage.database.connection import Cursor, Prepared
 from storage.database.server_connection import ServerConnection
 
 
-class _NotedError(Exception):
-    """The question will go with the others, and whoever asked it is not to wait."""
+class _QueryCollectedError(Exception):
+    """Aborts a callback in `at_once` after its query has been collected for the pipeline."""
 
 
 class PipelinedConnection(BatchReadConnection):
-    """One transaction on PostgreSQL that writes nothing."""
+    """A read-only transaction on PostgreSQL."""
 
-    __slots__ = ("_line", "_sent", "_wanted")
+    __slots__ = ("_collected", "_connection", "_sent")
 
     def __init__(self, line: ServerConnection, dialect: Dialect, known: dict[str, Any]) -> None:
         super().__init__(line, dialect, known)
-        self._line = line
-        self._wanted: dict[tuple[object, ...], tuple[Prepared, dict[str, Any]]] | None = None
+        self._connection = line
+        self._collected: dict[tuple[object, ...], tuple[Prepared, dict[str, Any]]] | None = None
         self._sent: dict[tuple[object, ...], Cursor] = {}
 
     def at_once(self, questions: Iterable[Callable[[], object]]) -> None:
-        """Each is broken off at the first statement that has no answer yet; the answers wait until they are asked for.
+        """Prefetch the first uncached query of each callback, all in one round trip.
 
-        So a question that is missing here, or too many, changes how long a reading takes and nothing else.
+        Each callback is aborted at that query, and the result is held until the query is really run. A missing or
+        unnecessary callback therefore affects only speed.
         """
         if not self.remembers:
             return
-        self._wanted = {}
+        self._collected = {}
         try:
             for question in questions:
-                with suppress(_NotedError):
+                with suppress(_QueryCollectedError):
                     question()
         finally:
-            wanted, self._wanted = self._wanted, None
-        if new := [asked for asked in wanted if asked not in self._sent]:
-            with self._line.pipeline():
-                self._sent |= {asked: self.run(*wanted[asked]) for asked in new}
+            collected, self._collected = self._collected, None
+        if unsent := [key for key in collected if key not in self._sent]:
+            with self._connection.pipeline():
+                self._sent |= {key: self.run(*collected[key]) for key in unsent}
 
     def _answer(self, statement: Prepared, values: dict[str, Any]) -> list[tuple[Any, ...]]:
-        asked = (statement, *values.items())
-        if self._wanted is not None:
-            self._wanted[asked] = statement, values
-            raise _NotedError
-        return self._fetch(statement, self._sent.pop(asked) if asked in self._sent else self.run(statement, values))
+        key = (statement, *values.items())
+        if self._collected is not None:
+            self._collected[key] = statement, values
+            raise _QueryCollectedError
+        return self._fetch(statement, self._sent.pop(key) if key in self._sent else self.run(statement, values))

@@ -1,4 +1,4 @@
-"""PostgreSQL: a small pool of threads, one transaction an act, rows locked where two acts could meet."""
+"""The PostgreSQL engine: a small thread pool, one transaction per service call, and row locks where calls conflict."""
 
 from __future__ import annotations
 
@@ -24,61 +24,64 @@ from storage.database.pipelined_reads import PipelinedConnection
 from storage.database.server_connection import READERS, THREADS, open_database
 
 ATTEMPTS, TRY_SECONDS = 8, 10.0
-"""How often an act is tried at most, and until when it is begun again where the server was lost."""
-_MEET = (errors.SerializationFailure, errors.DeadlockDetected, errors.UniqueViolation, errors.CheckViolation)
-"""Two acts met: the loser is run again and sees what the winner did. A check fails where both end the same thing."""
-_LOST = (psycopg.OperationalError, psycopg.InterfaceError, errors.ReadOnlySqlTransaction)
-"""A server that only reads is lost to us: after a failover it is the one that was demoted."""
+"""The maximum attempts per transaction, and the time limit for retrying after a lost connection."""
+_CONFLICT_ERRORS = (errors.SerializationFailure, errors.DeadlockDetected, errors.UniqueViolation, errors.CheckViolation)
+"""Two transactions conflicted. The loser is retried and sees the winner's writes.
+
+A check constraint fails when both try to end the same thing.
+"""
+_CONNECTION_ERRORS = (psycopg.OperationalError, psycopg.InterfaceError, errors.ReadOnlySqlTransaction)
+"""A read-only server counts as lost: after a failover, it is the demoted primary."""
 _NOW = Prepared(select(func.clock_timestamp(type_=Instant())))
 _FSYNC = Prepared(select(func.current_setting("fsync", type_=String())))
 
 
 class _InDoubtError(Exception):
-    """The connection was lost while the commit was on its way: it may or may not have happened."""
+    """The connection was lost during COMMIT, so the transaction may or may not have committed."""
 
 
 class PostgresEngine:
-    """Runs acts on a PostgreSQL database."""
-
     def __init__(self, url: str) -> None:
         self.database = open_database(url)
-        self._threads: ThreadPoolExecutor | None = None
+        self._writers: ThreadPoolExecutor | None = None
         self._readers: ThreadPoolExecutor | None = None
-        self._posted: Callable[[], None] = lambda: None
+        self._on_messages_queued: Callable[[], None] = lambda: None
         self._known: dict[str, Any] = {}
 
     async def start(self, posted: Callable[[], None]) -> None:
-        """Start the threads. ForgetfulError: the server does not write to disk before it answers."""
-        self._posted = posted
-        self._threads = ThreadPoolExecutor(THREADS, "quorate-postgres")
+        """Start the thread pools. Raises ForgetfulError if the server has fsync off."""
+        self._on_messages_queued = posted
+        self._writers = ThreadPoolExecutor(THREADS, "quorate-postgres")
         self._readers = ThreadPoolExecutor(READERS, "quorate-reader")
         row = await self.read(lambda link: link.row(_FSYNC))
         if row is None or row[0] != "on":
             raise ForgetfulError("PostgreSQL runs with fsync off")
 
     async def stop(self) -> None:
-        pools = [threads for threads in (self._threads, self._readers) if threads is not None]
+        pools = [threads for threads in (self._writers, self._readers) if threads is not None]
         try:
             with suppress(TimeoutError):
                 async with asyncio.timeout(STOP_WITHIN):
                     for threads in pools:
                         await asyncio.to_thread(threads.shutdown, wait=True)
-        finally:  # whoever calls may have less patience, and the process ends only with the last act
+        finally:  # the caller may time out first, and queued work would keep the process alive
             for threads in pools:
                 threads.shutdown(wait=False, cancel_futures=True)
             self.database.dispose()
 
     async def write(self, work: Work[R], *, repeatable: bool) -> R:
-        value, posted = await _in_thread(self._threads, lambda: self._persist(work, repeatable=repeatable))
+        value, posted = await _run_in_thread(
+            self._writers, lambda: self._write_with_retries(work, repeatable=repeatable)
+        )
         if posted:
-            self._posted()
+            self._on_messages_queued()
         return value
 
     async def read(self, work: Work[R]) -> R:
-        return await _in_thread(self._readers, lambda: self._read(work))
+        return await _run_in_thread(self._readers, lambda: self._read(work))
 
     def clock(self, link: DbConnection) -> datetime:
-        """The server's clock at this very moment, not at the transaction's start."""
+        """Return the server's current time, not the time at which the transaction began."""
         row = link.row(_NOW)
         assert row is not None  # noqa: S101 - the server answers or fails
         moment: datetime = row[0]
@@ -87,22 +90,22 @@ class PostgresEngine:
     def pace(self, link: DbConnection) -> datetime:
         return self.clock(link)
 
-    def _persist(self, work: Work[R], *, repeatable: bool) -> tuple[R, bool]:
-        """Run until it is committed. A commit in doubt is settled by running again what has one effect only."""
-        end = time.monotonic() + TRY_SECONDS
+    def _write_with_retries(self, work: Work[R], *, repeatable: bool) -> tuple[R, bool]:
+        """Retry with backoff until the work commits. A commit in doubt is retried only if the work is idempotent."""
+        deadline = time.monotonic() + TRY_SECONDS
         for attempt in range(1, ATTEMPTS + 1):
             try:
                 return self._write(work)
-            except _MEET:
+            except _CONFLICT_ERRORS:
                 if attempt == ATTEMPTS:
                     raise
             except _InDoubtError as error:
-                if attempt == ATTEMPTS or not repeatable or time.monotonic() > end:
+                if attempt == ATTEMPTS or not repeatable or time.monotonic() > deadline:
                     raise NotStoredError("nobody can know whether it was stored") from error
-            except _LOST as error:
-                if attempt == ATTEMPTS or isinstance(error, errors.LockNotAvailable) or time.monotonic() > end:
+            except _CONNECTION_ERRORS as error:
+                if attempt == ATTEMPTS or isinstance(error, errors.LockNotAvailable) or time.monotonic() > deadline:
                     raise NotStoredError(f"the database did not take it: {error}") from error
-            time.sleep(random.uniform(0, 0.004 * 2**attempt))  # noqa: S311 - jitter is no secret
+            time.sleep(random.uniform(0, 0.004 * 2**attempt))  # noqa: S311 - jitter, not cryptography
         raise AssertionError("an act ends")
 
     def _write(self, work: Work[R]) -> tuple[R, bool]:
@@ -126,20 +129,23 @@ class PostgresEngine:
             connection: Any = pooled.driver_connection
             try:
                 connection.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
-                found = work(PipelinedConnection(connection, self.database.dialect, self._known))
-                connection.commit()  # after a rollback psycopg prepares every statement again
+                result = work(PipelinedConnection(connection, self.database.dialect, self._known))
+                connection.commit()  # a rollback would discard psycopg's prepared statements
             except (psycopg.OperationalError, psycopg.InterfaceError) as error:
                 lost = self._drop_if_lost(pooled, error)
-                if attempt == 2 or not lost:  # noqa: PLR2004 - the second time
+                if attempt == 2 or not lost:  # noqa: PLR2004 - the last attempt
                     raise
             else:
-                return found
+                return result
             finally:
                 pooled.close()
         raise AssertionError("a query ends")
 
     def _drop_if_lost(self, pooled: PoolProxiedConnection, error: BaseException) -> bool:
-        """Where one connection was lost, so were those that lie idle: the server was stopped, or the line was cut."""
+        """If this connection is lost, discard the whole pool and return True.
+
+        The server has stopped or the network has failed, so the idle connections are dead too.
+        """
         connection: Any = pooled.driver_connection
         if not connection.closed and not isinstance(error, errors.ReadOnlySqlTransaction):
             return False
@@ -148,18 +154,18 @@ class PostgresEngine:
         return True
 
 
-async def _in_thread(threads: ThreadPoolExecutor | None, work: Callable[[], R]) -> R:
+async def _run_in_thread(threads: ThreadPoolExecutor | None, work: Callable[[], R]) -> R:
     assert threads is not None  # noqa: S101 - the store starts before it takes work
     return await asyncio.get_running_loop().run_in_executor(threads, work)
 
 
 def _commit(connection: Any) -> None:
-    """Commit, and believe only the server's word for it: of a transaction that failed, COMMIT quietly undoes all."""
+    """Commit and check the status, because COMMIT silently rolls back a transaction in which a statement failed."""
     try:
-        said = connection.execute("COMMIT").statusmessage
+        status = connection.execute("COMMIT").statusmessage
     except (psycopg.OperationalError, psycopg.InterfaceError) as error:
         if isinstance(error, (errors.SerializationFailure, errors.DeadlockDetected)):
             raise
         raise _InDoubtError from error
-    if said != "COMMIT":
-        raise NotStoredError(f"the database answered {said}: a statement had failed, and the service went on")
+    if status != "COMMIT":
+        raise NotStoredError(f"the database answered {status}: a statement had failed, and the service went on")

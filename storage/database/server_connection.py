@@ -1,4 +1,4 @@
-"""A connection to a PostgreSQL server that writes, and that is given up when the server falls silent."""
+"""Connections to the PostgreSQL primary, with a timeout for a server that stops responding."""
 
 from __future__ import annotations
 
@@ -13,9 +13,13 @@ from sqlalchemy import create_engine, event, make_url
 
 R = TypeVar("R")
 THREADS, READERS = 6, 2
-"""Who reads for messages and pages takes no thread from acts, nor the interpreter from many that hold locks."""
+"""The sizes of the write and read pools.
+
+Reads have their own small pool, so that they neither take threads from writers nor compete much for the GIL with
+writers that hold locks.
+"""
 SILENT_SECONDS = 5.0
-"""After which a server that says nothing is taken for lost; locks are waited for less long, see `SETTINGS`."""
+"""A server that sends nothing for this long is treated as lost. `lock_timeout` in `SETTINGS` is shorter."""
 SETTINGS = {
     "timezone": "UTC",
     "synchronous_commit": "on",
@@ -23,11 +27,11 @@ SETTINGS = {
     "idle_in_transaction_session_timeout": "15s",
     "default_transaction_isolation": "read committed",
 }
-"""Set once connected, not as start parameters: a pooler between us and the server may ignore those without a word."""
-_CONNECT = {
-    "target_session_attrs": "read-write",  # after a failover the old server may still answer, and only read
+"""Applied with SET after connecting, because a pooler may silently ignore startup parameters."""
+_CONNECT_ARGS = {
+    "target_session_attrs": "read-write",  # after a failover the old server may still be up, read-only
     "connect_timeout": 5,
-    "tcp_user_timeout": 5000,  # ms; the system's own patience is a quarter of an hour
+    "tcp_user_timeout": 5000,  # ms; the OS default is about 15 minutes
     "keepalives_idle": 5,
     "keepalives_interval": 2,
     "keepalives_count": 3,
@@ -35,63 +39,66 @@ _CONNECT = {
 
 
 class ServerConnection(psycopg.Connection[Any]):
-    """Waits for the server, but not for ever; only a `patient` one does."""
+    """A connection that times out when the server stops responding, unless `patient` is set."""
 
     patient = False
 
     def wait(self, gen: Generator[Any, Any, R], *given: Any, **named: Any) -> R:
-        """As psycopg's own. OperationalError, and the connection is closed: nothing was heard for too long."""
+        """Wait as psycopg does, but on a timeout close the connection and raise OperationalError."""
         if self.patient:
             return super().wait(gen, *given, **named)
         try:
-            return super().wait(_while_answered(gen), *given, **named)
-        except _SilentError as error:
+            return super().wait(_with_timeout(gen), *given, **named)
+        except _ServerTimeoutError as error:
             self.pgconn.finish()
             raise psycopg.OperationalError(f"the server said nothing for {SILENT_SECONDS:.0f} s") from error
 
 
-class _SilentError(Exception):
-    """The server has not said anything for too long."""
+class _ServerTimeoutError(Exception):
+    """The server has sent nothing for `SILENT_SECONDS`."""
 
 
-def _while_answered(gen: Generator[Any, Any, R]) -> Generator[Any, Any, R]:
-    """What psycopg waits for, until that takes too long. It looks ten times a second whether something came."""
+def _with_timeout(gen: Generator[Any, Any, R]) -> Generator[Any, Any, R]:
+    """Wrap a psycopg I/O generator with a timeout. psycopg resumes it ten times a second, even if nothing arrived."""
     silent_since, ready = 0.0, None
     while True:
         try:
-            wanted = gen.send(ready)
-        except StopIteration as end:
-            done: R = end.value
-            return done
-        ready = yield wanted
+            events = gen.send(ready)
+        except StopIteration as stop:
+            result: R = stop.value
+            return result
+        ready = yield events
         if ready:
             silent_since = 0.0
         elif not silent_since:
             silent_since = time.monotonic()
         elif time.monotonic() - silent_since > SILENT_SECONDS:
-            raise _SilentError
+            raise _ServerTimeoutError
 
 
 def open_database(url: str) -> Database:
-    """An engine for a `postgresql://` URL, through psycopg. What the URL itself says of the connection holds."""
+    """Create a psycopg engine for a `postgresql://` URL. Connection options in the URL override the defaults."""
     _, _, rest = url.partition("://")
-    own = make_url(url).query
+    url_options = make_url(url).query
     database = create_engine(
         f"postgresql+psycopg://{rest}",
         pool_size=THREADS + READERS,
         max_overflow=2,
         pool_pre_ping=False,
-        connect_args={name: value for name, value in _CONNECT.items() if name not in own},
+        connect_args={name: value for name, value in _CONNECT_ARGS.items() if name not in url_options},
     )
 
     @event.listens_for(database, "do_connect")
-    def _connect(_dialect: Any, _record: Any, given: Any, named: Any) -> ServerConnection:
-        line = ServerConnection.connect(*given, **named)
-        line.autocommit = True
-        line.execute(
-            sql.SQL("; ").join(sql.SQL("SET {} = {}").format(sql.Identifier(n), v) for n, v in SETTINGS.items())
+    def _connect(_dialect: Any, _record: Any, args: Any, kwargs: Any) -> ServerConnection:
+        connection = ServerConnection.connect(*args, **kwargs)
+        connection.autocommit = True
+        connection.execute(
+            sql.SQL("; ").join(
+                sql.SQL("SET {} = {}").format(sql.Identifier(setting), setting_value)
+                for setting, setting_value in SETTINGS.items()
+            )
         )
-        line.autocommit = False
-        return line
+        connection.autocommit = False
+        return connection
 
     return database

@@ -1,8 +1,8 @@
-"""SQLite: acts that wait share a commit, and readers beside them never keep them waiting.
+"""The SQLite engine: one writer with group commit, and readers that never block it.
 
-An act that raises is undone alone; nobody hears of success before the commit. Acts run in the event loop, and only
-what waits for the disk or for a lock runs in a thread: a writer in a thread of its own fights the loop for the
-interpreter at each statement, which more than doubled the time of a vote.
+A service call that raises is rolled back alone, and no caller gets a result before the commit. Services run on the
+event loop, and only waits for the disk or a lock go to a thread. A separate writer thread competes with the loop for
+the GIL at every statement, which more than doubled the time of a vote.
 """
 
 from __future__ import annotations
@@ -28,10 +28,10 @@ from storage.database.journal import Journal
 from storage.database.sqlite_file import BUSY_TIMEOUT_MS, open_database
 
 BATCH = 64
-"""Acts that share a commit, at most."""
+"""The maximum number of service calls in one group commit."""
 _READERS = 2
-_AGAIN = 3
-"""Times that an act is tried whose drawn identity was taken."""
+_MAX_ATTEMPTS = 3
+"""Attempts at a service call that violates a unique constraint, as when a random ID is already in use."""
 _instance = t.table_of(t.Instance)
 _STORED_CLOCK = Prepared(select(_instance.c.clock))
 _STORE_CLOCK = Prepared(update(_instance).values(clock=bindparam("at")))
@@ -42,74 +42,72 @@ class _Job(NamedTuple):
     future: asyncio.Future[Any]
 
 
-class _Ending(NamedTuple):
+class _Outcome(NamedTuple):
     job: _Job
     value: Any
     error: BaseException | None
 
 
 class SqliteEngine:
-    """Runs acts on one SQLite file."""
-
     def __init__(self, url: str) -> None:
         self.database = open_database(url)
         self.host: Callable[[], datetime] = lambda: datetime.now(UTC)
         self._journal = Journal(self.database)
-        self._waiting: list[_Job] = []
-        self._turns: asyncio.Task[None] | None = None
-        self._writing: PoolProxiedConnection | None = None
+        self._queue: list[_Job] = []
+        self._writer_task: asyncio.Task[None] | None = None
+        self._write_connection: PoolProxiedConnection | None = None
         self._disk: ThreadPoolExecutor | None = None
         self._readers: ThreadPoolExecutor | None = None
-        self._posted: Callable[[], None] = lambda: None
+        self._on_messages_queued: Callable[[], None] = lambda: None
         self._known: dict[str, Any] = {}
-        self._seen = Seen()
+        self._cache = Seen()
         self._latest = datetime.min.replace(tzinfo=UTC)
-        self._paced = self._latest, time.monotonic()
+        self._last_pace = self._latest, time.monotonic()
         self._clock_lock = threading.Lock()
 
     async def start(self, posted: Callable[[], None]) -> None:
-        """Get ready to write, and start a few readers."""
-        self._posted = posted
+        """Start the reader threads and the thread that waits for the disk."""
+        self._on_messages_queued = posted
         self._readers = ThreadPoolExecutor(_READERS, "quorate-reader")
         self._journal.start(self._readers)
         self._disk = ThreadPoolExecutor(1, "quorate-disk")
 
     async def stop(self) -> None:
-        if self._turns is not None:
-            await asyncio.wait({self._turns}, timeout=STOP_WITHIN)
+        if self._writer_task is not None:
+            await asyncio.wait({self._writer_task}, timeout=STOP_WITHIN)
         self._journal.stop()
         for threads in (self._disk, self._readers):
             if threads is not None:
                 await asyncio.to_thread(threads.shutdown, wait=True, cancel_futures=True)
-        self._let_go()
+        self._discard_connection()
         self.database.dispose()
 
     async def write(self, work: Work[R], *, repeatable: bool) -> R:  # noqa: ARG002 - a SQLite commit is never in doubt
         loop = asyncio.get_running_loop()
         future: asyncio.Future[R] = loop.create_future()
-        self._waiting.append(_Job(work, future))
-        if self._turns is None or self._turns.done():
-            self._turns = loop.create_task(self._take_turns(), name="quorate-writer")
+        self._queue.append(_Job(work, future))
+        if self._writer_task is None or self._writer_task.done():
+            self._writer_task = loop.create_task(self._drain_queue(), name="quorate-writer")
         return await future
 
     async def read(self, work: Work[R]) -> R:
         assert self._readers is not None  # noqa: S101 - the store starts before it reads
         return await asyncio.get_running_loop().run_in_executor(self._readers, self._read, work)
 
-    def clock(self, link: DbConnection) -> datetime:  # noqa: ARG002 - the other database asks its server
-        """The host's clock, but never earlier than it was before, here or in the file."""
-        return self._not_before(self.host())
+    def clock(self, link: DbConnection) -> datetime:  # noqa: ARG002 - only PostgreSQL needs the connection
+        """Return the host's time, but never earlier than a time already returned or stored in the database."""
+        return self._advance_clock(self.host())
 
     def pace(self, link: DbConnection) -> datetime:
-        """The host's clock; where that was set back it goes on at half its pace, until the host has caught up."""
+        """Return the host's time. If that was set back, advance at half speed until the host catches up."""
         now, at = self.clock(link), time.monotonic()
         with self._clock_lock:
-            paced, since = self._paced
+            paced, since = self._last_pace
             paced = max(now, paced + timedelta(seconds=(at - since) / 2))
-            self._paced = paced, at
+            self._last_pace = paced, at
             return paced
 
-    def _not_before(self, moment: datetime) -> datetime:
+    def _advance_clock(self, moment: datetime) -> datetime:
         with self._clock_lock:
             self._latest = max(self._latest, moment)
             return self._latest
@@ -127,60 +125,61 @@ class SqliteEngine:
             connection.execute("PRAGMA query_only = OFF")
             pooled.close()
 
-    async def _take_turns(self) -> None:
-        while self._waiting:
-            await self._commit_together()
+    async def _drain_queue(self) -> None:
+        while self._queue:
+            await self._commit_batch()
             self._journal.committed()
         self._journal.rest()
 
-    async def _commit_together(self) -> None:
-        """Run the acts that wait, and tell each how it ended once all of them are on disk.
+    async def _commit_batch(self) -> None:
+        """Run a batch of queued jobs in one transaction, and resolve their futures once it is on disk.
 
-        As a rule every act ends well: they are undone one by one only where one has failed, all run again.
+        Failures are rare, so the first pass uses no savepoints. If any job raises, the batch is rolled back and run
+        again with a savepoint for each job.
         """
-        batch, self._waiting, posted = self._waiting[:BATCH], self._waiting[BATCH:], False
+        batch, self._queue, posted = self._queue[:BATCH], self._queue[BATCH:], False
         try:
-            self._writing = self._writing or self._connect()
-            connection: Any = self._writing.driver_connection
+            self._write_connection = self._write_connection or self._connect()
+            connection: Any = self._write_connection.driver_connection
             await self._begin(connection)
-            link = self._link(connection)
+            link = self._wrap_connection(connection)
             try:
-                endings = [_Ending(job, job.work(link), None) for job in batch]
-            except Exception:  # noqa: BLE001 - whose fault it was is found out below
+                outcomes = [_Outcome(job, job.work(link), None) for job in batch]
+            except Exception:  # noqa: BLE001 - the second pass finds the job that failed
                 if connection.in_transaction:
                     connection.execute("ROLLBACK")
-                self._seen = Seen()
+                self._cache = Seen()
                 await self._begin(connection)
-                link = self._link(connection)
-                endings = [self._run_one(link, connection, job) for job in batch]
+                link = self._wrap_connection(connection)
+                outcomes = [self._run_in_savepoint(link, connection, job) for job in batch]
             link.finish()
             link.change(_STORE_CLOCK, at=self.clock(link))
             await self._on_disk(connection.execute, "COMMIT")
             posted = link.posted
-        except Exception as error:  # noqa: BLE001 - whatever it was, nobody of the batch may believe to be stored
-            endings = _all_failed(batch, error)
-            self._let_go()
-        for job, value, failure in endings:
+        except Exception as error:  # noqa: BLE001 - whatever the cause, every job in the batch must fail
+            outcomes = _fail_batch(batch, error)
+            self._discard_connection()
+        for job, value, failure in outcomes:
             resolve(job.future, value, failure)
         if posted:
-            self._posted()
+            self._on_messages_queued()
 
     def _connect(self) -> PoolProxiedConnection:
-        """The connection that writes; it never waits for a lock in the loop (see `_begin`)."""
+        """Open the write connection, with no busy timeout so that it never blocks the event loop (see `_begin`)."""
         pooled = self.database.raw_connection()
         assert pooled.driver_connection is not None  # noqa: S101 - it was just opened
         pooled.driver_connection.execute("PRAGMA busy_timeout = 0")
         return pooled
 
-    def _let_go(self) -> None:
-        """After a failure begin with a new connection, and nothing known from before."""
-        self._seen = Seen()
-        if self._writing is not None:
-            self._writing.invalidate()
-            self._writing = None
+    def _discard_connection(self) -> None:
+        """Drop the write connection and its cache, so that the next batch starts clean after a failure."""
+        self._cache = Seen()
+        if self._write_connection is not None:
+            self._write_connection.invalidate()
+            self._write_connection = None
 
     async def _begin(self, connection: Any) -> None:
-        """Nobody else writes, as a rule; where another process does, wait for it outside the loop."""
+        """Take the write lock. It is usually free; if another process holds it, wait in a thread."""
         try:
             connection.execute("BEGIN IMMEDIATE")
         except sqlite3.OperationalError:
@@ -190,21 +189,21 @@ class SqliteEngine:
             finally:
                 connection.execute("PRAGMA busy_timeout = 0")
 
-    def _link(self, connection: Any) -> GroupCommitConnection:
-        self._seen.hold(connection.execute("PRAGMA data_version").fetchone()[0])
-        link = GroupCommitConnection(connection, self.database.dialect, self._known, self._seen)
+    def _wrap_connection(self, connection: Any) -> GroupCommitConnection:
+        self._cache.hold(connection.execute("PRAGMA data_version").fetchone()[0])
+        link = GroupCommitConnection(connection, self.database.dialect, self._known, self._cache)
         stored = link.row(_STORED_CLOCK)
         if stored is not None and stored[0] is not None:
-            self._not_before(stored[0])
+            self._advance_clock(stored[0])
         link.hopeful = True
         return link
 
-    async def _on_disk(self, run: Callable[..., Any], *given: Any) -> None:
-        await asyncio.get_running_loop().run_in_executor(self._disk, run, *given)
+    async def _on_disk(self, function: Callable[..., Any], *args: Any) -> None:
+        await asyncio.get_running_loop().run_in_executor(self._disk, function, *args)
 
-    def _run_one(self, link: GroupCommitConnection, connection: Any, job: _Job) -> _Ending:
+    def _run_in_savepoint(self, link: GroupCommitConnection, connection: Any, job: _Job) -> _Outcome:
         link.hopeful = False
-        for attempt in range(_AGAIN):
+        for attempt in range(_MAX_ATTEMPTS):
             connection.execute("SAVEPOINT act")
             link.begin_act()
             try:
@@ -215,22 +214,22 @@ class SqliteEngine:
                 connection.execute("ROLLBACK TO act")
                 link.undo_act()
                 connection.execute("RELEASE act")
-                if not _taken(error) or attempt == _AGAIN - 1:
-                    return _Ending(job, None, error)
+                if not _is_unique_violation(error) or attempt == _MAX_ATTEMPTS - 1:
+                    return _Outcome(job, None, error)
             else:
                 connection.execute("RELEASE act")
-                return _Ending(job, value, None)
+                return _Outcome(job, value, None)
         raise AssertionError("an act ends")
 
 
-def _all_failed(batch: list[_Job], error: BaseException) -> list[_Ending]:
-    failed = []
+def _fail_batch(batch: list[_Job], error: BaseException) -> list[_Outcome]:
+    outcomes = []
     for job in batch:
-        told = NotStoredError(f"the database did not take it: {error}")
-        told.__cause__ = error
-        failed.append(_Ending(job, None, told))
-    return failed
+        failure = NotStoredError(f"the database did not take it: {error}")
+        failure.__cause__ = error
+        outcomes.append(_Outcome(job, None, failure))
+    return outcomes
 
 
-def _taken(error: BaseException) -> bool:
+def _is_unique_violation(error: BaseException) -> bool:
     return isinstance(error, sqlite3.IntegrityError) and str(error).startswith("UNIQUE")

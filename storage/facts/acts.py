@@ -1,4 +1,4 @@
-"""What goes with everything done: who did it by which request, the message it owes, the line it leaves in the log."""
+"""Records common to every service call: its origin, its outbox messages and its audit events."""
 
 from __future__ import annotations
 
@@ -9,77 +9,78 @@ from datetime import datetime
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Act:
-    """Who does something, in which workspace, and by which request: what every command carries.
+    """The origin of a command: the tenant (`team`), the user and the request. Every command carries one.
 
-    `request` is the idempotency key: the same one again in the same workspace gets the first answer. Empty: none.
+    `request` is the idempotency key. A duplicate within a tenant gets the first result. If it is empty, the command is
+    not deduplicated.
     """
 
     team: str
     person: str
     request: str = ""
     via: str = ""
-    """How it came: `slack`, `sweep`, `cli` ..."""
+    """The source of the command, such as `form`, `sweep` or `cli`."""
     action_ts: str = ""
     payload_sha: str = ""
     on_page: bool = False
-    """Whether the page on which it was tapped shows the answer, so that no message need say it again."""
+    """Whether the page that the user clicked on shows the result, so that no message needs to repeat it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutboxMessage:
-    """One message that the outbox owes. `kind` names its view; what it says is rendered when it is sent."""
+    """A message in the outbox. `kind` names its view, which is rendered when the message is sent."""
 
     team: str
     id: str
     key: str
-    """Unique: one row an event and recipient. Kinds that share refreshes (`card`, `home`) reuse theirs."""
+    """The deduplication key: one row per event and recipient. Refreshed kinds (`card`, `home`) reuse their key."""
     kind: str
     body: str
     to: str
-    """A channel id (C..., G...) or a person (U..., W...), who gets it as a direct message."""
+    """A channel ID (C..., G...), or a user ID (U..., W...) for a direct message."""
     decision: str | None = None
     data: Mapping[str, object] = field(default_factory=dict)
     reminder: bool = False
-    """Sent at most once; everything else at least once."""
+    """Reminders are sent at most once. All other messages are sent at least once."""
     attempts: int = 0
     tried_at: datetime | None = None
-    """When it first went on its way of which nobody knows where it led; None once that is settled."""
+    """The time of the first earlier attempt whose outcome is unknown, or None if there is none."""
     sent_channel: str = ""
     sent_ts: str = ""
     version: int = 0
-    """Rises with each request to refresh; a parcel is settled only if no newer request came while it was sent."""
+    """Incremented by each refresh. A message stays pending if its version changed while it was being sent."""
     taken: int = 0
-    """Rises with each claim: only whoever claimed last may settle, postpone or bury it."""
+    """A fencing token, incremented by each claim. Only the latest claimant can update the message."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AuditEvent:
-    """One line of a body's audit log: the exact canonical bytes, and derived copies of what they say."""
+    """An event in a body's audit log: its canonical bytes, and fields derived from them."""
 
     origin: str
     seq: int
     prev: str
     leaf: str
     type: str
-    """`source:subject:action`, never renamed."""
+    """`source:subject:action`. Event types are never renamed."""
     at: datetime
     bytes: bytes
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Checkpoint:
-    """A body's log as it stood once: whoever knows its words sees whether anything in it was changed since."""
+    """A fingerprint of a body's audit log at one size. Anyone who knows its `words` can detect a later alteration."""
 
     team: str
     body: str
     size: int
-    """How many events it had."""
+    """The number of events covered."""
     root: str
-    """The RFC 6962 root of their leaf hashes (hex)."""
+    """The RFC 6962 Merkle root of the events' leaf hashes, in hex."""
     peaks: str
-    """The whole subtrees from which the next root is worked out (hex, the largest first)."""
+    """The roots of the complete subtrees, in hex and largest first. The next root is computed from them."""
     words: str
-    """`amber-kite-nine-road`."""
+    """The verification code, such as `amber-kite-nine-road`."""
     at: datetime
     closes: str | None = None
-    """The decision that was just closed."""
+    """The decision whose closing caused this checkpoint, if any."""

@@ -1,4 +1,4 @@
-"""Decisions and the electorate that was frozen when each was opened."""
+"""Queries for decisions, and for the electorate that is frozen when each one opens."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ DECISIONS = RowMapper(Decision, t.Decisions)
 _table, _electors, _counters = map(t.table_of, (t.Decisions, t.Electors, t.Counters))
 
 _BY_REF = Prepared(DECISIONS.select().where(_table.c.ref == bindparam("ref")))
-_AGAIN = Prepared(
+_REOPENINGS = Prepared(
     DECISIONS.select().where(_table.c.again_of == bindparam("earlier")).order_by(_table.c.opened_at, _table.c.id)
 )
 _one = DECISIONS.select().where(_table.c.id == bindparam("by"))
-_SHARE = Prepared(_one.with_for_update(read=True))
-_ALONE = Prepared(_one.with_for_update())
+_LOCK_SHARED = Prepared(_one.with_for_update(read=True))
+_LOCK_EXCLUSIVE = Prepared(_one.with_for_update())
 _LISTED = {
     (body, state): Prepared(
         DECISIONS.select()
@@ -43,7 +43,7 @@ _LISTED = {
 _newest_first = (_table.c.opened_at.desc(), _table.c.id.desc())
 _ids_in = select(_table.c.id).where(_table.c.team == bindparam("team"), among(_table.c.body)).order_by(*_newest_first)
 _IDS = Prepared(_ids_in)
-_SAID = Prepared(
+_SEARCH_TEXT = Prepared(
     select(_table.c.id, _table.c.ref, _table.c.title, _table.c.text, _table.c.translated)
     .where(_table.c.team == bindparam("team"), among(_table.c.body))
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
@@ -53,7 +53,7 @@ _UNSETTLED = Prepared(
     .where(_table.c.body == bindparam("body"), text("unsettled"))
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
 )
-_SETTLE = Prepared(
+_SET_UNSETTLED = Prepared(
     update(_table)
     .where(
         _table.c.team == bindparam("by_team"),
@@ -68,12 +68,12 @@ _ELECTORATE = Prepared(select(_electors.c.seat, _electors.c.person).where(*_of_d
 _SEATS = Prepared(
     select(_electors.c.seat).where(*_of_decision, _electors.c.person == bindparam("person")).order_by(_electors.c.seat)
 )
-_ASKED = Prepared(
+_ELECTORS_IN_BODY = Prepared(
     select(_electors.c.decision, _electors.c.seat, _electors.c.person)
     .join(_table, (_table.c.team == _electors.c.team) & (_table.c.id == _electors.c.decision))
     .where(_electors.c.team == bindparam("team"), _table.c.body == bindparam("body"))
 )
-_NEXT = Prepared(
+_NEXT_NUMBER = Prepared(
     lambda insert: (
         insert(_counters)
         .values(team=bindparam("team"), body=bindparam("body"), year=bindparam("year"), last=1)
@@ -83,139 +83,145 @@ _NEXT = Prepared(
 )
 
 
-_IN_LANGUAGES = ("title", "text")
+_TRANSLATED_FIELDS = ("title", "text")
 
 
-def _ids(translated: Mapping[str, Mapping[str, str]] | None) -> list[str]:
-    """The translations of a decision's words."""
-    return [one for by in (translated or {}).values() for one in by.values()]
+def _translation_ids(translated: Mapping[str, Mapping[str, str]] | None) -> list[str]:
+    return [ident for by_language in (translated or {}).values() for ident in by_language.values()]
 
 
 class DecisionQueries(PeopleQueries):
-    """The part of a transaction that knows decisions."""
-
     def __init__(self, *given: Any, **named: Any) -> None:
         super().__init__(*given, **named)
         self._terms_of: dict[str, str] = {}
         self._ended: set[str] = set()
-        self._held: dict[tuple[str, str], tuple[str, ...]] = {}
+        self._seats_held: dict[tuple[str, str], tuple[str, ...]] = {}
 
     def next_ref(self, body: str, year: int) -> str:
-        """The next reference of the body in that year (`cluster-2026-3`); none is given twice."""
-        known = self.body(body)
-        if known is None:
+        """Allocate the body's next reference for a year, such as `cluster-2026-3`. References are never reused."""
+        owner = self.body(body)
+        if owner is None:
             raise LookupError(f"no body {body} in this workspace")
-        row = self._link.row(_NEXT, team=self.team, body=body, year=year)
+        row = self._link.row(_NEXT_NUMBER, team=self.team, body=body, year=year)
         assert row is not None  # noqa: S101 - RETURNING gives a row or the statement fails
-        return f"{known.key}-{year}-{row[0]}"
+        return f"{owner.key}-{year}-{row[0]}"
 
     def add_decision(self, decision: Decision, electorate: tuple[Elector, ...]) -> None:
-        """Open a decision with its frozen electorate. Terms, text and electorate never change from here on."""
-        kept = {name: self._translate(getattr(decision, name)) for name in _IN_LANGUAGES}
-        translated = {name: ids for name, ids in kept.items() if ids} or None
+        """Store a new decision and its electorate. Its terms, text and electorate never change after this."""
+        ids_by_field = {name: self._translate(getattr(decision, name)) for name in _TRANSLATED_FIELDS}
+        translated = {name: ids for name, ids in ids_by_field.items() if ids} or None
         self._add(DECISIONS, replace(decision, translated=translated) if translated else decision)
         for elector in electorate:
-            named = {"seat": elector.seat, "person": elector.person}
-            self._link.change(_ADD_ELECTOR, team=self.team, decision=decision.id, **named)
+            row = {"seat": elector.seat, "person": elector.person}
+            self._link.change(_ADD_ELECTOR, team=self.team, decision=decision.id, **row)
 
     def decision(self, decision: str) -> Decision | None:
-        """As it is now; others may change it meanwhile. To act upon it, lock it."""
+        """Read a decision without locking it. Use `lock_decision` before acting on it."""
         return self._seen(self._find(DECISIONS, decision))
 
     def decision_by_ref(self, ref: str) -> Decision | None:
         return self._seen(self._one(DECISIONS, _BY_REF, ref=ref))
 
     def opened_again(self, decision: str) -> tuple[Decision, ...]:
-        """The decisions that open an ended one again, the earliest first."""
-        return self._in_languages(self._all(DECISIONS, _AGAIN, earlier=decision))
+        """Return the decisions that reopen this one, earliest first."""
+        return self._in_languages(self._all(DECISIONS, _REOPENINGS, earlier=decision))
 
     def lock_decision(self, decision: str, *, exclusive: bool = False) -> Decision | None:
-        """As it is, and as it stays until this act is committed.
+        """Read a decision and lock it until the commit.
 
-        Shared: others may hand in ballots meanwhile, nobody may close it. Exclusive: nobody else may act upon it.
+        A shared lock lets others vote but stops anyone from closing the decision. An exclusive lock blocks both.
         """
         if not (self._writing and self._link.locks_rows):
             return self.decision(decision)
-        return self._seen(self._one(DECISIONS, _ALONE if exclusive else _SHARE, by=decision))
+        return self._seen(self._one(DECISIONS, _LOCK_EXCLUSIVE if exclusive else _LOCK_SHARED, by=decision))
 
     def decisions(
         self, body: str | None = None, state: DecisionState | None = None, limit: int = 50
     ) -> tuple[Decision, ...]:
-        """The newest first."""
+        """List decisions, newest first."""
         statement = _LISTED[body is not None, state is not None]
         return self._in_languages(self._all(DECISIONS, statement, body=body, state=state, most=limit))
 
     def latest(self, bodies: Iterable[str], state: DecisionState | None = None, *, limit: int) -> tuple[Decision, ...]:
-        """The newest of all decisions of these bodies, the newest first."""
+        """List the newest decisions across several bodies, newest first."""
         query = newest(DECISIONS.names, self._link.dialect.name, of_state=state is not None)
-        found = self._all(DECISIONS, query, alike=listed(bodies), state=state, most=limit)
-        return self._in_languages(found)
+        decisions = self._all(DECISIONS, query, alike=listed(bodies), state=state, most=limit)
+        return self._in_languages(decisions)
 
     def decision_ids(self, body: str) -> list[str]:
-        """Of all decisions of a body, the newest first: for whoever goes through them one by one."""
+        """List the IDs of all a body's decisions, newest first, for callers that process them one at a time."""
         return [ident for (ident,) in self._link.rows(_IDS, team=self.team, alike=listed([body]))]
 
     def said_in_decisions(self, bodies: Iterable[str]) -> list[tuple[str, ...]]:
-        """Id, reference, title and text, in all languages, of all decisions of these bodies, the newest first."""
-        rows = self._link.rows(_SAID, team=self.team, alike=listed(bodies))
-        said = self._translations(one for *_, translated in rows for one in _ids(translated))
-        return [(*words, *(said[one] for one in _ids(translated))) for *words, translated in rows]
+        """Return `(id, ref, title, text, *translations)` for all decisions of these bodies, newest first."""
+        rows = self._link.rows(_SEARCH_TEXT, team=self.team, alike=listed(bodies))
+        translations = self._translations(ident for *_, translated in rows for ident in _translation_ids(translated))
+        return [
+            (*columns, *(translations[ident] for ident in _translation_ids(translated)))
+            for *columns, translated in rows
+        ]
 
     def unsettled(self, body: str) -> tuple[Decision, ...]:
-        """All decisions of a body of which something may still be open, however old; the newest first."""
+        """List a body's decisions that may still need follow-up, however old they are, newest first."""
         return self._in_languages(self._all(DECISIONS, _UNSETTLED, body=body))
 
     def settle(self, decision: str) -> None:
-        """Nothing of it is open any more: until something is done about it, nobody need look at it again."""
-        self._link.change(_SETTLE, by_team=self.team, by_id=decision, unsettled=False)
+        """Mark a decision as needing no follow-up. It is left out of `unsettled` until something happens to it."""
+        self._link.change(_SET_UNSETTLED, by_team=self.team, by_id=decision, unsettled=False)
 
     def unsettle(self, decision: str | None) -> None:
-        """Something was done about an ended decision: it may be open again, and so may those that it decided anew."""
+        """Mark a decision as possibly needing follow-up, along with the chain of earlier decisions that it reopened."""
         while decision is not None:
-            self._link.change(_SETTLE, by_team=self.team, by_id=decision, unsettled=True)
-            known = self._find(DECISIONS, decision)
-            decision = None if known is None else known.again_of
+            self._link.change(_SET_UNSETTLED, by_team=self.team, by_id=decision, unsettled=True)
+            current = self._find(DECISIONS, decision)
+            decision = None if current is None else current.again_of
 
     def terms_on(self, decision: Decision) -> Terms:
-        """The terms of a decision as they hold for its class: who has a vote on it, and whether agreement is sought."""
+        """Return the terms for this decision's class, which affects who votes and whether consensus is sought."""
         return as_for(self.terms(decision.terms), decision.judged_as, decision.decision_class)
 
     def update_decision(self, decision: str, **changes: Any) -> None:
-        """Change named fields; the database refuses to change what is frozen or announced."""
+        """Update fields of a decision. The database rejects changes to frozen fields or an announced result."""
         DECISIONS.update(self._link, self.team, decision, changes)
-        if "state" in changes and (known := self._find(DECISIONS, decision)) is not None:
-            self.unsettle(known.again_of)
+        if "state" in changes and (updated := self._find(DECISIONS, decision)) is not None:
+            self.unsettle(updated.again_of)
 
     def electorate(self, decision: str) -> tuple[Elector, ...]:
-        """All seats as frozen at the opening, vacant ones too, by seat."""
+        """Return every seat as it was when the decision opened, including vacant ones, ordered by seat."""
         rows = self._link.rows(_ELECTORATE, team=self.team, decision=decision)
         return tuple(Elector(seat=seat, person=person) for seat, person in rows)
 
     def electors_in(self, body: str) -> list[tuple[str, str, str | None]]:
-        """Of all decisions of a body: decision, seat, and who held it when that was opened."""
-        return [(decision, seat, who) for decision, seat, who in self._link.rows(_ASKED, team=self.team, body=body)]
+        """Return `(decision, seat, holder at opening)` for all of a body's decisions."""
+        return [
+            (decision, seat, person)
+            for decision, seat, person in self._link.rows(_ELECTORS_IN_BODY, team=self.team, body=body)
+        ]
 
     def elector_seats(self, decision: str, person: str) -> tuple[str, ...]:
-        """The seats that somebody held when the decision was opened."""
-        place = (decision, person)
-        if place not in self._held:
+        """Return the seats that a person held when the decision opened."""
+        key = (decision, person)
+        if key not in self._seats_held:
             rows = self._link.rows(_SEATS, team=self.team, decision=decision, person=person)
-            self._held[place] = tuple(seat for (seat,) in rows)
-        return self._held[place]
+            self._seats_held[key] = tuple(seat for (seat,) in rows)
+        return self._seats_held[key]
 
-    def _in_languages(self, found: tuple[Decision, ...]) -> tuple[Decision, ...]:
-        """The decisions, in which title and text know what they are called in other languages."""
-        said = self._translations(one for each in found for one in _ids(each.translated))
-        if not said:
-            return found
+    def _in_languages(self, decisions: tuple[Decision, ...]) -> tuple[Decision, ...]:
+        """Return the decisions with their translations attached to `title` and `text`."""
+        translations = self._translations(ident for each in decisions for ident in _translation_ids(each.translated))
+        if not translations:
+            return decisions
 
-        def known(decision: Decision, name: str) -> str:
-            words: str = getattr(decision, name)
-            by = (decision.translated or {}).get(name, {})
-            return Title(words, {language: said[one] for language, one in by.items()}) if by else words
+        def translate(decision: Decision, name: str) -> str:
+            original: str = getattr(decision, name)
+            ids = (decision.translated or {}).get(name, {})
+            return (
+                Title(original, {language: translations[ident] for language, ident in ids.items()}) if ids else original
+            )
 
         return tuple(
-            replace(one, title=known(one, "title"), text=known(one, "text")) if one.translated else one for one in found
+            replace(each, title=translate(each, "title"), text=translate(each, "text")) if each.translated else each
+            for each in decisions
         )
 
     def _seen(self, decision: Decision | None) -> Decision | None:
@@ -229,5 +235,5 @@ class DecisionQueries(PeopleQueries):
     def _terms_at(self, body: str, decision: str | None) -> str:
         if decision is not None and (decision in self._terms_of or self.decision(decision)):
             return self._terms_of[decision]
-        known = self.body(body) if body else None
-        return known.terms if known else ""
+        owner = self.body(body) if body else None
+        return owner.terms if owner else ""

@@ -1,4 +1,4 @@
-"""What the program itself asks of all workspaces at once; whoever acts asks in one of them only."""
+"""Cross-tenant statements for background jobs and health checks. Services only ever query one tenant."""
 
 from __future__ import annotations
 
@@ -9,14 +9,16 @@ from storage.database.connection import Prepared
 from storage.queries import people
 from storage.queries.decisions import DECISIONS
 
-_d = DECISIONS.table.c
+_decision = DECISIONS.table.c
 _open = select(*DECISIONS.columns).where(text("state = 'open'"))
-DUE = Prepared(_open.where(_d.closes_at <= bindparam("now")).order_by(_d.closes_at, _d.team, _d.id))
+DUE = Prepared(
+    _open.where(_decision.closes_at <= bindparam("now")).order_by(_decision.closes_at, _decision.team, _decision.id)
+)
 OVERDUE = Prepared(
-    select(func.count(), func.min(_d.closes_at, type_=_d.closes_at.type)).where(
-        text("state = 'open'"), _d.closes_at <= bindparam("now", type_=_d.closes_at.type)
+    select(func.count(), func.min(_decision.closes_at, type_=_decision.closes_at.type)).where(
+        text("state = 'open'"), _decision.closes_at <= bindparam("now", type_=_decision.closes_at.type)
     )
 )
-OPEN = Prepared(_open.order_by(_d.closes_at, _d.team, _d.id))
+OPEN = Prepared(_open.order_by(_decision.closes_at, _decision.team, _decision.id))
 BODIES = Prepared(select(*people.BODIES.columns).order_by(people.BODIES.table.c.team, people.BODIES.table.c.key))
 PING = Prepared(update(t.table_of(t.Instance)).values(clock=bindparam("at")))

@@ -1,4 +1,4 @@
-"""Requests that were answered: the same one again gets the first answer, and nothing happens."""
+"""The inbox makes requests idempotent: it stores each result, and a duplicate request gets the stored one."""
 
 from __future__ import annotations
 
@@ -16,36 +16,40 @@ from storage.facts import Act
 
 C = TypeVar("C")
 IN_THE_WAY = ("Refusal", "FieldErrors")
-"""Answers to an act of which nothing was recorded."""
+"""The result classes which mean that the request was rejected and had no effect."""
 _table = t.table_of(t.Inbox)
 _ADAPTERS: dict[str, tuple[type[Any], TypeAdapter[Any]]] = {}
 
-_RECALL = Prepared(
+_FIND = Prepared(
     select(_table.c.answer_type, _table.c.answer).where(
         _table.c.team == bindparam("team"), _table.c.request == bindparam("request")
     )
 )
-_FORGET = Prepared(
+_DELETE = Prepared(
     delete(_table).where(_table.c.team == bindparam("by_team"), _table.c.request == bindparam("by_request"))
 )
-_KEEP = Prepared(insert(_table).values({c.name: bindparam(c.name) for c in _table.c}))
+_INSERT = Prepared(insert(_table).values({c.name: bindparam(c.name) for c in _table.c}))
 
 
 @dataclass(frozen=True, slots=True)
 class Answered:
-    """An answer that was given before. `recorded`: something came of it; else it said what was in the way."""
+    """The stored result of an earlier request. `recorded` is False if that request was rejected."""
 
     value: Any
     recorded: bool = True
 
 
 def answerable(cls: type[C]) -> type[C]:
-    """Mark a frozen dataclass as an answer that the inbox can keep. Its name is how it is found again: never rename it.
+    """Register a frozen dataclass as a service result that the inbox can store.
 
-    The annotations are read here, so what they name must be imported for good, not only for type checking.
+    The class name is stored with each result, so never rename the class. Annotations are evaluated here, so the types
+    they name must be imported at run time, not only under `TYPE_CHECKING`.
     """
-    known = _ADAPTERS.get(cls.__name__)
-    if known is not None and (known[0].__module__, known[0].__qualname__) != (cls.__module__, cls.__qualname__):
+    registered = _ADAPTERS.get(cls.__name__)
+    if registered is not None and (registered[0].__module__, registered[0].__qualname__) != (
+        cls.__module__,
+        cls.__qualname__,
+    ):
         raise TypeError(f"two answers are called {cls.__name__}")
     _ADAPTERS[cls.__name__] = (cls, TypeAdapter(cls))
     return cls
@@ -55,10 +59,10 @@ answerable(Refusal)
 
 
 def recall(link: DbConnection, act: Act) -> Answered | None:
-    """The answer that this request got in this workspace, if it came before."""
+    """Return the stored result if this tenant has made the request before."""
     if not act.request:
         return None
-    row = link.row(_RECALL, team=act.team, request=act.request)
+    row = link.row(_FIND, team=act.team, request=act.request)
     if row is None:
         return None
     name, answer = row
@@ -67,25 +71,25 @@ def recall(link: DbConnection, act: Act) -> Answered | None:
 
 
 def forget(link: DbConnection, act: Act) -> None:
-    """Take this request for a new one."""
-    link.change(_FORGET, by_team=act.team, by_request=act.request)
+    """Delete the stored result, so that the request is treated as new."""
+    link.change(_DELETE, by_team=act.team, by_request=act.request)
 
 
 def keep(link: DbConnection, act: Act, answer: Any) -> None:
-    """Keep the answer to this request. TypeError: its class is not `answerable`."""
+    """Store the result of a request. Raises TypeError if its class is not registered."""
     if not act.request:
         return
-    name, words = _written(answer)
-    kept = {"request": act.request, "person": act.person, "via": act.via, "answer_type": name, "answer": words}
-    link.change(_KEEP, team=act.team, day=today(), **kept)
+    name, payload = _serialise(answer)
+    row = {"request": act.request, "person": act.person, "via": act.via, "answer_type": name, "answer": payload}
+    link.change(_INSERT, team=act.team, day=today(), **row)
 
 
 def today() -> int:
-    """How many days have passed since the beginning of 1970, by this host: it matters for clearing away alone."""
+    """Return the days since 1970 by the host's clock, which is good enough because only clean-up uses it."""
     return int(time.time()) // 86_400
 
 
-def _written(answer: Any) -> tuple[str, str]:
+def _serialise(answer: Any) -> tuple[str, str]:
     if answer is None:
         return "None", "null"
     name = type(answer).__name__

@@ -1,4 +1,4 @@
-"""What an act writes into the audit log: one event for each change, in the same transaction as the change."""
+"""The audit log: a hash chain per body, with one event per change, written in the same transaction as the change."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ from storage.queries.outcomes import OutcomeQueries
 from storage.queries.row_mapper import RowMapper
 
 REFUSED = ":refused"
-"""How the type of an event ends that tells of a refusal."""
+"""The suffix of event types that record a refusal."""
 EVENTS = RowMapper(AuditEvent, t.Events, by="seq")
 _events, _heads, _texts, _instance = map(t.table_of, (t.Events, t.Heads, t.Texts, t.Instance))
 
 _of_log = (_heads.c.team == bindparam("team"), _heads.c.origin == bindparam("origin"))
-_PEEK = Prepared(select(_heads.c.size, _heads.c.leaf).where(*_of_log))
-_LOCK = Prepared(
+_READ_HEAD = Prepared(select(_heads.c.size, _heads.c.leaf).where(*_of_log))
+_LOCK_HEAD = Prepared(
     select(_heads.c.size, _heads.c.leaf, _heads.c.at, _heads.c.lost_since).where(*_of_log).with_for_update()
 )
 _FREEZE = Prepared(
@@ -37,7 +37,7 @@ _FREEZE = Prepared(
     .where(_heads.c.team == bindparam("by_team"), _heads.c.origin == bindparam("by_origin"))
     .values(lost_since=bindparam("since"))
 )
-_BEGIN = Prepared(
+_CREATE_HEAD = Prepared(
     lambda insert: (
         insert(_heads)
         .values({name: bindparam(name) for name in ("team", "origin", "body", "size", "leaf", "at")})
@@ -45,14 +45,14 @@ _BEGIN = Prepared(
         .on_conflict_do_nothing(index_elements=["team", "origin"])
     )
 )
-_ADVANCE = Prepared(
+_ADVANCE_HEAD = Prepared(
     update(_heads)
     .where(_heads.c.team == bindparam("by_team"), _heads.c.origin == bindparam("by_origin"))
     .values(size=bindparam("size"), leaf=bindparam("leaf"), at=bindparam("at"))
 )
 _APPEND = Prepared(insert(_events).values({c.name: bindparam(c.name) for c in _events.c}).inline())
 A_PAGE = 1_000
-"""Events, or texts, that are held at once: a log is read in constant memory, however long it is."""
+"""Events or texts per query, so that a log of any length is read in constant memory."""
 _READ = Prepared(
     EVENTS.select()
     .where(_events.c.origin == bindparam("origin"), _events.c.seq > bindparam("after"))
@@ -96,7 +96,7 @@ def _app_version() -> str:
 
 
 def installation(link: DbConnection) -> str:
-    """The name under which this database's logs are known (a UUID)."""
+    """Return this database's UUID, which prefixes the names of its logs."""
     if "installation" not in link.known:
         row = link.row(_INSTALLATION)
         if row is None:
@@ -106,85 +106,90 @@ def installation(link: DbConnection) -> str:
 
 
 class AuditLogQueries(OutcomeQueries):
-    """The part of a transaction that writes and reads the audit log."""
-
     def __init__(self, *given: Any, **named: Any) -> None:
         super().__init__(*given, **named)
         self._entries: list[_Entry] = []
 
-    def log(self, body: str, type: str, data: Mapping[str, Any], decision: str | None = None) -> None:  # noqa: A002 - the event's own word
-        """Enter an event `source:subject:action` in the body's log ("": the workspace's own).
+    def log(self, body: str, type: str, data: Mapping[str, Any], decision: str | None = None) -> None:  # noqa: A002 - the event's field name
+        """Add a `source:subject:action` event to a body's log, or to the workspace's log if `body` is "".
 
-        It takes its place when the act ends, as the last thing written, so that the log's end is locked for a moment
-        only. `data` holds ids, words of closed lists and whole numbers; free text only as a commitment (see `text`).
-        Its `seat` and `capacity`, if given, are also named as the actor's. TypeError: `data` holds a float or worse.
-        Whatever is entered about an ended decision leaves it to be looked at again, but for a refusal: it changes
-        nothing, and many may be refused at once, none of whom may wait for another's lock.
+        Events are appended at the very end of the transaction, so that the log's head is locked only briefly.
+
+        `data` may hold IDs, enum values and integers. Free text must be replaced by a commitment (see `text`). A float
+        or other unsupported value raises TypeError. Any `seat` and `capacity` are also recorded as the actor's.
+
+        An event about an ended decision marks it as unsettled. Refusals do not: they change nothing, and many can
+        arrive at once, so they must not queue for the decision's lock.
         """
         if not self._writing:
             raise TypeError("a reading act writes no log")
-        said = dict(data) if decision is None else {"decision": decision, **data}
+        payload = dict(data) if decision is None else {"decision": decision, **data}
         terms = self._terms_at(body, decision)
         if decision in self._ended and not type.endswith(REFUSED):
-            self._ended.discard(decision)  # once an act
+            self._ended.discard(decision)  # once per transaction
             self.unsettle(decision)
-        self._entries.append(_Entry(body=body, type=type, data=plain(said), decision=decision, terms=terms))
+        self._entries.append(_Entry(body=body, type=type, data=plain(payload), decision=decision, terms=terms))
 
     def text(self, words: str) -> str:
-        """Keep free text beside the log and return the commitment that stands for it there (hex)."""
+        """Store free text outside the log, and return the salted hash (commitment) to log in its place, in hex."""
         salt = secrets.token_bytes(16)
         commitment = _commitment(salt, words)
         self._link.change(_COMMIT_TEXT, team=self.team, commitment=commitment, salt=salt.hex(), words=words)
         return commitment
 
     def text_of(self, commitment: str) -> str | None:
-        """The text that a commitment stands for, unless it was erased."""
+        """Return the text for a commitment, or None if it was erased."""
         row = self._link.row(_TEXT, team=self.team, commitment=commitment)
         return None if row is None else str(row[0])
 
     def altered_texts(self) -> int:
-        """How many of the workspace's free texts are not those for which their commitments stand; erased ones are."""
+        """Count the tenant's stored texts that no longer match their commitments. Erased texts are not counted."""
         altered, after = 0, ""
         while page := self._link.rows(_TEXTS, team=self.team, after=after):
-            altered += sum(_commitment(bytes.fromhex(salt), words) != one for one, salt, words in page)
+            altered += sum(_commitment(bytes.fromhex(salt), words) != commitment for commitment, salt, words in page)
             after = page[-1][0]
         return altered
 
     def origin(self, body: str) -> str:
-        """The name of a body's log: installation and body. `""`: the workspace's own log."""
+        """Return the name of a body's log, `installation/body`. If `body` is "", return that of the workspace's log."""
         return f"{installation(self._link)}/{body or self.team}"
 
     def audit(self, body: str) -> Iterator[AuditEvent]:
-        """The body's log from its first event on; events of this very act only after its commit."""
+        """Iterate over a body's log from the start. Events added in this transaction are not included."""
         after = -1
         while page := self.audit_page(body, after, A_PAGE):
             yield from page
             after = page[-1].seq
 
     def audit_page(self, body: str, after: int, most: int) -> tuple[AuditEvent, ...]:
-        """So many events of the body's log, from the one after this place on."""
+        """Return up to `most` events with sequence numbers greater than `after`."""
         return self._all(EVENTS, _READ, origin=self.origin(body), after=after, most=most)
 
-    def entries_of(self, body: str, type: str) -> tuple[AuditEvent, ...]:  # noqa: A002 - the event's own word
-        """Of the body's log the events of one type, the earliest first."""
+    def entries_of(self, body: str, type: str) -> tuple[AuditEvent, ...]:  # noqa: A002 - the event's field name
+        """Return the body's events of one type, earliest first."""
         return self._all(EVENTS, _OF_TYPE, origin=self.origin(body), type=type)
 
     def audit_head(self, body: str) -> tuple[int, str]:
-        """How many events the log should have, and the hash with which it should end (hex)."""
+        """Return the number of events that the log should have, and the hash it should end with, in hex."""
         origin = self.origin(body)
-        row = self._link.noted.get(("log", self.team, origin)) or self._link.row(_PEEK, team=self.team, origin=origin)
+        row = self._link.noted.get(("log", self.team, origin)) or self._link.row(
+            _READ_HEAD, team=self.team, origin=origin
+        )
         return (0, genesis(origin)) if row is None else (row[0], row[1])
 
     def freeze(self, body: str) -> datetime:
-        """Enter nothing more in the body's log. Since when entries are missing: the time of the last that is there."""
-        head = self._link.row(_LOCK, team=self.team, origin=self.origin(body))
+        """Block new events in a body's log. Returns the time of its last event, after which events are missing."""
+        head = self._link.row(_LOCK_HEAD, team=self.team, origin=self.origin(body))
         since: datetime = self.now() if head is None else head[2]
         self._link.change(_FREEZE, by_team=self.team, by_origin=self.origin(body), since=since)
         return since
 
     def thaw(self, body: str) -> datetime | None:
-        """Enter again. Since when entries are missing; None: it was not frozen."""
-        head = self._link.row(_LOCK, team=self.team, origin=self.origin(body))
+        """Allow new events again.
+
+        Returns the time after which events are missing, or None if the log was not frozen.
+        """
+        head = self._link.row(_LOCK_HEAD, team=self.team, origin=self.origin(body))
         self._link.change(_FREEZE, by_team=self.team, by_origin=self.origin(body), since=None)
         return None if head is None else head[3]
 
@@ -200,26 +205,26 @@ class AuditLogQueries(OutcomeQueries):
         at = self._asked or self.now()
         origin = self.origin(body)
         place = ("log", self.team, origin)
-        head = self._link.noted.get(place) or self._link.row(_LOCK, team=self.team, origin=origin)
+        head = self._link.noted.get(place) or self._link.row(_LOCK_HEAD, team=self.team, origin=origin)
         if head is None:
             first = {"body": body or None, "size": 0, "leaf": genesis(origin), "at": at}
-            self._link.change(_BEGIN, team=self.team, origin=origin, **first)
-            head = self._link.row(_LOCK, team=self.team, origin=origin)
-        assert head is not None  # noqa: S101 - it was just put there, by us or by somebody at the same time
-        size, leaf, before, lost = head
-        if lost is not None:
-            raise FrozenError(lost)
-        at = max(at, before)
+            self._link.change(_CREATE_HEAD, team=self.team, origin=origin, **first)
+            head = self._link.row(_LOCK_HEAD, team=self.team, origin=origin)
+        assert head is not None  # noqa: S101 - this or a concurrent transaction has just created it
+        size, leaf, last_at, lost_since = head
+        if lost_since is not None:
+            raise FrozenError(lost_since)
+        at = max(at, last_at)
         for entry in entries:
             event = {"origin": origin, "seq": size, "prev": leaf, "type": entry.type, "at": at}
-            written = encode(self._event(entry, {**event, "at": moment(at)}))
-            size, leaf = size + 1, leaf_hash(written).hex()
-            self._link.change(_APPEND, team=self.team, decision=entry.decision, leaf=leaf, bytes=written, **event)
+            encoded = encode(self._build_event(entry, {**event, "at": moment(at)}))
+            size, leaf = size + 1, leaf_hash(encoded).hex()
+            self._link.change(_APPEND, team=self.team, decision=entry.decision, leaf=leaf, bytes=encoded, **event)
         self._link.noted[place] = (size, leaf, at, None)
-        self._link.at_the_end(place, _ADVANCE, by_team=self.team, by_origin=origin, size=size, leaf=leaf, at=at)
+        self._link.at_the_end(place, _ADVANCE_HEAD, by_team=self.team, by_origin=origin, size=size, leaf=leaf, at=at)
 
-    def _event(self, entry: _Entry, event: dict[str, Any]) -> dict[str, Any]:
-        """Names in order, as `encode` needs them."""
+    def _build_event(self, entry: _Entry, event: dict[str, Any]) -> dict[str, Any]:
+        """Build the event document. The keys must stay in sorted order, because `encode` does not sort them."""
         act = self.act
         return {
             "actor": {

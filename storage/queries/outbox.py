@@ -1,4 +1,8 @@
-"""The messages that are owed: written with the act that owes them, settled one by one. `claiming` hands them out."""
+"""The transactional outbox: messages are written in the same transaction as the change that they report.
+
+A row's state is `pending`, `taken` (a claimed reminder), `sent` or `buried` (a dead letter). `claiming` leases rows to
+senders. The functions here that need a lease return False if another sender has claimed the row since.
+"""
 
 from __future__ import annotations
 
@@ -14,26 +18,26 @@ from storage.facts import OutboxMessage
 from storage.tables.ledger import ASKING
 
 TABLE: Table = t.table_of(t.Outbox)
-_GIVEN = ("team", "id", "key", "kind", "body", "to", "decision", "data", "reminder", "ready_at")
+_INSERT_COLUMNS = ("team", "id", "key", "kind", "body", "to", "decision", "data", "reminder", "ready_at")
 PENDING: Any = literal_column("'pending'")
-"""Spelled out, not bound: an index of the pending rows only serves a query that says so."""
+"""A literal, not a bind parameter, because the partial index on pending rows is only used if the SQL matches it."""
 _TAKEN: Any = literal_column("'taken'")
-"""A reminder that somebody has taken up to send: nobody else ever does."""
+"""The state of a claimed reminder. It is not claimed again when the lease expires."""
 _ZERO: Any = literal_column("0")
-_NOTHING: Any = literal_column("''")
-_NEW = {
+_EMPTY: Any = literal_column("''")
+_INITIAL_VALUES = {
     "state": PENDING,
     "attempts": _ZERO,
     "taken": _ZERO,
     "version": _ZERO,
-    "sent_channel": _NOTHING,
-    "sent_ts": _NOTHING,
-    "why": _NOTHING,
+    "sent_channel": _EMPTY,
+    "sent_ts": _EMPTY,
+    "why": _EMPTY,
 }
 
 
 def _insert(insert: Any) -> Any:
-    return insert(TABLE).values({name: bindparam(name) for name in _GIVEN} | _NEW).inline()
+    return insert(TABLE).values({name: bindparam(name) for name in _INSERT_COLUMNS} | _INITIAL_VALUES).inline()
 
 
 def _refresh(insert: Any) -> Any:
@@ -67,20 +71,20 @@ _POST_AT = Prepared(
 _SHARE = Prepared(_refresh)
 
 _now = bindparam("now", type_=TABLE.c.ready_at.type)
-_mine = (
+_holds_lease = (
     TABLE.c.team == bindparam("by_team"),
     TABLE.c.key == bindparam("by_key"),
     TABLE.c.taken == bindparam("by_taken"),
     TABLE.c.leased_until.is_not(None),
 )
-_same_place: Any = TABLE.c.to == bindparam("by_to", type_=TABLE.c.to.type)
-"""It may have been asked for in another channel while it was sent to the old one."""
-_SETTLE = Prepared(
+_same_recipient: Any = TABLE.c.to == bindparam("by_to", type_=TABLE.c.to.type)
+"""A refresh may have moved the message to another channel while it was being sent to the old one."""
+_MARK_SENT = Prepared(
     update(TABLE)
-    .where(*_mine)
+    .where(*_holds_lease)
     .values(
-        sent_channel=case((_same_place, bindparam("sent_channel")), else_=""),
-        sent_ts=case((_same_place, bindparam("sent_ts")), else_=""),
+        sent_channel=case((_same_recipient, bindparam("sent_channel")), else_=""),
+        sent_ts=case((_same_recipient, bindparam("sent_ts")), else_=""),
         leased_until=bindparam("rest_until"),
         attempts=0,
         tried_at=None,
@@ -90,12 +94,12 @@ _SETTLE = Prepared(
 )
 _POSTPONE = Prepared(
     update(TABLE)
-    .where(*_mine)
+    .where(*_holds_lease)
     .values(ready_at=bindparam("until"), leased_until=bindparam("rest_until"), why=bindparam("why"), state="pending")
 )
-_PUT_BACK = Prepared(
+_POSTPONE_UNSENT = Prepared(
     update(TABLE)
-    .where(*_mine)
+    .where(*_holds_lease)
     .values(
         ready_at=bindparam("until"),
         leased_until=bindparam("rest_until"),
@@ -104,9 +108,9 @@ _PUT_BACK = Prepared(
         tried_at=bindparam("before"),
     )
 )
-_BURY = Prepared(
+_DEAD_LETTER = Prepared(
     update(TABLE)
-    .where(*_mine)
+    .where(*_holds_lease)
     .values(
         leased_until=None,
         why=bindparam("why"),
@@ -117,37 +121,40 @@ _BURY = Prepared(
         ),
     )
 )
-_KEEP = Prepared(update(TABLE).where(*_mine).values(data=bindparam("data")))
-_RENEW = Prepared(update(TABLE).where(*_mine).values(leased_until=bindparam("until")))
-_stands = TABLE.c.sent_ts != _NOTHING
+_SAVE_DATA = Prepared(update(TABLE).where(*_holds_lease).values(data=bindparam("data")))
+_RENEW = Prepared(update(TABLE).where(*_holds_lease).values(leased_until=bindparam("until")))
+_was_sent = TABLE.c.sent_ts != _EMPTY
 _waiting: Any = or_(TABLE.c.state == PENDING, TABLE.c.state == _TAKEN)
 AGAIN = {
-    "state": case((and_(TABLE.c.state == _TAKEN, ~_stands), _TAKEN), else_=PENDING),
+    "state": case((and_(TABLE.c.state == _TAKEN, ~_was_sent), _TAKEN), else_=PENDING),
     "version": TABLE.c.version + 1,
     "attempts": case((_waiting, TABLE.c.attempts), else_=_ZERO),
-    "why": _NOTHING,
+    "why": _EMPTY,
     "ready_at": case((_waiting, TABLE.c.ready_at), else_=bindparam("now", type_=TABLE.c.ready_at.type)),
 }
-"""What is on its way may have been drawn already: its version rises, and settled it is owed still."""
-_may_stand = (TABLE.c.team == bindparam("by_team"), or_(_stands, _waiting))
-_about = (*_may_stand, TABLE.c.decision == bindparam("by_decision"), text(ASKING))
-_REDRAW = Prepared(update(TABLE).where(*_about).values(AGAIN))
-_REDRAW_TO = Prepared(update(TABLE).where(*_about, TABLE.c.to == bindparam("by_to")).values(AGAIN))
-_GIVE_UP = Prepared(
+"""The column updates for a re-render.
+
+A message in flight may already have been rendered. Incrementing its version keeps it pending after it is sent.
+"""
+_sent_or_waiting = (TABLE.c.team == bindparam("by_team"), or_(_was_sent, _waiting))
+_requests_about_decision = (*_sent_or_waiting, TABLE.c.decision == bindparam("by_decision"), text(ASKING))
+_REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(AGAIN))
+_REDRAW_TO = Prepared(update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(AGAIN))
+_DETACH_REQUEST = Prepared(
     update(TABLE)
-    .where(*_about, TABLE.c.to == bindparam("by_to"), TABLE.c.sent_ts == bindparam("by_ts"))
+    .where(*_requests_about_decision, TABLE.c.to == bindparam("by_to"), TABLE.c.sent_ts == bindparam("by_ts"))
     .values(sent_channel="", sent_ts="", state="sent")
 )
-_of_key = (*_may_stand, TABLE.c.key == bindparam("by_key"))
+_of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
 _REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(AGAIN))
-_PLACE = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _stands))
-_LEAVE = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
+_FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
+_DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
 
 
 def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:
-    """Owe anew what was sent, or is on its way: under this key, or what asks for something about this decision.
+    """Queue a re-render of sent or in-flight messages: the one with `key`, or the requests about `decision`.
 
-    `to`: of one person. What was not taken up yet is drawn when its turn comes, as things then stand.
+    `to` limits the requests to one recipient. A message that is not yet claimed is rendered from current data anyway.
     """
     if key:
         link.change(_REDRAW_ONE, by_team=team, by_key=key, now=now)
@@ -159,22 +166,25 @@ def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", 
 
 
 def give_up_place(link: DbConnection, team: str, decision: str, to: str, ts: str) -> bool:
-    """Whether a message that asked somebody for something about a decision stood there; another now takes its place."""
-    return link.change(_GIVE_UP, by_team=team, by_decision=decision, by_to=to, by_ts=ts) == 1
+    """Detach the Slack message at `ts` from its outbox row, so that another row can overwrite it.
+
+    Returns False unless it is a request to this person about this decision.
+    """
+    return link.change(_DETACH_REQUEST, by_team=team, by_decision=decision, by_to=to, by_ts=ts) == 1
 
 
 def leave_place(link: DbConnection, team: str, key: str) -> tuple[str, str] | None:
-    """Where the message under this key stands, which leaves its place to another; None: it stands nowhere."""
-    place = link.row(_PLACE, by_team=team, by_key=key)
+    """Detach the Slack message sent under `key` and return its `(channel, ts)`, or None if none was sent."""
+    place = link.row(_FIND_LOCATION, by_team=team, by_key=key)
     if place is not None:
-        link.change(_LEAVE, by_team=team, by_key=key)
+        link.change(_DETACH, by_team=team, by_key=key)
     return None if place is None else (place[0], place[1])
 
 
 def put(link: DbConnection, posted: Mapping[str, Any], *, share: bool, place: tuple[str, str] | None = None) -> None:
-    """Owe one message. The same key again: nothing, or with `share` the message is owed anew.
+    """Queue a message. A duplicate key does nothing, or with `share` makes the existing row pending again.
 
-    `place`: the conversation and time stamp of the message in whose place it is to stand.
+    `place` is the `(channel, ts)` of a Slack message to overwrite instead of posting a new one.
     """
     if place is not None:
         link.change(_POST_AT, **posted, sent_channel=place[0], sent_ts=place[1])
@@ -188,12 +198,12 @@ def put(link: DbConnection, posted: Mapping[str, Any], *, share: bool, place: tu
 def settle(
     link: DbConnection, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
 ) -> bool:
-    """It was sent. If it was asked for again meanwhile it stays owed. False: the lease was lost to somebody else.
+    """Mark a message as sent. It stays pending if it was refreshed in the meantime.
 
-    Until `rest_until` no program is handed anything more for the same recipient.
+    No sender can claim a message for the same recipient until `rest_until`.
     """
     sent = {"sent_channel": sent_channel, "sent_ts": sent_ts, "by_version": parcel.version, "rest_until": rest_until}
-    return link.change(_SETTLE, **_claimed(parcel), **sent, by_to=parcel.to) == 1
+    return link.change(_MARK_SENT, **_lease_params(parcel), **sent, by_to=parcel.to) == 1
 
 
 def postpone(
@@ -205,27 +215,33 @@ def postpone(
     *,
     unsent: bool = False,
 ) -> bool:
-    """Try it later. `unsent`: it surely was not sent this time; else it is looked for. The rest as for `settle`."""
-    given = {**_claimed(parcel), "until": until, "why": why, "rest_until": rest_until}
+    """Schedule a retry at `until`, and hold back the recipient's other messages until `rest_until`.
+
+    Pass `unsent` if this attempt definitely sent nothing. Otherwise the retry first searches Slack for the message.
+    """
+    values = {**_lease_params(parcel), "until": until, "why": why, "rest_until": rest_until}
     if unsent:
-        return link.change(_PUT_BACK, **given, before=parcel.tried_at) == 1
-    return link.change(_POSTPONE, **given) == 1
+        return link.change(_POSTPONE_UNSENT, **values, before=parcel.tried_at) == 1
+    return link.change(_POSTPONE, **values) == 1
 
 
 def bury(link: DbConnection, parcel: OutboxMessage, why: str) -> bool:
-    """It can never be sent. Asked for again meanwhile it stays owed, but for a reminder. False: as for `settle`."""
-    return link.change(_BURY, **_claimed(parcel), why=why, by_version=parcel.version) == 1
+    """Mark a message as permanently undeliverable.
+
+    If it was refreshed in the meantime it stays pending, unless it is a reminder that was never sent.
+    """
+    return link.change(_DEAD_LETTER, **_lease_params(parcel), why=why, by_version=parcel.version) == 1
 
 
 def renew(link: DbConnection, parcel: OutboxMessage, until: datetime) -> bool:
-    """It is still being sent. False: as for `settle`."""
-    return link.change(_RENEW, **_claimed(parcel), until=until) == 1
+    """Extend the lease on a message that is still being sent."""
+    return link.change(_RENEW, **_lease_params(parcel), until=until) == 1
 
 
 def keep(link: DbConnection, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
-    """What the next try has to know of this one. False: as for `settle`."""
-    return link.change(_KEEP, **_claimed(parcel), data=data) == 1
+    """Replace the message's data, to save progress for the next attempt."""
+    return link.change(_SAVE_DATA, **_lease_params(parcel), data=data) == 1
 
 
-def _claimed(parcel: OutboxMessage) -> dict[str, Any]:
+def _lease_params(parcel: OutboxMessage) -> dict[str, Any]:
     return {"by_team": parcel.team, "by_key": parcel.key, "by_taken": parcel.taken}

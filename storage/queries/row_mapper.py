@@ -1,4 +1,4 @@
-"""How one kind of fact lies in its table: a column for each field, of the same name."""
+"""Maps facts, which are frozen dataclasses, to and from table rows."""
 
 from __future__ import annotations
 
@@ -17,57 +17,55 @@ F = TypeVar("F")
 
 
 class RowMapper(Generic[F]):
-    """Turns facts into rows and back. The fact's fields and the table's columns bear the same names."""
+    """Converts one class of fact to rows and back. Each field has a column of the same name."""
 
     def __init__(self, fact: type[F], row: type[SQLModel], by: str = "id") -> None:
-        """`by` is the column that, with the team, finds one row."""
+        """`by` is the column that, together with `team`, identifies a row."""
         self.fact = fact
         self.table: Table = table_of(row)
         self.by = by
         self.names = tuple(f.name for f in fields(fact))  # type: ignore[arg-type]  # facts are dataclasses
         plain = hasattr(fact, "__slots__") and not hasattr(fact, "__post_init__")
-        self._slots = tuple(getattr(fact, name).__set__ for name in self.names) if plain else None
-        """A frozen fact is filled in half the time through these, and a page may read thousands."""
+        self._setters = tuple(getattr(fact, name).__set__ for name in self.names) if plain else None
+        """Setting slots directly builds a frozen dataclass in half the time, and one page can read thousands."""
         self.columns = tuple(self.table.c[name] for name in self.names)
         self.insert = Prepared(insert(self.table).values({n: bindparam(n) for n in self.names}).inline())
         self.find = Prepared(self.select().where(self.table.c[by] == bindparam("by")))
 
     def select(self) -> Select[Any]:
-        """A query for facts of one team (bind `team`)."""
+        """Build a query for one tenant's facts. It has the bind parameter `team`."""
         return select(*self.columns).where(self.table.c.team == bindparam("team"))
 
     def read(self, row: Sequence[Any]) -> F:
-        """The fact that a row of `select` holds."""
-        if self._slots is None:
+        """Convert a row from `select` to a fact."""
+        if self._setters is None:
             return self.fact(**dict(zip(self.names, row, strict=True)))
         fact = object.__new__(self.fact)
-        for put, value in zip(self._slots, row, strict=True):
-            put(fact, value)
+        for set_field, value in zip(self._setters, row, strict=True):
+            set_field(fact, value)
         return fact
 
     def one(self, link: DbConnection, statement: Prepared, **values: Any) -> F | None:
-        """The first fact that the statement finds."""
-        found = link.facts(statement, self.read, **values)
-        return found[0] if found else None
+        """Return the first fact that the statement finds, or None."""
+        facts = link.facts(statement, self.read, **values)
+        return facts[0] if facts else None
 
     def all(self, link: DbConnection, statement: Prepared, **values: Any) -> tuple[F, ...]:
-        """Every fact that the statement finds."""
         return link.facts(statement, self.read, **values)
 
     def add(self, link: DbConnection, fact: F) -> None:
-        """Store a new fact."""
         link.run(self.insert, {name: getattr(fact, name) for name in self.names})
 
     def update(self, link: DbConnection, team: str, by: str, changes: dict[str, Any]) -> None:
-        """Change named fields of one row. LookupError: there is none. AttributeError: the fact has no such field."""
+        """Update fields of one row. Raises LookupError if there is no such row, AttributeError for an unknown field."""
         if unknown := set(changes) - set(self.names):
             raise AttributeError(f"{self.fact.__name__} has no {', '.join(sorted(unknown))}")
-        statement = _update(self.table, self.by, tuple(sorted(changes)))
+        statement = _build_update(self.table, self.by, tuple(sorted(changes)))
         if link.change(statement, by_team=team, by=by, **changes) != 1:
             raise LookupError(f"no {self.fact.__name__} {by} in this workspace")
 
 
 @lru_cache(maxsize=256)
-def _update(table: Table, by: str, names: tuple[str, ...]) -> Prepared:
-    found = (table.c.team == bindparam("by_team"), table.c[by] == bindparam("by"))
-    return Prepared(update(table).where(*found).values({n: bindparam(n) for n in names}))
+def _build_update(table: Table, by: str, names: tuple[str, ...]) -> Prepared:
+    conditions = (table.c.team == bindparam("by_team"), table.c[by] == bindparam("by"))
+    return Prepared(update(table).where(*conditions).values({n: bindparam(n) for n in names}))

@@ -1,4 +1,4 @@
-"""One act in one workspace: everything asked or written through it belongs to that workspace and to nobody else."""
+"""The base class of the query mixins. It scopes every read and write to one tenant."""
 
 from __future__ import annotations
 
@@ -20,29 +20,31 @@ from storage.queries.row_mapper import RowMapper
 
 F = TypeVar("F")
 _CROCKFORD = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ" * 8
-"""For each byte a letter that nobody misreads; every letter is as likely."""
+"""Maps a byte to Crockford's base 32, which has no look-alike characters. Each character is equally likely."""
 
 
-_words = t.table_of(t.Translations)
-_TRANSLATE = Prepared(
+_translations_table = t.table_of(t.Translations)
+_ADD_TRANSLATION = Prepared(
     lambda insert: (
-        insert(_words)
-        .values({c.name: bindparam(c.name) for c in _words.c})
+        insert(_translations_table)
+        .values({c.name: bindparam(c.name) for c in _translations_table.c})
         .inline()
         .on_conflict_do_nothing(index_elements=["team", "id"])
     )
 )
-_TRANSLATED = Prepared(
-    select(_words.c.id, _words.c.words).where(_words.c.team == bindparam("team"), among(_words.c.id))
+_FIND_TRANSLATIONS = Prepared(
+    select(_translations_table.c.id, _translations_table.c.words).where(
+        _translations_table.c.team == bindparam("team"), among(_translations_table.c.id)
+    )
 )
 
 
-def _letters(count: int) -> str:
+def _random_code(count: int) -> str:
     return secrets.token_bytes(count).translate(_CROCKFORD).decode()
 
 
 class TransactionScope:
-    """What every part of a transaction stands on: the team, the act, the wire and the clock."""
+    """The state that all query mixins share: the tenant (`team`), the act, the connection and the clock."""
 
     def __init__(
         self, link: DbConnection, act: Act, clock: Callable[[DbConnection], datetime], *, writing: bool = True
@@ -55,64 +57,65 @@ class TransactionScope:
         self._asked: datetime | None = None
 
     def now(self) -> datetime:
-        """The database's time (UTC), with the rehearsal's offset. Ask after locking: before, it may be out of date.
+        """Return the database's time in UTC, plus the demo's offset.
 
-        Who only reads sees everything as it is at one moment.
+        Call this after taking locks, because waiting for one makes an earlier time stale. In a read-only transaction
+        the time is fixed by the first call.
         """
         if self._writing or self._asked is None:
             self._asked = self._clock(self._link)
         return self._asked
 
     def together(self, kind: str, ids: Iterable[str]) -> None:
-        """Say of which things of a kind (`bodies`, `decisions`, `meetings`, `people`) the same will be asked.
+        """Declare that the same queries will be run for each of these IDs, so that each is batched into one statement.
 
-        What is read of one of them is then read of all by one statement.
+        `kind` is the table that the IDs refer to, such as `bodies`, `decisions`, `meetings` or `people`.
         """
         self._link.together(kind, ids)
 
     def at_once(self, of: Iterable[str], *questions: Callable[[str], object]) -> None:
-        """Say what will be asked of things that are read `together`: a server gets all of it on one trip."""
+        """Prefetch queries about IDs that were passed to `together`. On PostgreSQL they share one round trip."""
         if (first := next(iter(of), None)) is not None:
             self._link.at_once(partial(question, first) for question in questions)
 
     def new_id(self) -> str:
-        """An opaque identity: ten characters that nobody misreads."""
-        return _letters(10)
+        """Return a random, opaque ID of ten characters."""
+        return _random_code(10)
 
     def new_ballot_ref(self) -> str:
-        """A reference that a voter can read out: `7Q3F-2K`."""
-        drawn = _letters(6)
-        return f"{drawn[:4]}-{drawn[4:]}"
+        """Return a reference that a voter can read out, such as `7Q3F-2K`."""
+        code = _random_code(6)
+        return f"{code[:4]}-{code[4:]}"
 
-    def _one(self, shelf: RowMapper[F], statement: Prepared, **values: Any) -> F | None:
-        return shelf.one(self._link, statement, team=self.team, **values)
+    def _one(self, mapper: RowMapper[F], statement: Prepared, **values: Any) -> F | None:
+        return mapper.one(self._link, statement, team=self.team, **values)
 
-    def _all(self, shelf: RowMapper[F], statement: Prepared, **values: Any) -> tuple[F, ...]:
-        return shelf.all(self._link, statement, team=self.team, **values)
+    def _all(self, mapper: RowMapper[F], statement: Prepared, **values: Any) -> tuple[F, ...]:
+        return mapper.all(self._link, statement, team=self.team, **values)
 
-    def _find(self, shelf: RowMapper[F], by: str) -> F | None:
-        return shelf.one(self._link, shelf.find, team=self.team, by=by)
+    def _find(self, mapper: RowMapper[F], by: str) -> F | None:
+        return mapper.one(self._link, mapper.find, team=self.team, by=by)
 
-    def _add(self, shelf: RowMapper[F], fact: Any) -> None:
+    def _add(self, mapper: RowMapper[F], fact: Any) -> None:
         self._own(fact.team)
-        shelf.add(self._link, fact)
+        mapper.add(self._link, fact)
 
     def _own(self, team: str) -> None:
         if team != self.team:
             raise ValueError(f"a fact of workspace {team} in a transaction of {self.team}")
 
     def _translate(self, words: str) -> dict[str, str]:
-        """Keep what words know of themselves in other languages; by language the id under which that is found."""
+        """Store the translations of a `Title` and return their IDs by language. A plain string has none."""
         if not isinstance(words, Title):
             return {}
-        source, kept = sha256(words.encode()).hexdigest(), {}
-        for language, said in words.elsewhere.items():
-            kept[language] = sha256(f"{source} {language} {said}".encode()).hexdigest()
-            named = {"id": kept[language], "source": source, "language": language, "words": said}
-            self._link.change(_TRANSLATE, team=self.team, **named)
-        return kept
+        source, ids = sha256(words.encode()).hexdigest(), {}
+        for language, translation in words.elsewhere.items():
+            ids[language] = sha256(f"{source} {language} {translation}".encode()).hexdigest()
+            row = {"id": ids[language], "source": source, "language": language, "words": translation}
+            self._link.change(_ADD_TRANSLATION, team=self.team, **row)
+        return ids
 
     def _translations(self, ids: Iterable[str]) -> dict[str, str]:
-        """What stands under these ids."""
-        asked = set(ids)
-        return dict(self._link.rows(_TRANSLATED, team=self.team, alike=listed(asked))) if asked else {}
+        """Return the text of each translation, by ID."""
+        unique_ids = set(ids)
+        return dict(self._link.rows(_FIND_TRANSLATIONS, team=self.team, alike=listed(unique_ids))) if unique_ids else {}
