@@ -1,4 +1,4 @@
-"""What a message is about as it stands when it is sent, and in which language its reader has it."""
+"""Loads the current data for an outbox message, and its recipient's language, just before it is rendered."""
 
 from __future__ import annotations
 
@@ -21,32 +21,32 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 About = DecisionBrief | MeetingBrief | Seated
-"""What a message can be about, besides the duties of a day."""
+"""The subjects that a message can have, apart from a daily digest."""
 
 
 async def facts_of(store: Store, parcel: OutboxMessage) -> tuple[About | DigestBrief | None, str]:
-    """What the message is about as it stands now, and the language of whoever reads it."""
+    """Return the current state of the message's subject, and the language to render it in."""
     person = parcel.to if parcel.to[0] not in "CG" else ""
     act = Act(team=parcel.team, person=person, request="", via="delivery")
     if parcel.kind in RENDER_DAILY:
-        told = await store.read(digest, digest_query(act, parcel.data))
-        return told, await store.read(language_of, LanguageQuery(act=act))
+        digest_brief = await store.read(digest, digest_query(act, parcel.data))
+        return digest_brief, await store.read(language_of, LanguageQuery(act=act))
     about: About | None = None
     if parcel.decision:
-        reckon, by_name = parcel.kind not in KINDS_WITHOUT_FORECAST, parcel.kind in KINDS_NEEDING_NAMES
+        with_forecast, by_name = parcel.kind not in KINDS_WITHOUT_FORECAST, parcel.kind in KINDS_NEEDING_NAMES
         query = BriefQuery(
-            act=act, decision=parcel.decision, reader=person or None, outlook=reckon, names=by_name, owed=True
+            act=act, decision=parcel.decision, reader=person or None, outlook=with_forecast, names=by_name, owed=True
         )
         about = await store.read(brief, query)
     elif parcel.kind in AT_MEETINGS:
-        held = str(parcel.data["meeting"])
-        of = MeetingQuery(act=act, meeting=held, reader=person or None, owed=True)
-        about = await store.read(meeting_brief, of)
+        meeting = str(parcel.data["meeting"])
+        meeting_query = MeetingQuery(act=act, meeting=meeting, reader=person or None, owed=True)
+        about = await store.read(meeting_brief, meeting_query)
     elif parcel.kind in KINDS_NEEDING_NAMES:
         about = await store.read(seated, SeatedQuery(act=act, body=parcel.body))
     if person:
         return about, await store.read(language_of, LanguageQuery(act=act))
     if isinstance(about, DecisionBrief | MeetingBrief):
         return about, about.body.language
-    asked = ChannelLanguageQuery(act=act, channel=parcel.to, body=parcel.body)
-    return None, await store.read(channel_language, asked)
+    language_query = ChannelLanguageQuery(act=act, channel=parcel.to, body=parcel.body)
+    return None, await store.read(channel_language, language_query)

@@ -1,4 +1,4 @@
-"""Makes the file of a document in one language, the same one again as long as nothing changed, and has it kept."""
+"""Writes a document to a file in one language, and records its issue. An unchanged document gives the same file."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, kw_only=True)
 class MadeFile:
-    """`document`: the tree from which it was written."""
+    """A generated file. `document` is the document tree that it was written from."""
 
     name: str
     form: str
@@ -41,32 +41,33 @@ class MadeFile:
 
     @cached_property
     def sha256(self) -> str:
-        """Of its bytes (hex)."""
         return hashlib.sha256(self.data).hexdigest()
 
 
 async def make_file(store: Store, act: Act, brief: DocumentBrief, language: str, form: str) -> MadeFile:
-    """The document as a file; written in a thread, for it takes a while."""
+    """Render a document to a file. Writing is slow, so it runs in a thread."""
     if brief.document is Document.EVIDENCE:
-        return await _evidence(store, act, brief, language)
+        return await _make_evidence_file(store, act, brief, language)
     query = IssuedQuery(act=act, body=brief.body.id, document=brief.document.value, about=brief.day, language=language)
-    before = await store.read(issued_before, query)
-    own = await store.read(letterhead_file, LetterheadQuery(act=act, body=brief.body.id)) if form == "word" else None
-    return await asyncio.to_thread(_made, brief, language, form, before, own)
+    issued = await store.read(issued_before, query)
+    letterhead = (
+        await store.read(letterhead_file, LetterheadQuery(act=act, body=brief.body.id)) if form == "word" else None
+    )
+    return await asyncio.to_thread(_write_file, brief, language, form, issued, letterhead)
 
 
-async def _evidence(store: Store, act: Act, brief: DocumentBrief, language: str) -> MadeFile:
-    """The record as it now is; what is kept of it are the words that are said with it."""
-    from bot.evidence.bundle import BundleQuery, bundled  # noqa: PLC0415  few ever ask for it
+async def _make_evidence_file(store: Store, act: Act, brief: DocumentBrief, language: str) -> MadeFile:
+    """Bundle the body's current record as a zip. Its `document` is only the covering text, which is what is stored."""
+    from bot.evidence.bundle import BundleQuery, bundled  # noqa: PLC0415  rarely needed
 
-    said = words(language)
+    wording = words(language)
     data = await store.read(bundled, BundleQuery(act=act, body=brief.body.id))
-    name = file_name(brief, said, "zip")
-    return MadeFile(name=name, form="zip", language=language, document=drawn(brief, said), data=data)
+    name = file_name(brief, wording, "zip")
+    return MadeFile(name=name, form="zip", language=language, document=drawn(brief, wording), data=data)
 
 
 async def issue(store: Store, act: Act, brief: DocumentBrief, file: MadeFile, person: str = "") -> None:
-    """Have it kept that the file goes out. `person`: who gets it."""
+    """Record that a file is being issued. `person` is the recipient."""
     command = IssueFile(
         act=act, body=brief.body.id, document=brief.document.value, about=brief.day, language=file.language,
         form=file.form, tree=packed(file.document), sha256=file.sha256, person=person,
@@ -74,27 +75,29 @@ async def issue(store: Store, act: Act, brief: DocumentBrief, file: MadeFile, pe
     await store.run(issue_file, command)
 
 
-def _made(brief: DocumentBrief, language: str, form: str, before: tuple[str, ...], own: bytes | None) -> MadeFile:
-    said = words(language)
-    document = drawn(brief, said)
-    document = next((one for one in map(unpacked, before) if alike(one, document)), document)
-    name = file_name(brief, said, ending(document, cast("Form", form)))
-    data = written(document, cast("Form", form), own)
+def _write_file(
+    brief: DocumentBrief, language: str, form: str, issued: tuple[str, ...], letterhead: bytes | None
+) -> MadeFile:
+    wording = words(language)
+    document = drawn(brief, wording)
+    document = next((earlier for earlier in map(unpacked, issued) if alike(earlier, document)), document)
+    name = file_name(brief, wording, ending(document, cast("Form", form)))
+    data = written(document, cast("Form", form), letterhead)
     return MadeFile(name=name, form=form, language=language, document=document, data=data)
 
 
 def command_for(brief: DocumentBrief, language: str, form: str) -> str:
-    """What writes the same file on the computer on which the program runs."""
+    """Return the command that writes the same file on the app's host."""
     if brief.document is Document.EVIDENCE:
         return f"quorate export --body {brief.body.key}"
-    more = _which(brief)
-    more += [f"--language {language}"] if language != "en" else []
-    more += [f"--form {form}"] if form != DOCUMENTS[brief.document].forms[0] else []
-    return " ".join([f"quorate file {brief.document} --body {brief.body.key}", *more])
+    flags = _subject_flags(brief)
+    flags += [f"--language {language}"] if language != "en" else []
+    flags += [f"--form {form}"] if form != DOCUMENTS[brief.document].forms[0] else []
+    return " ".join([f"quorate file {brief.document} --body {brief.body.key}", *flags])
 
 
-def _which(brief: DocumentBrief) -> list[str]:
-    """The meeting, the decision or the days that it is about, as `quorate file` takes them."""
+def _subject_flags(brief: DocumentBrief) -> list[str]:
+    """Return the `quorate file` flags that select the document's meeting, decision or dates."""
     about = brief.about
     if isinstance(about, NoticeBrief):
         return [f"--decision {about.decision.ref}"]

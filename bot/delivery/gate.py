@@ -1,4 +1,4 @@
-"""Which workspaces take messages now: the app may be gone from one, or one may have asked for patience."""
+"""Pauses delivery to a workspace that is rate limited or has uninstalled the app."""
 
 from __future__ import annotations
 
@@ -9,52 +9,55 @@ from bot.oauth.accounts import AbsentError, Accounts
 from storage.installed import ABSENT
 
 ABSENT_SECONDS = 3600.0
-"""So long a message waits where the app is gone; a new installation lets it go at once."""
+"""How long to postpone a message for a workspace without the app. Reinstalling releases it at once."""
 
 
 @dataclass(slots=True)
 class Hold:
-    """Whom nothing may be sent to now, because Slack asked for patience, and whether that goes for everybody."""
+    """Tracks Slack's rate limits in one workspace, to decide when all its delivery must pause."""
 
     _until: dict[str, float] = field(default_factory=dict)
     _all_until: float = 0.0
 
     def asked(self, to: str, seconds: float) -> None:
-        """Slack wants patience for one recipient. For a second one at the same time: it means all of us."""
+        """Record a rate limit on one recipient.
+
+        If another is still limited, assume it applies to the whole workspace.
+        """
         now = asyncio.get_running_loop().time()
-        self._until = {who: until for who, until in self._until.items() if until > now}
+        self._until = {recipient: until for recipient, until in self._until.items() if until > now}
         if self._until.keys() - {to}:
             self.all(seconds)
         self._until[to] = now + seconds
 
     def all(self, seconds: float) -> None:
-        """Nothing at all is to be sent for so long."""
+        """Pause all delivery to the workspace."""
         self._all_until = max(self._all_until, asyncio.get_running_loop().time() + seconds)
 
     @property
     def seconds(self) -> float:
-        """How long nothing may be sent to anybody; 0 where something may."""
+        """The time left in the workspace's pause, or 0 if there is none."""
         return max(0.0, self._all_until - asyncio.get_running_loop().time())
 
 
 @dataclass(slots=True)
 class Gate:
-    """With one token there is one workspace, and what it says goes for everything. `accounts`: those of many."""
+    """One `Hold` per tenant. `accounts` is None with a single bot token, and then one hold covers everything."""
 
     accounts: Accounts | None = None
     _holds: dict[str, Hold] = field(default_factory=dict)
 
     def hold(self, team: str) -> Hold:
-        """What a workspace has asked for."""
+        """Return the workspace's hold."""
         return self._holds.setdefault("" if self.accounts is None else team, Hold())
 
     @property
     def seconds(self) -> float:
-        """For how long nobody takes anything."""
+        """The time for which the whole delivery loop should pause. Always 0 with several tenants."""
         return self.hold("").seconds if self.accounts is None else 0.0
 
     async def shut(self, team: str) -> tuple[float, str] | None:
-        """For how many seconds a workspace takes nothing, and why; None: it does."""
+        """Return `(seconds, reason)` if this tenant's messages must be postponed, otherwise None."""
         if self.accounts is None:
             return None
         if held := self.hold(team).seconds:

@@ -1,4 +1,4 @@
-"""Hands one letter to the mail server: it takes it, refuses it for good, or may take it another time."""
+"""Sends one email over SMTP, and separates permanent failures from temporary ones."""
 
 from __future__ import annotations
 
@@ -15,60 +15,61 @@ if TYPE_CHECKING:
     from email.message import EmailMessage
 
 WAIT_SECONDS = 20.0
-"""For each answer of the server."""
+"""The timeout for each reply from the server."""
 FOR_GOOD = 500
 NO_ADDRESS, FULL, REFUSED = "no-address", "full", "refused"
 PORTS = {"smtps": 465, "smtp+starttls": 587, "smtp": 25}
 
 
 class RefusedError(Exception):
-    """The server will never take this letter for its reader. `why`: NO_ADDRESS, FULL or REFUSED; `said`: its words."""
+    """A permanent rejection. `why` is NO_ADDRESS, FULL or REFUSED, and `said` is the server's reply."""
 
     def __init__(self, code: int, said: bytes | str) -> None:
         self.said = " ".join((said.decode(errors="replace") if isinstance(said, bytes) else said).split())
-        self.why = _why(code, self.said)
+        self.why = _classify_refusal(code, self.said)
         super().__init__(f"{code} {self.said}")
 
 
 @dataclass(frozen=True, slots=True)
 class MailServer:
-    """`url`: as in the settings, perhaps with a name and a password; `sender`: from whom letters come."""
+    """An SMTP server. `url` comes from the settings and may hold credentials. `sender` is the From address."""
 
     url: str = field(repr=False)
     sender: str
 
     async def send(self, letter: EmailMessage) -> None:
-        """Until the server has taken it. RefusedError; or OSError, SMTPException: another time, with the same id.
+        """Send an email, and return once the server has accepted it.
 
-        In a thread of its own, for which the program does not wait when it ends.
+        Raises RefusedError for a permanent failure. After OSError or SMTPException, retry with the same Message-ID. The
+        work runs in a daemon thread, so that it cannot delay shutdown.
         """
         loop = asyncio.get_running_loop()
         done: asyncio.Future[None] = loop.create_future()
 
-        def settle(error: Exception | None) -> None:
+        def resolve(error: Exception | None) -> None:
             if not done.done():
                 done.set_result(None) if error is None else done.set_exception(error)
 
         def work() -> None:
             error: Exception | None = None
             try:
-                self._hand_over(letter)
-            except Exception as raised:  # noqa: BLE001  raised again where it is awaited
+                self._send_blocking(letter)
+            except Exception as raised:  # noqa: BLE001  re-raised in the awaiting task
                 error = raised
-            with suppress(RuntimeError):  # the program has ended meanwhile
-                loop.call_soon_threadsafe(settle, error)
+            with suppress(RuntimeError):  # the event loop has closed
+                loop.call_soon_threadsafe(resolve, error)
 
         threading.Thread(target=work, name="mail", daemon=True).start()
         await done
 
-    def _hand_over(self, letter: EmailMessage) -> None:
-        line = self._connected()
+    def _send_blocking(self, letter: EmailMessage) -> None:
+        smtp = self._connect()
         try:
-            line.send_message(letter, from_addr=self.sender)
+            smtp.send_message(letter, from_addr=self.sender)
         except smtplib.SMTPRecipientsRefused as error:
-            code, said = next(iter(error.recipients.values()))
+            code, reply = next(iter(error.recipients.values()))
             if code >= FOR_GOOD:
-                raise RefusedError(code, said) from error
+                raise RefusedError(code, reply) from error
             raise
         except smtplib.SMTPDataError as error:
             if error.smtp_code >= FOR_GOOD:
@@ -77,31 +78,31 @@ class MailServer:
         except smtplib.SMTPNotSupportedError as error:
             raise RefusedError(FOR_GOOD, str(error)) from error
         finally:
-            with suppress(smtplib.SMTPException, OSError):  # what it took it has, however it says goodbye
-                line.quit()
+            with suppress(smtplib.SMTPException, OSError):  # a failed QUIT does not undo an accepted email
+                smtp.quit()
 
-    def _connected(self) -> smtplib.SMTP:
+    def _connect(self) -> smtplib.SMTP:
         parts = urlsplit(self.url)
         host, port = parts.hostname or "", parts.port or PORTS[parts.scheme]
         if parts.scheme == "smtps":
-            line: smtplib.SMTP = smtplib.SMTP_SSL(
+            smtp: smtplib.SMTP = smtplib.SMTP_SSL(
                 host, port, timeout=WAIT_SECONDS, context=ssl.create_default_context()
             )
         else:
-            line = smtplib.SMTP(host, port, timeout=WAIT_SECONDS)
+            smtp = smtplib.SMTP(host, port, timeout=WAIT_SECONDS)
         try:
             if parts.scheme == "smtp+starttls":
-                line.starttls(context=ssl.create_default_context())
+                smtp.starttls(context=ssl.create_default_context())
             if parts.username:
-                line.login(unquote(parts.username), unquote(parts.password or ""))
+                smtp.login(unquote(parts.username), unquote(parts.password or ""))
         except BaseException:
-            line.close()
+            smtp.close()
             raise
-        return line
+        return smtp
 
 
-def _why(code: int, said: str) -> str:
-    """By the extended code, where the server gives one."""
-    if said.startswith("5.1.") or (code == 550 and not said.startswith("5.")):  # noqa: PLR2004  no such mailbox
+def _classify_refusal(code: int, reply: str) -> str:
+    """Classify a rejection, by its enhanced status code if the server gave one."""
+    if reply.startswith("5.1.") or (code == 550 and not reply.startswith("5.")):  # noqa: PLR2004  no such mailbox
         return NO_ADDRESS
-    return FULL if said.startswith("5.2.2") else REFUSED
+    return FULL if reply.startswith("5.2.2") else REFUSED

@@ -1,4 +1,4 @@
-"""Carries minutes by e-mail to people outside Slack: one letter each, recorded once the mail server has taken it."""
+"""Emails minutes to people outside Slack. Each gets their own email, recorded once the mail server accepts it."""
 
 from __future__ import annotations
 
@@ -38,49 +38,51 @@ log = structlog.get_logger(__name__)
 
 FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 20.0, 900.0
 GIVE_UP = timedelta(hours=4)
-"""So long a letter is tried that the mail server does not take; then the secretariat hears of it."""
+"""How long to retry an email before giving up and telling the secretariat."""
 
 
 @dataclass(slots=True)
 class Mail:
-    """`server`: None where no letters can go out."""
+    """Delivers the outbox messages that are emails. `server` is None if email is not configured."""
 
     store: Store
     clock: Clock
     server: MailServer | None = None
 
     async def carry(self, parcel: OutboxMessage, lease: Lease) -> None:
-        """Send one letter and settle it, try it later, or give it up and say so."""
+        """Send one email, then mark it as sent, schedule a retry, or dead-letter it and report the failure."""
         act = Act(team=parcel.team, person="", request="", via="mail")
         about = {"meeting": str(parcel.data["meeting"]), "contact": str(parcel.data["contact"])}
         by = str(parcel.data["by"])
         brief = await self.store.read(letter_owed, LetterQuery(act=act, **about))
-        if brief is None:  # they have a copy by now, or are to get none any more
+        if brief is None:  # the contact already has a copy, or should no longer get one
             await self.store.settle(parcel, "", "")
             return
         try:
-            files = await self._sent(parcel, brief, act, lease)
+            files = await self._send(parcel, brief, act, lease)
         except NotDrawnError as error:
             log.exception("letter not drawn", parcel=parcel.id, exc_info=error.__cause__)
-            await (self._later(parcel, error) if parcel.attempts < FAULTY_TRIES else self._give_up(parcel, "faulty"))
+            await (
+                self._retry_later(parcel, error) if parcel.attempts < FAULTY_TRIES else self._give_up(parcel, "faulty")
+            )
         except RefusedError as error:
             await self._give_up(parcel, error.why, error.said)
         except (OSError, SMTPException) as error:
-            await self._later(parcel, error)
+            await self._retry_later(parcel, error)
         else:
-            for one in files:
-                await issue(self.store, act, brief.enclosed, one, about["contact"])
+            for file in files:
+                await issue(self.store, act, brief.enclosed, file, about["contact"])
             await self.store.run(letter_taken, LetterTaken(act=act, by=by, **about))
             await self.store.settle(parcel, "", "")
 
-    async def _sent(self, parcel: OutboxMessage, brief: LetterBrief, act: Act, lease: Lease) -> tuple[MadeFile, ...]:
-        """What went with the letter, once the server has taken it."""
+    async def _send(self, parcel: OutboxMessage, brief: LetterBrief, act: Act, lease: Lease) -> tuple[MadeFile, ...]:
+        """Render and send the email, renewing the lease while it is in flight. Returns its attachments."""
         if self.server is None:
             raise ConnectionError("no mail server is set")
         try:
             languages = views.languages(brief)
-            files = tuple([await make_file(self.store, act, brief.enclosed, one, "pdf") for one in languages])
-            letter = _letter(parcel, brief, files, self.server.sender, self.clock.now())
+            files = tuple([await make_file(self.store, act, brief.enclosed, language, "pdf") for language in languages])
+            letter = _build_email(parcel, brief, files, self.server.sender, self.clock.now())
         except Exception as error:
             if in_plain_words(error) is not None:
                 raise
@@ -92,8 +94,11 @@ class Mail:
         await sending
         return files
 
-    async def _later(self, parcel: OutboxMessage, error: Exception) -> None:
-        """It may have been taken all the same: the next try has the same id, by which two are known for one."""
+    async def _retry_later(self, parcel: OutboxMessage, error: Exception) -> None:
+        """Retry with backoff.
+
+        The email may have been accepted, so the retry reuses its Message-ID for deduplication.
+        """
         now = self.clock.now()
         log.warning("letter not taken", parcel=parcel.id, trouble=type(error).__name__)
         if parcel.tried_at is not None and now - parcel.tried_at >= GIVE_UP:
@@ -102,18 +107,18 @@ class Mail:
         pause = min(FIRST_PAUSE_SECONDS * 2.0 ** min(parcel.attempts - 1, 10), MAX_PAUSE_SECONDS)
         await self.store.postpone(parcel, now + timedelta(seconds=pause), type(error).__name__)
 
-    async def _give_up(self, parcel: OutboxMessage, why: str, said: str = "") -> None:
-        """Told first and then set aside: ended in between, it is told again, which adds nothing."""
+    async def _give_up(self, parcel: OutboxMessage, why: str, reply: str = "") -> None:
+        """Report the failure, then dead-letter. A crash between the two repeats the report, but adds no message."""
         data = {name: str(parcel.data[name]) for name in ("meeting", "contact", "by", "together")}
         act = Act(team=parcel.team, person="", request="", via="mail")
-        await self.store.run(letter_refused, LetterRefused(act=act, why=why, said=said, **data))
+        await self.store.run(letter_refused, LetterRefused(act=act, why=why, said=reply, **data))
         await self.store.bury(parcel, why)
 
 
-def _letter(
+def _build_email(
     parcel: OutboxMessage, brief: LetterBrief, files: tuple[MadeFile, ...], sender: str, at: datetime
 ) -> EmailMessage:
-    """One letter to one person; nobody else is named in it."""
+    """Build the email for one recipient. It reveals no other recipient."""
     return write(
         sender=sender,
         name=brief.enclosed.body.name,
@@ -122,5 +127,5 @@ def _letter(
         body=views.letter(brief),
         at=at,
         message_id=f"{parcel.id}.{parcel.team}@{sender.rpartition('@')[2]}",
-        files=tuple(File(name=one.name, media=MEDIA["pdf"], data=one.data) for one in files),
+        files=tuple(File(name=file.name, media=MEDIA["pdf"], data=file.data) for file in files),
     )

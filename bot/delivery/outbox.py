@@ -1,4 +1,4 @@
-"""Carries what the outbox owes to Slack: renders late, sends, looks before it repeats, and settles or postpones."""
+"""The delivery loop: claims outbox messages, renders them from current data, sends them and records the outcome."""
 
 from __future__ import annotations
 
@@ -35,56 +35,62 @@ from storage.store import Store
 log = structlog.get_logger(__name__)
 
 LEASE_SECONDS = 30
-"""For so long a message is one program's to send: half of it until it is sent, half of it for the call itself."""
+"""The length of a lease. A send must start in the first half, which leaves the second half for the call itself."""
 CHANNEL_PACE_SECONDS = 1.0
-"""Between two messages in one conversation, a direct one too. 0: no pace is kept at all."""
+"""The minimum interval between messages in a channel or DM. 0 turns this off, and the limit on updates too."""
 AGAIN_SECONDS = 1.0
 HELD_SECONDS = 0.25
 
 
 @dataclass(slots=True)
 class Delivery:
-    """One loop a process. Correctness rests on the outbox rows, not on there being only one."""
+    """One process's delivery loop. Leases on the outbox rows make it safe to run in several processes at once."""
 
     store: Store
     client: AsyncWebClient
     clock: Clock
     history: bool = True
     reasons: bool = False
-    """Puts into a message's metadata why it goes out. Everybody in a workspace can read that: for a rehearsal only."""
+    """Adds the reason for each message to its metadata.
+
+    Anyone in the workspace can read that, so it is for the demo.
+    """
     gate: Gate = field(default_factory=Gate)
     uploads: Uploads = field(init=False)
     mail: Mail = field(init=False)
     _sender: Sender = field(init=False)
-    _unsent: RetryPolicy = field(init=False)
-    _pace: RateLimiter = field(init=False)
+    _retries: RetryPolicy = field(init=False)
+    _limiter: RateLimiter = field(init=False)
     _tasks: set[asyncio.Task[None]] = field(default_factory=set)
-    _last: WeakValueDictionary[str, asyncio.Task[None]] = field(default_factory=WeakValueDictionary)
+    _last_attempt: WeakValueDictionary[str, asyncio.Task[None]] = field(default_factory=WeakValueDictionary)
     _claiming: bool = False
     _ending: bool = False
     carried: int = 0
     round_at: float = field(default_factory=lambda: asyncio.get_running_loop().time())
-    """When the last round began, by the loop's clock."""
+    """When the last iteration began, by the event loop's clock."""
 
     def __post_init__(self) -> None:
         self._sender = Sender(self.client, self.history)
         self.uploads = Uploads(self.store, self._sender)
         self.mail = Mail(self.store, self.clock)
-        self._unsent = RetryPolicy(self.store, self.clock, self.gate)
-        self._pace = RateLimiter(self.store, lambda: self._ending, many=self.gate.accounts is not None)
+        self._retries = RetryPolicy(self.store, self.clock, self.gate)
+        self._limiter = RateLimiter(self.store, lambda: self._ending, many=self.gate.accounts is not None)
 
     @property
     def under_way(self) -> bool:
-        """Whether anything is being sent, or taken up to be sent."""
+        """Whether any message is being claimed or sent."""
         return self._claiming or bool(self._tasks)
 
     async def run(self) -> None:
-        """Deliver until `stop`; a parcel that fails never holds up the others, and no lost database ends it."""
+        """Deliver until `stop` is called.
+
+        A failed message never blocks others, and the loop survives a database outage.
+        """
         while not self._ending:
             self.round_at = asyncio.get_running_loop().time()
             try:
                 await self._round()
-            except Exception as error:  # noqa: BLE001  what is owed is kept; the next round asks for it again
+            except Exception as error:  # noqa: BLE001  the messages stay in the outbox for the next iteration
                 log.warning("outbox out of reach", trouble=type(error).__name__)
                 await asyncio.sleep(AGAIN_SECONDS)
 
@@ -92,33 +98,36 @@ class Delivery:
         if held := self.gate.seconds:
             await asyncio.sleep(min(held, HELD_SECONDS))
             return
-        room = await self._pace.room(len(self._tasks))
-        until = asyncio.get_running_loop().time() + LEASE_SECONDS / 2  # half of it for the last call itself
-        parcels = await self._claim(room) if room else []
-        self._pace.took(len(parcels))
-        for parcel in parcels:
+        capacity = await self._limiter.room(len(self._tasks))
+        until = asyncio.get_running_loop().time() + LEASE_SECONDS / 2  # leave half for the last call
+        claimed = await self._claim(capacity) if capacity else []
+        self._limiter.took(len(claimed))
+        for parcel in claimed:
             self.carried += 1
-            task = self._last[parcel.id] = asyncio.create_task(self._deliver(parcel, until, self._last.get(parcel.id)))
+            task = self._last_attempt[parcel.id] = asyncio.create_task(
+                self._deliver(parcel, until, self._last_attempt.get(parcel.id))
+            )
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
-        if not room:
-            await self._pace.refill()
-        elif not parcels and self._tasks:
+        if not capacity:
+            await self._limiter.refill()
+        elif not claimed and self._tasks:
             await asyncio.wait(self._tasks, timeout=0.25, return_when=asyncio.FIRST_COMPLETED)
-        elif not parcels:
-            await self.store.wait_for_post(self._pace.idle_seconds())
+        elif not claimed:
+            await self.store.wait_for_post(self._limiter.idle_seconds())
 
-    async def _claim(self, room: int) -> list[OutboxMessage]:
+    async def _claim(self, limit: int) -> list[OutboxMessage]:
         self._claiming = True
         try:
-            return await self.store.claim(room, None, LEASE_SECONDS)
+            return await self.store.claim(limit, None, LEASE_SECONDS)
         finally:
             self._claiming = False
 
     async def stop(self, carrier: asyncio.Task[None], seconds: float) -> None:
-        """Claim nothing more; let `carrier` (which runs `run`) and what is being sent end, for `seconds` at most.
+        """Stop claiming. Wait up to `seconds` for `carrier`, the task running `run`, and as long again for sends.
 
-        What was sent and not settled by then is looked for after the lease, as after a crash.
+        A message that was sent but not yet marked as sent is handled as after a crash: once its lease expires, the next
+        sender searches Slack for it.
         """
         self._ending = True
         self.store.wake()
@@ -126,114 +135,120 @@ class Delivery:
         carrier.cancel()
         if self._tasks:
             await asyncio.wait(set(self._tasks), timeout=seconds)
-        left = {carrier, *self._tasks}
-        for task in left:
+        remaining = {carrier, *self._tasks}
+        for task in remaining:
             task.cancel()
-        await asyncio.gather(*left, return_exceptions=True)
+        await asyncio.gather(*remaining, return_exceptions=True)
 
     async def _deliver(self, parcel: OutboxMessage, until: float, earlier: asyncio.Task[None] | None = None) -> None:
-        """Nothing here ends a parcel but Slack's own word, or a fault of ours in drawing it."""
+        """Make one attempt at delivering a message, and record the outcome."""
         TEAM.set(parcel.team)
-        if earlier is not None:  # a clock that leaps ends the lease of a try that is still on its way
+        if earlier is not None:  # a clock jump can expire the lease of an attempt that is still in flight
             await asyncio.wait({earlier})
         try:
             if parcel.kind == LETTER:
-                await self.mail.carry(parcel, self._lease(parcel, until))
-            elif (shut := await self.gate.shut(parcel.team)) is not None:
-                later = self.clock.now() + timedelta(seconds=shut[0])
-                await self.store.postpone(parcel, later, shut[1], unsent=True)
-            elif not await self._makes_way(parcel) and not await self._kept_back(parcel):
-                await self._carry(parcel, until)
-        except Exception as error:  # noqa: BLE001  the database is away: the lease ends, and the parcel comes up again
+                await self.mail.carry(parcel, self._make_lease(parcel, until))
+            elif (pause := await self.gate.shut(parcel.team)) is not None:
+                later = self.clock.now() + timedelta(seconds=pause[0])
+                await self.store.postpone(parcel, later, pause[1], unsent=True)
+            elif not await self._throttle_update(parcel) and not await self._suppress_by_preference(parcel):
+                await self._render_and_send(parcel, until)
+        except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
 
-    async def _makes_way(self, parcel: OutboxMessage) -> bool:
-        """Whether it is to be drawn anew only later: Slack allows that less often than new messages."""
+    async def _throttle_update(self, parcel: OutboxMessage) -> bool:
+        """Postpone an update that is over the limit, and return whether it was.
+
+        Slack allows fewer updates than posts.
+        """
         if not parcel.sent_ts or not CHANNEL_PACE_SECONDS:
             return False
-        first = parcel.to[0] in "CG" or self.store.lately.within(parcel.to, JUST_NOW_SECONDS)
-        wait = self._pace.redraw_in(parcel.id, parcel.team, first=first)
+        has_priority = parcel.to[0] in "CG" or self.store.lately.within(parcel.to, JUST_NOW_SECONDS)
+        wait = self._limiter.redraw_in(parcel.id, parcel.team, first=has_priority)
         if wait:
             await self.store.postpone(parcel, self.clock.now() + timedelta(seconds=wait), "makes way", unsent=True)
         return wait > 0
 
-    async def _carry(self, parcel: OutboxMessage, until: float) -> None:
+    async def _render_and_send(self, parcel: OutboxMessage, until: float) -> None:
         pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and parcel.sent_ts else CHANNEL_PACE_SECONDS
         if parcel.kind in DOORS or parcel.kind == FILE:
-            await self._through(parcel, pace, self._lease(parcel, until))
+            await self._deliver_file_or_guest(parcel, pace, self._make_lease(parcel, until))
             return
         try:
             about, language = await facts_of(self.store, parcel)
             if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
-                about = await self._carried_over(parcel, about)
+                about = await self._carry_over_digest(parcel, about)
             message = render(parcel.kind, about, parcel.data, tongues(language), again=bool(parcel.sent_ts))
         except Exception as error:
-            from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  what goes well never loads it
+            from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  only needed after an error
 
             if in_plain_words(error) is not None:
                 raise
-            await self._unsent.faulty(parcel, error)
+            await self._retries.faulty(parcel, error)
             return
         if message is None:
             await self.store.settle(parcel, parcel.sent_channel, parcel.sent_ts)
             return
         why = occasion(parcel, about) if self.reasons else {}
         try:
-            channel, ts = await self._sender.send(parcel, message, why, self._lease(parcel, until))
+            channel, ts = await self._sender.send(parcel, message, why, self._make_lease(parcel, until))
         except TooLateError:
             log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
         except SlackApiError as error:
-            await self._unsent.refused(parcel, error, pace)
-        except Exception as error:  # noqa: BLE001  the SDK stumbles over half an answer in ways of its own
-            await self._unsent.no_answer(parcel, error, pace)
+            await self._retries.refused(parcel, error, pace)
+        except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
+            await self._retries.no_answer(parcel, error, pace)
         else:
-            self._unsent.taken()
-            await self.store.settle(parcel, channel, ts, self._rest(pace))
+            self._retries.taken()
+            await self.store.settle(parcel, channel, ts, self._hold_channel(pace))
 
-    def _lease(self, parcel: OutboxMessage, until: float) -> Lease:
+    def _make_lease(self, parcel: OutboxMessage, until: float) -> Lease:
         async def renew() -> bool:
             return await self.store.renew(parcel, self.clock.now(), LEASE_SECONDS)
 
         return Lease(until, LEASE_SECONDS / 2, renew)
 
-    async def _carried_over(self, parcel: OutboxMessage, about: DigestBrief) -> DigestBrief:
-        """Too late for the day, or people sleep: what it would have told stands in the next digest, and not here."""
+    async def _carry_over_digest(self, parcel: OutboxMessage, about: DigestBrief) -> DigestBrief:
+        """Move a digest's lines to the next digest, because it is now too late in the recipient's day."""
         if about.lines:
             query = digest_query(Act(team=parcel.team, person=parcel.to, request="", via="delivery"), parcel.data)
             await self.store.run(carry_over, CarryOver(act=query.act, day=query.day, first=query.first))
         return replace(about, lines=())
 
-    async def _through(self, parcel: OutboxMessage, pace: float, lease: Lease) -> None:
-        """No message that is drawn: somebody's way into a channel, or out of it; or a file."""
-        where = ("", "")
+    async def _deliver_file_or_guest(self, parcel: OutboxMessage, pace: float, lease: Lease) -> None:
+        """Deliver a message that has no view: a file upload, or a guest's invitation or removal."""
+        location = ("", "")
         try:
             if parcel.kind == FILE:
-                where = await self.uploads.carry(parcel, lease)
+                location = await self.uploads.carry(parcel, lease)
             else:
                 await carry_guest(self.store, self.client, parcel)
         except TooLateError:
             log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
         except SeenLaterError:
             later = self.clock.now() + timedelta(seconds=SEEN_SECONDS)
-            await self.store.postpone(parcel, later, "to be seen", self._rest(pace))
+            await self.store.postpone(parcel, later, "to be seen", self._hold_channel(pace))
         except NotDrawnError as error:
-            await self._unsent.faulty(parcel, error)
+            await self._retries.faulty(parcel, error)
         except SlackApiError as error:
-            await self._unsent.refused(parcel, error, pace)
-        except Exception as error:  # noqa: BLE001  as above
-            await self._unsent.no_answer(parcel, error, pace)
+            await self._retries.refused(parcel, error, pace)
+        except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
+            await self._retries.no_answer(parcel, error, pace)
         else:
-            await self.store.settle(parcel, *where, self._rest(pace))
+            await self.store.settle(parcel, *location, self._hold_channel(pace))
 
-    def _rest(self, pace: float) -> datetime | None:
-        """Until when nobody, here or in another program, sends anything more into the same conversation."""
+    def _hold_channel(self, pace: float) -> datetime | None:
+        """Return the time until which no process may send to the same conversation, and plan to wake then."""
         if not pace:
             return None
-        self._pace.rest(pace)
+        self._limiter.rest(pace)
         return self.clock.now() + timedelta(seconds=pace)
 
-    async def _kept_back(self, parcel: OutboxMessage) -> bool:
-        """Whether its reader wants to be sent less; it is settled then, and may stand in the next morning's message."""
+    async def _suppress_by_preference(self, parcel: OutboxMessage) -> bool:
+        """Return whether the recipient's notification preferences suppress this message.
+
+        If so, it is marked as sent, and may be added to their next morning's digest.
+        """
         if parcel.sent_ts or parcel.to[0] in "CG" or WEIGHT.get(parcel.kind, Weight.ALWAYS) is Weight.ALWAYS:
             return False
         act = Act(team=parcel.team, person=parcel.to, request="", via="delivery")

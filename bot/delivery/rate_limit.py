@@ -1,4 +1,4 @@
-"""How fast messages go out: votes come first, Slack asks for patience, and a channel rests between two messages."""
+"""Limits how fast messages are sent, to stay within Slack's rate limits and to give incoming votes priority."""
 
 from __future__ import annotations
 
@@ -10,81 +10,93 @@ from dataclasses import dataclass, field
 from storage.store import Store
 
 AT_ONCE = 8
+"""The maximum number of messages in flight."""
 MESSAGES_PER_SECOND, MAX_BURST = 8.0, 60.0
-"""Messages sent a second over time, and at once after a pause: Slack takes several hundred a minute, and bursts."""
+"""The token bucket's rate and size. Slack allows several hundred messages a minute, with bursts."""
 MANY_TIMES = 8
-"""So much more goes out to many workspaces, each of which has Slack's limits for itself."""
+"""Multiplies the limits above when there are several tenants, because Slack limits each workspace separately."""
 REDRAWN, WITHIN_SECONDS = 40, 60.0
-"""Messages to people that are drawn anew in a minute. Slack allows some fifty: cards in channels come first, and what
-somebody has just tapped on."""
+"""The limit on message updates per workspace, and its window.
+
+Slack allows about fifty a minute. The rest are kept for updates with priority: cards in channels, and messages to
+someone who has just acted.
+"""
 JUST_NOW_SECONDS = 10.0
+"""How long after someone acts their messages have priority."""
 CARD_SECONDS = 1.25
-"""Between two drawings of one card: not quite fifty a minute."""
+"""The minimum interval between updates of one card, which gives just under fifty a minute."""
 MANY_ACTS_A_SECOND, MANY_AT_ONCE = 150, 8
+"""The app counts as busy above this rate of commands, or with this many in flight."""
 LULL_SECONDS = 0.5
-"""While so many acts come in, or wait, messages wait so long for them, and then go one at a time: votes come first."""
+"""While the app is busy, delivery waits this long for a lull and then sends one message at a time."""
 MIN_IDLE_SECONDS = 0.01
 
 
 @dataclass(slots=True)
 class RateLimiter:
-    """How fast one process sends. `ending`: whether it is to end, and waits for nothing more."""
+    """The send rate of one process.
+
+    `ending` returns True during shutdown, which cuts waits short. `many` is set when there are several tenants.
+    """
 
     store: Store
     ending: Callable[[], bool]
     many: bool = False
-    _rests: list[float] = field(default_factory=list)
-    _allowed: float = MAX_BURST
-    _counted: float = 0.0
-    _acts: tuple[float, int] = (0.0, 0)
-    _many: bool = False
-    _redrawn: dict[str, list[float]] = field(default_factory=dict)
-    """By workspace, when messages were drawn anew in the last minute, and when those are to be that wait for it."""
-    _waiting: set[str] = field(default_factory=set)
+    _channel_ready_at: list[float] = field(default_factory=list)
+    _tokens: float = MAX_BURST
+    _refilled_at: float = 0.0
+    _last_sample: tuple[float, int] = (0.0, 0)
+    _high_rate: bool = False
+    _update_times: dict[str, list[float]] = field(default_factory=dict)
+    """For each workspace, the times of updates in the last minute and of slots reserved for delayed ones."""
+    _reserved: set[str] = field(default_factory=set)
 
     @property
-    def _times(self) -> int:
+    def _multiplier(self) -> int:
         return MANY_TIMES if self.many else 1
 
     async def room(self, under_way: int) -> int:
-        """How many more messages may be taken up now, beside those that are under way."""
-        at_once = 1 if await self._lull() else AT_ONCE * self._times
-        return max(0, min(at_once - under_way, self._allowance()))
+        """Return how many messages may be claimed now, given that `under_way` are already in flight."""
+        at_once = 1 if await self._wait_for_lull() else AT_ONCE * self._multiplier
+        return max(0, min(at_once - under_way, self._refill_tokens()))
 
     def took(self, count: int) -> None:
-        """So many were taken up."""
-        self._allowed -= count
+        """Spend a token for each message claimed."""
+        self._tokens -= count
 
     async def refill(self) -> None:
-        """Wait until one more may be sent."""
-        await asyncio.sleep(max(MIN_IDLE_SECONDS, 1 / (MESSAGES_PER_SECOND * self._times)))
+        """Wait for as long as one token takes to refill."""
+        await asyncio.sleep(max(MIN_IDLE_SECONDS, 1 / (MESSAGES_PER_SECOND * self._multiplier)))
 
     def rest(self, seconds: float) -> None:
-        """A channel gets nothing more for so long."""
-        self._rests.append(asyncio.get_running_loop().time() + seconds)
+        """Note that a channel is held back for `seconds`, so that the delivery loop wakes when it is free."""
+        self._channel_ready_at.append(asyncio.get_running_loop().time() + seconds)
 
     def redraw_in(self, ident: str, team: str, *, first: bool) -> float:
-        """In how many seconds a message may be drawn anew; none waits twice, and what comes `first` never."""
-        if ident in self._waiting:
-            self._waiting.discard(ident)
+        """Reserve a slot for a message update, and return the seconds until it.
+
+        A message is delayed at most once, and never if it has priority (`first`).
+        """
+        if ident in self._reserved:
+            self._reserved.discard(ident)
             return 0.0
         now = asyncio.get_running_loop().time()
-        redrawn = self._redrawn[team] = [at for at in self._redrawn.get(team, ()) if at > now - WITHIN_SECONDS]
-        full = len(redrawn) >= REDRAWN and not first
-        at = max(now, redrawn[-REDRAWN] + WITHIN_SECONDS) if full else now
-        insort(redrawn, at)
+        times = self._update_times[team] = [at for at in self._update_times.get(team, ()) if at > now - WITHIN_SECONDS]
+        full = len(times) >= REDRAWN and not first
+        at = max(now, times[-REDRAWN] + WITHIN_SECONDS) if full else now
+        insort(times, at)
         if at > now:
-            self._waiting.add(ident)
+            self._reserved.add(ident)
         return at - now
 
     def idle_seconds(self) -> float:
-        """How long to wait for something new to send: until a channel has rested, at most a second."""
+        """Return how long to wait for new messages: until a held-back channel is free, and at most a second."""
         now = asyncio.get_running_loop().time()
-        self._rests = [until for until in self._rests if until > now]
-        return max(MIN_IDLE_SECONDS, min([1.0, *(until - now for until in self._rests)]))
+        self._channel_ready_at = [until for until in self._channel_ready_at if until > now]
+        return max(MIN_IDLE_SECONDS, min([1.0, *(until - now for until in self._channel_ready_at)]))
 
-    async def _lull(self) -> bool:
-        """Wait while many acts come in; whether they still do at the end of it."""
+    async def _wait_for_lull(self) -> bool:
+        """Wait up to `LULL_SECONDS` while the app is busy. Returns True if it is still busy, or is shutting down."""
         loop = asyncio.get_running_loop()
         until = loop.time() + LULL_SECONDS
         while loop.time() < until and not self.ending():
@@ -94,18 +106,19 @@ class RateLimiter:
         return True
 
     def _busy(self, now: float) -> bool:
-        """Whether many acts come in: counted over a while, for between two of them a moment is always quiet."""
-        since, before = self._acts
+        """Return whether the app is busy. The rate is sampled over an interval, as any one instant may be quiet."""
+        since, before = self._last_sample
         if now - since >= LULL_SECONDS / 2:
-            self._many = self.store.acts - before > MANY_ACTS_A_SECOND * min(now - since, LULL_SECONDS)
-            self._acts = (now, self.store.acts)
-        return self._many or self.store.under_way >= MANY_AT_ONCE
+            self._high_rate = self.store.acts - before > MANY_ACTS_A_SECOND * min(now - since, LULL_SECONDS)
+            self._last_sample = (now, self.store.acts)
+        return self._high_rate or self.store.under_way >= MANY_AT_ONCE
 
-    def _allowance(self) -> int:
-        """How many messages may be sent now."""
+    def _refill_tokens(self) -> int:
+        """Top up the token bucket, and return the number of whole tokens in it."""
         now = asyncio.get_running_loop().time()
-        self._allowed = min(
-            MAX_BURST * self._times, self._allowed + (now - self._counted) * MESSAGES_PER_SECOND * self._times
+        self._tokens = min(
+            MAX_BURST * self._multiplier,
+            self._tokens + (now - self._refilled_at) * MESSAGES_PER_SECOND * self._multiplier,
         )
-        self._counted = now
-        return int(self._allowed)
+        self._refilled_at = now
+        return int(self._tokens)

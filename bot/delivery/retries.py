@@ -1,4 +1,4 @@
-"""What becomes of a message that Slack did not take: tried later, looked for, or set aside and an officer told."""
+"""The retry policy for failed sends: back off, check for a duplicate, or dead-letter and notify the officers."""
 
 from __future__ import annotations
 
@@ -21,31 +21,37 @@ from storage.store import Store
 log = structlog.get_logger(__name__)
 
 MAX_PAUSE_SECONDS, MAX_LATE_PAUSE_SECONDS = 60.0, 600.0
+"""The cap on backoff, before and after `LATE_AFTER` attempts."""
 LATE_AFTER = 20
-"""Tries, a quarter of an hour of them, after which officers learn of a message, if Slack takes others meanwhile."""
+"""Officers are told of a delay after this many attempts (about 15 minutes), if other messages are getting through."""
 TAKES_OTHERS_SECONDS = 120.0
+"""Other messages count as getting through if one was sent this recently."""
 FAULTY_TRIES = 3
-"""Tries after which a message that we cannot draw is set aside: what it is about may have been changing just then."""
+"""Attempts at rendering before a message is dead-lettered. Its data may have been changing at the first attempt."""
 SHUT_SECONDS = 60.0
+"""How long to pause a workspace when Slack rejects every call from the app."""
 LINGER_SECONDS = 30.0
-"""So long after we gave up waiting Slack may still take a message: it is looked for, and sent anew, only then."""
+"""Slack may still accept a message this long after a timeout, so the duplicate check and the retry wait for that."""
 
 
 @dataclass(slots=True)
 class RetryPolicy:
-    """Nothing here is lost but by Slack's own word, and then somebody is told."""
+    """Decides what happens after a failed send.
+
+    Dead letters are reported to the officers, except for a reminder that may have been sent.
+    """
 
     store: Store
     clock: Clock
     gate: Gate = field(default_factory=Gate)
-    _taken_at: float | None = None
+    _last_success_at: float | None = None
 
     def taken(self) -> None:
-        """Slack has taken a message: it is there, and takes ours."""
-        self._taken_at = _now()
+        """Record a successful send, which shows that Slack is up and accepts this app's messages."""
+        self._last_success_at = _now()
 
     async def refused(self, parcel: OutboxMessage, error: SlackApiError, pace: float) -> None:
-        """Slack answered, and it was no. `pace`: seconds until the next message to the same recipient."""
+        """Handle an error response from Slack. `pace` is the seconds until the next message to the same recipient."""
         code = code_of(error)
         match meaning_of(error):
             case Meaning.PATIENCE:
@@ -57,73 +63,78 @@ class RetryPolicy:
                 self.gate.hold(parcel.team).all(SHUT_SECONDS)
                 await self._postpone(parcel, SHUT_SECONDS, code, unsent=True)
             case Meaning.PASSING:
-                await self._later(parcel, code, pace, unsent=True)
+                await self._back_off(parcel, code, pace, unsent=True)
             case Meaning.OPEN:
-                await self._uncertain(parcel, code or str(status_of(error)), pace)
+                await self._handle_uncertain(parcel, code or str(status_of(error)), pace)
             case Meaning.UNKNOWN:
                 log.error("Slack said what nobody here knows yet", error=code, kind=parcel.kind, parcel=parcel.id)
-                await self._uncertain(parcel, code, pace)
+                await self._handle_uncertain(parcel, code, pace)
             case _:
-                await self._give_up(parcel, code, secrets.token_hex(4))
+                await self._dead_letter(parcel, code, secrets.token_hex(4))
 
     async def no_answer(self, parcel: OutboxMessage, error: Exception, pace: float) -> None:
-        """Slack was not reached, or nobody could make sense of what came back."""
+        """Handle a connection failure, a timeout or an unreadable response."""
         if never_left(error):
-            await self._later(parcel, type(error).__name__, pace, unsent=True)
+            await self._back_off(parcel, type(error).__name__, pace, unsent=True)
         else:
-            await self._uncertain(parcel, type(error).__name__, pace)
+            await self._handle_uncertain(parcel, type(error).__name__, pace)
 
-    async def _uncertain(self, parcel: OutboxMessage, why: str, pace: float) -> None:
-        """It may have been sent, or may be yet (`TimeoutError`). A reminder is not repeated; others are looked for.
+    async def _handle_uncertain(self, parcel: OutboxMessage, why: str, pace: float) -> None:
+        """Handle a send that may have succeeded, or after a timeout may still succeed.
 
-        A reminder that stands before its reader is only drawn anew, as often as it takes.
+        A new reminder is dead-lettered, because it must not be sent twice. Anything else is retried, with a duplicate
+        check. That includes an update to a reminder, which is safe to repeat.
         """
         if parcel.reminder and not parcel.sent_ts:
             log.warning("reminder perhaps not sent", kind=parcel.kind, parcel=parcel.id, trouble=why)
             await self.store.bury(parcel, f"uncertain: {why}")
         else:
-            await self._later(parcel, f"uncertain: {why}", pace, least=LINGER_SECONDS if why == "TimeoutError" else 0.0)
+            await self._back_off(
+                parcel, f"uncertain: {why}", pace, min_seconds=LINGER_SECONDS if why == "TimeoutError" else 0.0
+            )
 
-    async def _later(
-        self, parcel: OutboxMessage, why: str, pace: float, *, least: float = 0.0, unsent: bool = False
+    async def _back_off(
+        self, parcel: OutboxMessage, why: str, pace: float, *, min_seconds: float = 0.0, unsent: bool = False
     ) -> None:
-        """After a while that grows with each try; officers learn of what waits for long while others are taken."""
+        """Retry with exponential backoff. Notify officers of a long delay if other messages are getting through."""
         late = parcel.attempts >= LATE_AFTER
-        if late and self._taken_at is not None and _now() - self._taken_at < TAKES_OTHERS_SECONDS:
-            await self._tell(parcel, LATE, secrets.token_hex(4))
+        if late and self._last_success_at is not None and _now() - self._last_success_at < TAKES_OTHERS_SECONDS:
+            await self._notify_officers(parcel, LATE, secrets.token_hex(4))
         pause = min(2.0 ** min(parcel.attempts, 10), MAX_LATE_PAUSE_SECONDS if late else MAX_PAUSE_SECONDS)
-        await self._postpone(parcel, max(pause, least), why, rest=pace, unsent=unsent)
+        await self._postpone(parcel, max(pause, min_seconds), why, rest=pace, unsent=unsent)
 
     async def faulty(self, parcel: OutboxMessage, error: Exception) -> None:
-        """We cannot draw it, and the fault is ours: tried again a few times, then set aside under a number."""
+        """Handle a rendering bug: retry a few times, then dead-letter the message with an incident number."""
         if parcel.attempts < FAULTY_TRIES:
             log.warning("parcel not drawn", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
             await self._postpone(parcel, 2.0**parcel.attempts, f"not drawn: {type(error).__name__}")
         else:
-            await self._give_up(parcel, NOT_DRAWN, secrets.token_hex(4), error)
+            await self._dead_letter(parcel, NOT_DRAWN, secrets.token_hex(4), error)
 
-    async def _give_up(self, parcel: OutboxMessage, code: str, number: str, error: Exception | None = None) -> None:
-        """Told first and then set aside: ended in between, it is told again, which adds nothing."""
-        log.error("undeliverable", incident=number, kind=parcel.kind, parcel=parcel.id, error=code, exc_info=error)
-        await self._tell(parcel, code, number)
-        await self.store.bury(parcel, f"{code}: incident {number}")
+    async def _dead_letter(
+        self, parcel: OutboxMessage, code: str, incident: str, error: Exception | None = None
+    ) -> None:
+        """Notify, then dead-letter. After a crash between the two, the repeated notification is deduplicated."""
+        log.error("undeliverable", incident=incident, kind=parcel.kind, parcel=parcel.id, error=code, exc_info=error)
+        await self._notify_officers(parcel, code, incident)
+        await self.store.bury(parcel, f"{code}: incident {incident}")
 
-    async def _tell(self, parcel: OutboxMessage, code: str, number: str) -> None:
-        """Officers learn of it, and members directly. A fault of ours in that must not keep the parcel going round."""
+    async def _notify_officers(self, parcel: OutboxMessage, code: str, incident: str) -> None:
+        """Notify the officers, and members directly if needed. An error here must not keep the message retrying."""
         about = {"kind": parcel.kind, "to": parcel.to, "body": parcel.body, "decision": parcel.decision}
         act = Act(team=parcel.team, person="", request="", via="delivery")
-        command = Undelivered(act=act, why=code, number=number, **about)  # type: ignore[arg-type]  # by name
+        command = Undelivered(act=act, why=code, number=incident, **about)  # type: ignore[arg-type]  # unpacked by keyword
         try:
             await self.store.run(undelivered, command)
-        except Exception:  # where the database is away, what follows fails as well, and the lease ends
-            log.exception("nobody could be told", incident=number, kind=parcel.kind, parcel=parcel.id)
+        except Exception:  # if the database is down, the caller's next write fails too and the lease expires
+            log.exception("nobody could be told", incident=incident, kind=parcel.kind, parcel=parcel.id)
 
     async def _postpone(
         self, parcel: OutboxMessage, seconds: float, why: str, rest: float = 0.0, *, unsent: bool = False
     ) -> None:
-        """Try it later, and nothing to the same recipient for `rest` seconds. `unsent`: as for the store."""
+        """Retry after `seconds` plus jitter, holding back the recipient for `rest` seconds. See `Store.postpone`."""
         now = self.clock.now()
-        jitter = 1 + random.random() / 4  # noqa: S311  spreads retries, guards nothing
+        jitter = 1 + random.random() / 4  # noqa: S311  jitter, not cryptography
         until = now + timedelta(seconds=seconds * jitter)
         await self.store.postpone(parcel, until, why, now + timedelta(seconds=rest) if rest else None, unsent=unsent)
 

@@ -1,4 +1,4 @@
-"""Puts one message before its reader: posts it, draws it again in its place, and looks before it posts twice."""
+"""Posts or updates one Slack message. Before a retry, it searches the conversation to avoid posting a duplicate."""
 
 from __future__ import annotations
 
@@ -24,24 +24,25 @@ log = structlog.get_logger(__name__)
 METADATA = "quorate_parcel"
 PAGE = 200
 PAGES, MAX_PAGES = 5, 30
-"""How far back a message of ours is looked for, the newest first: to when it was first tried, and so many pages.
+"""Bounds on the pages of history searched for a duplicate. The search goes back to the time of the first attempt.
 
-At least PAGES, because Slack's clock and ours may differ by more than SKEW_SECONDS; at most MAX_PAGES, because Slack
-hands out some fifty a minute.
+It reads at least `PAGES`, because Slack's clock and ours may differ by more than `SKEW_SECONDS`. It reads at most
+`MAX_PAGES`, because Slack allows about fifty such calls a minute.
 """
 SKEW_SECONDS = 60.0
 TOO_LONG = frozenset({"msg_blocks_too_long", "msg_too_long"})
 
 
 class TooLateError(Exception):
-    """The lease has ended: another program may have taken the message up, and then it would come twice."""
+    """The lease was lost. Another process may have claimed the message, so sending it could duplicate it."""
 
 
 @dataclass(slots=True)
 class Lease:
-    """For how long a message is ours to send. `until`: by the loop's clock; what is begun before ends within the lease.
+    """A sender's exclusive right to a message.
 
-    `renew` asks for the same time again from now on, and says whether the message is still ours.
+    A call started before `until`, by the event loop's clock, will finish within the lease. `renew` extends the lease
+    and returns whether it is still held.
     """
 
     until: float
@@ -49,7 +50,10 @@ class Lease:
     renew: Callable[[], Awaitable[bool]]
 
     async def hold(self) -> None:
-        """Still ours for what comes next: looking through many pages takes its time. Raises TooLateError."""
+        """Renew the lease if needed before the next call, as a long search can outlast it.
+
+        Raises TooLateError if lost.
+        """
         now = asyncio.get_running_loop().time()
         if now <= self.until:
             return
@@ -60,67 +64,66 @@ class Lease:
 
 @dataclass(slots=True)
 class Sender:
-    """What only Slack need know. `history`: whether conversations may be read to find what was sent."""
+    """Makes the Slack calls for a message. `history` is whether the app may read conversations to find duplicates."""
 
     client: AsyncWebClient
     history: bool = True
-    _direct: dict[str, str] = field(default_factory=dict)
+    _dm_channels: dict[str, str] = field(default_factory=dict)
 
     async def send(
         self, parcel: OutboxMessage, message: Message, why: Mapping[str, object], lease: Lease
     ) -> tuple[str, str]:
-        """Where the message now stands: its conversation and time stamp. `why` goes into its metadata.
+        """Post or update a message, and return its `(channel, ts)`. `why` is added to the metadata of a new message.
 
-        Raises TooLateError, and what Slack or the way to it raised: SlackApiError, or whatever the SDK makes of half an
-        answer.
+        Raises TooLateError, SlackApiError, a network error, or whatever the SDK raises for a truncated response.
         """
         if parcel.sent_ts:
-            drawn = await self._redrawn(parcel.sent_channel, parcel.sent_ts, message)
-            if drawn or parcel.reminder:  # one that somebody has deleted is not sent again
+            updated = await self._update(parcel.sent_channel, parcel.sent_ts, message)
+            if updated or parcel.reminder:  # a deleted reminder is not sent again
                 return parcel.sent_channel, parcel.sent_ts
-        if parcel.tried_at is not None and (found := await self._look(parcel, lease)):
-            await self._redrawn(*found, message)  # what an earlier try brought may be older than what is owed now
-            return found
+        if parcel.tried_at is not None and (earlier := await self._find_earlier_send(parcel, lease)):
+            await self._update(*earlier, message)  # the earlier attempt's content may be out of date
+            return earlier
         await lease.hold()
-        posted = await _said(
+        response = await _call_shortening_if_needed(
             self.client.chat_postMessage,
             message,
-            channel=parcel.sent_channel or parcel.to,  # a person's own id will do: no call to open a conversation
+            channel=parcel.sent_channel or parcel.to,  # a user ID works, which saves conversations.open
             metadata={"event_type": METADATA, "event_payload": {"parcel": parcel.id, **why}},
             unfurl_links=False,
             unfurl_media=False,
         )
-        return str(posted["channel"]), str(posted["ts"])
+        return str(response["channel"]), str(response["ts"])
 
-    async def _redrawn(self, channel: str, ts: str, message: Message) -> bool:
-        """False: it is there no more, or can be changed no more."""
+    async def _update(self, channel: str, ts: str, message: Message) -> bool:
+        """Update a message. Returns False if it was deleted or can no longer be edited."""
         try:
-            await _said(self.client.chat_update, message, channel=channel, ts=ts)
+            await _call_shortening_if_needed(self.client.chat_update, message, channel=channel, ts=ts)
         except SlackApiError as error:
             if meaning_of(error) is not Meaning.GONE:
                 raise
             return False
         return True
 
-    async def _look(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str] | None:
-        """Our own message, if an earlier try went through after all; not the one that could not be redrawn."""
+    async def _find_earlier_send(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str] | None:
+        """Return the `(channel, ts)` of the message if an earlier attempt posted it after all."""
         if not self.history:
             return None
         try:
             channel = parcel.sent_channel or await self.conversation(parcel.to)
-            found = await self.among(parcel, channel, lease, partial(_is_of, parcel))
+            ts = await self.among(parcel, channel, lease, partial(_is_from_parcel, parcel))
         except SlackApiError as error:
             if may_pass(error):
                 raise
-            # a message that may come twice is better than one that never comes
+            # A possible duplicate is better than a message that never arrives.
             log.warning("history cannot be read", kind=parcel.kind, parcel=parcel.id, error=code_of(error))
             return None
-        return (channel, found) if found else None
+        return (channel, ts) if ts else None
 
     async def among(
         self, parcel: OutboxMessage, channel: str, lease: Lease, ours: Callable[[Mapping[str, Any]], bool]
     ) -> str:
-        """The time stamp of our message; "" where it is not among those that came since it was first tried."""
+        """Search the history since the first attempt for a message that satisfies `ours`. Returns its ts, or ""."""
         cursor = ""
         for number in range(1, MAX_PAGES + 1):
             await lease.hold()
@@ -132,40 +135,40 @@ class Sender:
                 if ours(message):
                     return str(message["ts"])
             cursor = str((page.get("response_metadata") or {}).get("next_cursor") or "")
-            if not cursor or (number >= PAGES and _is_before(messages, parcel.tried_at)):
+            if not cursor or (number >= PAGES and _reaches_before(messages, parcel.tried_at)):
                 return ""
         log.warning("looked for in vain", kind=parcel.kind, parcel=parcel.id, pages=MAX_PAGES)
         return ""
 
     async def conversation(self, to: str) -> str:
-        """The conversation with a person, opened if it was not; a channel is one itself."""
+        """Return the channel ID for a recipient, opening a DM if the recipient is a person."""
         if to[0] in "CG":
             return to
-        whose = f"{TEAM.get()}:{to}"  # somebody may be in several workspaces under one id
-        if whose not in self._direct:
-            opened = await self.client.conversations_open(users=to)
-            self._direct[whose] = str(opened["channel"]["id"])
-        return self._direct[whose]
+        key = f"{TEAM.get()}:{to}"  # one user ID can belong to several workspaces
+        if key not in self._dm_channels:
+            response = await self.client.conversations_open(users=to)
+            self._dm_channels[key] = str(response["channel"]["id"])
+        return self._dm_channels[key]
 
 
-def _is_of(parcel: OutboxMessage, message: Mapping[str, Any]) -> bool:
-    """Whether a message is this parcel's, by its metadata; not the one that could not be redrawn."""
+def _is_from_parcel(parcel: OutboxMessage, message: Mapping[str, Any]) -> bool:
+    """Match a Slack message to an outbox message by its metadata, ignoring an old copy that could not be updated."""
     payload: Mapping[str, Any] = (message.get("metadata") or {}).get("event_payload") or {}
     return payload.get("parcel") == parcel.id and message["ts"] != parcel.sent_ts
 
 
-async def _said(call: Callable[..., Awaitable[Any]], message: Message, **where: Any) -> Any:
-    """Slack's answer to a message; where it finds it too long, to the beginning of it with all its buttons."""
+async def _call_shortening_if_needed(call: Callable[..., Awaitable[Any]], message: Message, **arguments: Any) -> Any:
+    """Post or update a message. If Slack says it is too long, retry with its beginning and all its buttons."""
     try:
-        return await call(text=message.text, blocks=list(message.blocks), **where)
+        return await call(text=message.text, blocks=list(message.blocks), **arguments)
     except SlackApiError as error:
         if code_of(error) not in TOO_LONG:
             raise
         log.warning("message shortened", error=code_of(error), blocks=len(message.blocks))
     short = shorter(message)
-    return await call(text=short.text, blocks=list(short.blocks), **where)
+    return await call(text=short.text, blocks=list(short.blocks), **arguments)
 
 
-def _is_before(messages: Sequence[Mapping[str, Any]], tried: datetime | None) -> bool:
-    """Whether a page ends with what was said before our message was first tried."""
+def _reaches_before(messages: Sequence[Mapping[str, Any]], tried: datetime | None) -> bool:
+    """Return whether this page of history goes back to before the first attempt."""
     return tried is None or not messages or float(messages[-1]["ts"]) < tried.timestamp() - SKEW_SECONDS

@@ -1,4 +1,4 @@
-"""What Slack's answer means for a message: sent, perhaps sent, to be tried later, or never."""
+"""Classifies Slack's errors: whether the call may have taken effect, and whether to retry it."""
 
 from __future__ import annotations
 
@@ -13,22 +13,22 @@ MAX_WAIT_SECONDS = 600.0
 
 class Meaning(Enum):
     PATIENCE = auto()
-    """We ask too often; it surely did nothing."""
+    """Rate limited. The call had no effect."""
     PASSING = auto()
-    """It surely did nothing, and may do it later."""
+    """A temporary failure. The call had no effect."""
     OPEN = auto()
-    """It may have done what we asked."""
+    """The outcome is unknown. The call may have taken effect."""
     SHUT_OUT = auto()
-    """Slack takes nothing at all for now, or until somebody mends the app: all waits, and nobody can be told by it."""
+    """Slack rejects every call, for now or until the app is fixed. All messages wait, so no one can be notified."""
     GONE = auto()
-    """The message to be redrawn is there no more, or can be changed no more: a new one takes its place."""
+    """The message to update was deleted or can no longer be edited, so a new one is posted."""
     FINAL = auto()
-    """It will never do this."""
+    """A permanent failure."""
     UNKNOWN = auto()
-    """A word that no list of Slack's had when this was written: it may mean any of these."""
+    """An error code that is not in `MEANINGS`. It could mean any of the above."""
 
 
-_SORTED = {
+_CODES_BY_MEANING = {
     Meaning.PATIENCE: "ratelimited rate_limited",
     Meaning.PASSING: """
         ekm_access_denied external_channel_migrating fetch_members_failed file_update_failed invalid_cursor
@@ -66,16 +66,16 @@ _SORTED = {
         user_is_external_guest user_is_restricted user_not_found user_not_in_channel user_not_visible
         users_list_not_supplied users_not_found view_too_large""",
 }
-MEANINGS = {code: meaning for meaning, codes in _SORTED.items() for code in codes.split()}
-"""Every word in Slack's lists for the methods that we call; a test holds them against those lists."""
-_OF_ONE_METHOD = frozenset(
+MEANINGS = {code: meaning for meaning, codes in _CODES_BY_MEANING.items() for code in codes.split()}
+"""Every error code that Slack documents for the methods the app calls. A test checks this against Slack's lists."""
+_METHOD_ERRORS = frozenset(
     {"missing_scope", "not_allowed_token_type", "deprecated_endpoint", "method_deprecated", "unknown_method"}
 )
-"""The app may do everything else: only this one thing is closed to it."""
+"""Errors that bar the app from one method only. Its other calls still work."""
 
 
 def meaning_of(error: SlackApiError) -> Meaning:
-    """What to make of an answer that was no, or was none of Slack's own."""
+    """Classify an error response, including one that did not come from Slack's API."""
     code = code_of(error)
     if status_of(error) == TOO_MANY:
         return Meaning.PATIENCE
@@ -85,35 +85,35 @@ def meaning_of(error: SlackApiError) -> Meaning:
 
 
 def is_too_many(error: SlackApiError) -> bool:
-    """Whether Slack asks for patience."""
+    """Return whether the call was rate limited."""
     return meaning_of(error) is Meaning.PATIENCE
 
 
 def may_pass(error: SlackApiError) -> bool:
-    """Whether the same call may do another time; not where the app may not make this one at all."""
+    """Return whether a retry could succeed. It cannot if the app is barred from this method."""
     meaning = meaning_of(error)
-    passing = {Meaning.PATIENCE, Meaning.PASSING, Meaning.OPEN, Meaning.SHUT_OUT}
-    return meaning in passing and code_of(error) not in _OF_ONE_METHOD
+    retryable = {Meaning.PATIENCE, Meaning.PASSING, Meaning.OPEN, Meaning.SHUT_OUT}
+    return meaning in retryable and code_of(error) not in _METHOD_ERRORS
 
 
 def never_left(error: Exception) -> bool:
-    """Whether the way to Slack was closed before anything went on it: no such host, refused, or not let in."""
+    """Return whether the connection failed before the request was sent, as with a DNS, TCP or TLS error."""
     return isinstance(error, aiohttp.ClientConnectorError | aiohttp.ConnectionTimeoutError)
 
 
 def seconds_to_wait(error: SlackApiError) -> float:
-    """How long Slack asks us to wait: as its header says, ten minutes at most; a second where it says nothing."""
-    said = str(getattr(error.response, "headers", {}).get("Retry-After", ""))
-    return min(float(said), MAX_WAIT_SECONDS) if said.isdecimal() else 1.0
+    """Return the Retry-After delay, capped at ten minutes. The default is one second."""
+    header = str(getattr(error.response, "headers", {}).get("Retry-After", ""))
+    return min(float(header), MAX_WAIT_SECONDS) if header.isdecimal() else 1.0
 
 
 def code_of(error: SlackApiError) -> str:
-    """Slack's word for what went wrong; "" where it answered with something that is not its own."""
-    said = getattr(error.response, "data", None)
-    return str(said.get("error", "")) if isinstance(said, dict) else ""
+    """Return Slack's error code, or "" if the response is not Slack's JSON."""
+    data = getattr(error.response, "data", None)
+    return str(data.get("error", "")) if isinstance(data, dict) else ""
 
 
 def status_of(error: SlackApiError) -> int:
-    """HTTP's status. Of an answer that was cut off, the SDK hands over its transport's own response."""
-    own = getattr(error.response, "status_code", None)
-    return int(getattr(error.response, "status", 0) if own is None else own)
+    """Return the HTTP status. For a truncated response the SDK passes aiohttp's response, which calls it `status`."""
+    status = getattr(error.response, "status_code", None)
+    return int(getattr(error.response, "status", 0) if status is None else status)

@@ -1,4 +1,4 @@
-"""Says in plain words why a command could not be tried: what is out of reach, taken, or not yet migrated."""
+"""Describes operational errors in one line, such as an unreachable service, a port in use or an old schema."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from storage.database.failures import ForgetfulError, NotStoredError, SchemaErro
 
 
 def in_plain_words(error: BaseException) -> str | None:
-    """One line for whoever runs the command, without an address or a secret; None where the fault is ours."""
+    """Return a one-line explanation for the operator, with no URL or secret. None means that the error is a bug."""
     if isinstance(error, DBAPIError) and error.orig is not None:
         error = error.orig
     match error:

@@ -1,4 +1,4 @@
-"""Brings files to people: drawn late, uploaded in Slack's three steps, looked for before anything is sent again."""
+"""Delivers files: renders them at send time, uploads them in Slack's three steps, and deduplicates retries."""
 
 from __future__ import annotations
 
@@ -36,11 +36,11 @@ if TYPE_CHECKING:
 log = structlog.get_logger(__name__)
 
 SEEN_SECONDS = 10.0
-"""After Slack's yes, until the message is looked for: sometimes it says yes and shows nothing."""
+"""The delay before checking that an accepted upload is visible. Slack sometimes reports success and shows nothing."""
 BARRED_SECONDS = 3600.0
-"""So long no file is tried after Slack has said that it takes none."""
+"""How long to stop uploading after Slack says that it accepts no files."""
 MAX_UNSEEN = 2
-"""Times that Slack says yes and shows nothing, after which the file goes another way."""
+"""After this many accepted uploads that never appeared, the file is delivered by the fallback."""
 BARRED = frozenset(
     {
         *("missing_scope", "not_allowed_token_type", "file_uploads_disabled", "file_uploads_except_images_disabled"),
@@ -48,21 +48,24 @@ BARRED = frozenset(
     }
 )
 OF_ONE = frozenset({"file_upload_size_restricted", "file_type_not_allowed"})
-"""Of these words of Slack's those that say something of one file: others may go through."""
+"""The errors in `BARRED` that concern only one file. Other files may still upload."""
 PATH = "/file/{team}/{person}/{about}/{secret}/{which}"
 
 
 class SeenLaterError(Exception):
-    """Slack has taken the file; whether the message is there is looked at in a while."""
+    """Slack accepted the upload. The next attempt checks that its message has appeared."""
 
 
 class NotDrawnError(Exception):
-    """We stumbled over the document ourselves; its cause says how."""
+    """A bug stopped the document from being rendered. `__cause__` is the original error."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Errand:
-    """One message that is to bring files. `before`: what an earlier try has kept of it; `language`: its reader's."""
+    """One attempt to deliver files.
+
+    `before` is the progress saved by earlier attempts; `language` is the recipient's.
+    """
 
     parcel: OutboxMessage
     lease: Lease
@@ -74,141 +77,157 @@ class Errand:
 
 @dataclass(slots=True)
 class Uploads:
-    """`site`: where private addresses lead, if anywhere."""
+    """Delivers the outbox messages that are files.
+
+    `site` is the base URL for private download links, if there is one.
+    """
 
     store: Store
     sender: Sender
     site: str = ""
-    _pen: asyncio.Lock = field(default_factory=asyncio.Lock)
+    _render_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     _barred_until: float = 0.0
 
     async def carry(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str]:
-        """Where the message with the files stands; "" for its time stamp where nobody may look.
+        """Deliver the files and return their message's `(channel, ts)`. The ts is "" if history cannot be read.
 
-        Raises SeenLaterError, NotDrawnError, TooLateError, and what Slack or the way to it raised.
+        Raises SeenLaterError, NotDrawnError, TooLateError, SlackApiError or a network error.
         """
-        act, kept = Act(team=parcel.team, person=parcel.to, via="delivery"), parcel.data.get("under_way")
+        act, progress = Act(team=parcel.team, person=parcel.to, via="delivery"), parcel.data.get("under_way")
         errand = Errand(
             parcel=parcel, lease=lease, act=act, channel=await self.sender.conversation(parcel.to),
             language=await self.store.read(language_of, LanguageQuery(act=act)),
-            before=kept if isinstance(kept, dict) else {},
+            before=progress if isinstance(progress, dict) else {},
         )  # fmt: skip
-        if errand.before and (ts := await self._stands(errand)) is not None:
+        if errand.before and (ts := await self._find_earlier_upload(errand)) is not None:
             return errand.channel, ts
         brief = await self.store.read(document, owed_file(parcel.body, parcel.data, act))
         if isinstance(brief, Refusal):
-            return await self._say(errand, {"reason": words(errand.language).finding(brief.finding, None)})
-        made = await self._made(errand, brief)
+            return await self._send_message(errand, {"reason": words(errand.language).finding(brief.finding, None)})
+        files = await self._make_files(errand, brief)
         if errand.before.get("unseen", 0) < MAX_UNSEEN and asyncio.get_running_loop().time() >= self._barred_until:
             try:
-                return await self._uploaded(errand, brief, made)
+                return await self._upload_and_share(errand, brief, files)
             except SlackApiError as error:
                 if code_of(error) not in BARRED:
                     raise
-                await self._barred(errand, code_of(error))
-        return await self._elsewhere(errand, brief, made)
+                await self._pause_uploads(errand, code_of(error))
+        return await self._send_fallback(errand, brief, files)
 
-    async def _made(self, errand: Errand, brief: DocumentBrief) -> tuple[MadeFile, ...]:
-        """One file after the other: whoever votes meanwhile is answered first."""
+    async def _make_files(self, errand: Errand, brief: DocumentBrief) -> tuple[MadeFile, ...]:
+        """Render one file at a time across all messages, so that incoming votes are not slowed down."""
         languages, forms = languages_of(errand.parcel.data, errand.language), forms_of(errand.parcel.data)
         try:
-            async with self._pen:
+            async with self._render_lock:
                 return tuple(
-                    [await make_file(self.store, errand.act, brief, one, form) for one in languages for form in forms]
+                    [
+                        await make_file(self.store, errand.act, brief, language, form)
+                        for language in languages
+                        for form in forms
+                    ]
                 )
         except Exception as error:
-            from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  what goes well never loads it
+            from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  only needed after an error
 
             if in_plain_words(error) is not None:
                 raise
             raise NotDrawnError from error
 
-    async def _stands(self, errand: Errand) -> str | None:
-        """The time stamp of the message that an earlier try brought; None: it brought none."""
-        idents = {one["id"] for one in errand.before["files"]}
+    async def _find_earlier_upload(self, errand: Errand) -> str | None:
+        """Return the ts of the message that an earlier attempt posted: None if there is none, "" if unknown."""
+        file_ids = {file["id"] for file in errand.before["files"]}
 
-        def ours(message: Mapping[str, Any]) -> bool:
-            return any(one.get("id") in idents for one in message.get("files") or ())
+        def has_our_files(message: Mapping[str, Any]) -> bool:
+            return any(file.get("id") in file_ids for file in message.get("files") or ())
 
         if self.sender.history:
             try:
-                return await self.sender.among(errand.parcel, errand.channel, errand.lease, ours) or None
+                return await self.sender.among(errand.parcel, errand.channel, errand.lease, has_our_files) or None
             except SlackApiError as error:
                 if may_pass(error):
                     raise
                 log.warning("history cannot be read", parcel=errand.parcel.id, error=code_of(error))
-        try:  # the same files once more, and no others: shared already, they are not shared twice
+        try:  # complete the same upload again, as Slack does not share a file twice
             await self._complete(errand.channel, errand.before)
         except SlackApiError as error:
             if code_of(error) != "file_not_found":
                 raise
         return ""
 
-    async def _uploaded(self, errand: Errand, brief: DocumentBrief, made: tuple[MadeFile, ...]) -> tuple[str, str]:
-        """The three steps. Before the last one the files are kept with the message, and the body's log has them."""
-        files = [{"id": await self._bytes(one), "title": views.title_of(one.document)} for one in made]
+    async def _upload_and_share(
+        self, errand: Errand, brief: DocumentBrief, made: tuple[MadeFile, ...]
+    ) -> tuple[str, str]:
+        """Upload and share the files. Before sharing, log their issue and save their IDs on the outbox message."""
+        files = [{"id": await self._upload(file), "title": views.title_of(file.document)} for file in made]
         await errand.lease.hold()
-        for one in made:
-            act = replace(errand.act, request=f"{errand.parcel.id}:{one.sha256}")
-            await issue(self.store, act, brief, one, errand.parcel.to)
+        for file in made:
+            act = replace(errand.act, request=f"{errand.parcel.id}:{file.sha256}")
+            await issue(self.store, act, brief, file, errand.parcel.to)
         unseen = errand.before.get("unseen", 0)
         changed = views.changed_since(brief, errand.parcel.data, words(errand.language))
-        kept = {"files": files, "said": views.comment([one.document for one in made], changed), "unseen": unseen}
-        await self._keep(errand, under_way=kept)
-        await self._complete(errand.channel, kept)
+        progress = {"files": files, "said": views.comment([file.document for file in made], changed), "unseen": unseen}
+        await self._save_progress(errand, under_way=progress)
+        await self._complete(errand.channel, progress)
         if not self.sender.history:
             return errand.channel, ""
-        await self._keep(errand, under_way={**kept, "unseen": unseen + 1})
+        await self._save_progress(errand, under_way={**progress, "unseen": unseen + 1})
         raise SeenLaterError
 
-    async def _bytes(self, file: MadeFile) -> str:
-        """Upload one file; it is in no message yet. Its id."""
+    async def _upload(self, file: MadeFile) -> str:
+        """Upload one file without sharing it, and return its ID."""
         client = self.sender.client
-        told = await client.files_getUploadURLExternal(filename=file.name, length=len(file.data))
+        ticket = await client.files_getUploadURLExternal(filename=file.name, length=len(file.data))
         if client.session is None:
             raise TypeError("the client needs a session of its own")
-        async with client.session.post(str(told["upload_url"]), data=file.data) as answer:
-            answer.raise_for_status()
-        return str(told["file_id"])
+        async with client.session.post(str(ticket["upload_url"]), data=file.data) as response:
+            response.raise_for_status()
+        return str(ticket["file_id"])
 
-    async def _complete(self, channel: str, kept: Mapping[str, Any]) -> None:
+    async def _complete(self, channel: str, progress: Mapping[str, Any]) -> None:
         client = self.sender.client
-        await client.files_completeUploadExternal(files=kept["files"], channel_id=channel, initial_comment=kept["said"])
+        await client.files_completeUploadExternal(
+            files=progress["files"], channel_id=channel, initial_comment=progress["said"]
+        )
 
-    async def _keep(self, errand: Errand, **more: Mapping[str, Any]) -> None:
-        data = {**errand.parcel.data, **more}
+    async def _save_progress(self, errand: Errand, **changes: Mapping[str, Any]) -> None:
+        data = {**errand.parcel.data, **changes}
         if not await self.store.run(keep_with, KeepWith(act=errand.act, parcel=errand.parcel, data=data)):
             raise TooLateError
 
-    async def _barred(self, errand: Errand, why: str) -> None:
-        """Try no file for a while, unless it is about this one alone; the secretariat learns of it once."""
+    async def _pause_uploads(self, errand: Errand, why: str) -> None:
+        """Pause uploads and tell the secretariat once, unless the error concerns only this file."""
         if why in OF_ONE:
             return
         self._barred_until = asyncio.get_running_loop().time() + BARRED_SECONDS
         log.warning("Slack takes no files", error=why)
         await self.store.run(files_barred, FilesBarred(act=errand.act, body=errand.parcel.body, why=why))
 
-    async def _elsewhere(self, errand: Errand, brief: DocumentBrief, made: tuple[MadeFile, ...]) -> tuple[str, str]:
-        """A private address for each file, where there is a site; else the text, and the command that writes them."""
-        data: dict[str, Any] = {"what": made[0].document.title, "body_name": brief.body.name}
+    async def _send_fallback(
+        self, errand: Errand, brief: DocumentBrief, files: tuple[MadeFile, ...]
+    ) -> tuple[str, str]:
+        """Send private download links if there is a site.
+
+        Otherwise send the text, and the commands that write the files.
+        """
+        data: dict[str, Any] = {"what": files[0].document.title, "body_name": brief.body.name}
         data["changed"] = views.changed_since(brief, errand.parcel.data, words(errand.language))
         if self.site:
             secret = new_secret()
             opens = {"digest": digest_of(secret), "since": (await self.store.now()).isoformat()}
-            await self._keep(errand, opens=opens)
-            data["links"] = [[one.name, self.site + address(errand.parcel, secret, one)] for one in made]
+            await self._save_progress(errand, opens=opens)
+            data["links"] = [[file.name, self.site + address(errand.parcel, secret, file)] for file in files]
         else:
-            data["tree"] = packed(made[0].document) if brief.document is not Document.EVIDENCE else ""
-            data["command"] = "\n".join(command_for(brief, one.language, one.form) for one in made)
-        return await self._say(errand, data)
+            data["tree"] = packed(files[0].document) if brief.document is not Document.EVIDENCE else ""
+            data["command"] = "\n".join(command_for(brief, file.language, file.form) for file in files)
+        return await self._send_message(errand, data)
 
-    async def _say(self, errand: Errand, data: Mapping[str, Any]) -> tuple[str, str]:
-        said = views.elsewhere(None, data, words(errand.language))
-        return await self.sender.send(errand.parcel, said, {}, errand.lease)
+    async def _send_message(self, errand: Errand, data: Mapping[str, Any]) -> tuple[str, str]:
+        message = views.elsewhere(None, data, words(errand.language))
+        return await self.sender.send(errand.parcel, message, {}, errand.lease)
 
 
 def address(parcel: OutboxMessage, secret: str, file: MadeFile) -> str:
-    """Where a file is fetched from the program's own site."""
+    """Return the path of a file's private download link."""
     about = parcel.key.split(":")[1]
     return PATH.format(
         team=parcel.team, person=parcel.to, about=about, secret=secret, which=f"{file.language}-{file.form}"
