@@ -35,4 +35,4 @@ def patient(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(server_connection.SETTINGS, "lock_timeout", f"{TIMEOUT_SECONDS:.0f}s")
     monkeypatch.setattr(server_connection, "SILENT_SECONDS", 2 * TIMEOUT_SECONDS)
     for module in (sqlite, sqlite_file):
-        monkeypatch.setattr(module, "PATIENCE_MS", int(TIMEOUT_SECONDS * 1000))
+        monkeypatch.setattr(module, "BUSY_TIMEOUT_MS", int(TIMEOUT_SECONDS * 1000))
