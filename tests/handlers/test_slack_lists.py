@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.delivery.slack_answers import _SORTED, MEANINGS, Meaning
+from bot.delivery.slack_answers import _CODES_BY_MEANING, MEANINGS, Meaning
 from bot.services.bodies import channels
 from tests.test_architecture import CALLED
 
@@ -90,7 +90,7 @@ def test_every_word_of_slacks_list_has_its_place(method):
 
 def test_there_is_a_list_for_each_method_that_is_called_and_no_word_stands_twice_or_without_a_source():
     assert {name.replace("_", ".") for name in CALLED} <= LISTS.keys()
-    sorted_in = " ".join(_SORTED.values()).split()
+    sorted_in = " ".join(_CODES_BY_MEANING.values()).split()
     assert len(sorted_in) == len(MEANINGS)
     assert MEANINGS.keys() == {*" ".join([OF_ANY, NOT_LISTED, *LISTS.values()]).split()}
 

@@ -192,7 +192,7 @@ async def test_a_drawn_reference_that_is_taken_is_drawn_again(voting, url, monke
     await voting.run(cast, Cast(act=act("U1"), seat="m1"))
     taken = execute(url, "SELECT id FROM ballots")[0][0]
     draws = iter([taken, "AAAA-AA"])
-    monkeypatch.setattr("storage.queries.scope.Scope.new_ballot_ref", lambda _: next(draws))
+    monkeypatch.setattr("storage.queries.scope.TransactionScope.new_ballot_ref", lambda _: next(draws))
     answer = await voting.run(cast, Cast(act=act("U2", "r2"), seat="m2", choice=Choice.ABSTAIN))
     assert answer.ballot == "AAAA-AA"
     assert count(url, "ballots") == 2

@@ -188,7 +188,9 @@ async def test_no_workspace_waits_behind_another(posting):
     )
 
 
-@pytest.mark.parametrize(("asked", "index"), [("_FRONT", "ix_outbox_pending"), ("_HEADS", "ix_outbox_queue")])
+@pytest.mark.parametrize(
+    ("asked", "index"), [("_FROM_FRONT", "ix_outbox_pending"), ("_BY_RECIPIENT", "ix_outbox_queue")]
+)
 async def test_claiming_looks_at_what_is_pending_and_not_at_what_was_sent(posting, url, asked, index):
     explain = "EXPLAIN QUERY PLAN " if url.startswith("sqlite") else "EXPLAIN "
     ready = getattr(claiming, asked).ready(posting._engine.database.dialect)

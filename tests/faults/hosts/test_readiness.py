@@ -56,7 +56,7 @@ async def _only_reads(_path, bot):
 
     database = bot.store._engine.database
     event.listen(database, "checkout", forbid)
-    bot.store._engine._let_go()
+    bot.store._engine._discard_connection()
     yield
     event.remove(database, "checkout", forbid)
 
@@ -65,7 +65,7 @@ async def _only_reads(_path, bot):
 async def _gone(path, bot):
     """The disk was unmounted: the file is not there for whoever connects, and every connection is lost."""
     _swap(Path(path), away=True)
-    bot.store._engine._let_go()
+    bot.store._engine._discard_connection()
     bot.store._engine.database.dispose()  # else the next one to write is given a reader's, on the file that is away
     yield
     _swap(Path(path), away=False)
