@@ -1,4 +1,7 @@
-"""Is this act in order? Opening, voting, proxies and alternates; the acts of meetings stand beside it."""
+"""Check whether the terms allow an act: opening a decision, voting, giving a proxy or naming an alternate.
+
+Each check returns a finding, which is `IN_ORDER` if the act is allowed. Other modules here check acts at meetings.
+"""
 
 from __future__ import annotations
 
@@ -33,46 +36,49 @@ def may_open(
     acting: bool = False,
     holidays: Container[date] = (),
 ) -> Finding:
-    """Whether somebody (a seat, an attendee or `role:secretariat`) may open a decision and, at once, the vote on it.
+    """Check whether `by` (a seat, an attendee or `role:secretariat`) may open a decision and put it straight to a vote.
 
-    `acting`: an alternate acts in the seat. `closes_at` and `now` (aware) are weighed where both are given; `holidays`:
-    bank holidays, where working days are counted. `seconded_by`: the seats that support it, the proposer's among them;
-    None: nothing is asked of them. ValueError: the terms have no such class.
+    `acting` means that an alternate acts in the seat. The voting period is checked if both `closes_at` and `now`
+    (timezone-aware) are given, using the bank `holidays` to count working days. `seconded_by` lists the supporting
+    seats, including the proposer's; None skips that check. Raise ValueError if the terms have no such class.
     """
     kind = terms.decision_class(decision_class)
-    said = terms.channels[channel]
-    if not said.allowed:
-        return not_met("channel-not-allowed", said, channel=channel.value)
-    if not is_one_of(terms, by, said.opened_by):
-        return _no_opener(terms, by, channel)
-    if acting and said.in_person:
-        return not_met("not-in-person", said, by=by or "", office="chair")
-    if not kind.taken_in(channel) or (said.alone and kind.ratification_only):
+    channel_rules = terms.channels[channel]
+    if not channel_rules.allowed:
+        return not_met("channel-not-allowed", channel_rules, channel=channel.value)
+    if not is_one_of(terms, by, channel_rules.opened_by):
+        return _explain_cannot_open(terms, by, channel)
+    if acting and channel_rules.in_person:
+        return not_met("not-in-person", channel_rules, by=by or "", office="chair")
+    if not kind.taken_in(channel) or (channel_rules.alone and kind.ratification_only):
         code = "plan-not-alone" if kind.taken_in(channel) else "class-not-here"
         return Finding(code=code, clause=kind.clause, met=False, facts={"class": kind.id}, reading=kind.reading)
-    if said.needs_reason and not reason.strip():
-        return not_met("reason-needed", said, channel=channel.value)
-    tried_first = terms.consensus is not None and channel in terms.consensus.before_a_vote
-    if tried_first and not consensus_tried:
+    if channel_rules.needs_reason and not reason.strip():
+        return not_met("reason-needed", channel_rules, channel=channel.value)
+    needs_consensus = terms.consensus is not None and channel in terms.consensus.before_a_vote
+    if needs_consensus and not consensus_tried:
         vote = kind.vote_in(channel)
         return Finding(code="consensus-first", clause=vote.clause, met=False, facts={"channel": channel.value})
     support = seconders(terms, kind.id, channel)
-    found = None if support is None or seconded_by is None else enough_ask(as_for(terms, kind.id), support, seconded_by)
-    if found is not None and not found.met:
-        return found
+    support_finding = (
+        None if support is None or seconded_by is None else enough_ask(as_for(terms, kind.id), support, seconded_by)
+    )
+    if support_finding is not None and not support_finding.met:
+        return support_finding
     if closes_at is not None and now is not None:
         span = voting_begins(terms, kind, channel, now, holidays), closes_at
         return check_voting_period(terms, kind, channel, span, holidays)
     return IN_ORDER
 
 
-def _no_opener(terms: Terms, by: str | None, channel: Channel) -> Finding:
-    """Why somebody opens nothing in this channel."""
-    said = terms.channels[channel]
+def _explain_cannot_open(terms: Terms, by: str | None, channel: Channel) -> Finding:
+    channel_rules = terms.channels[channel]
     stranger = outsider(terms, by)
-    if stranger is not None and (stranger.code == "no-seat" or Actor.MEMBER in said.opened_by):
+    if stranger is not None and (stranger.code == "no-seat" or Actor.MEMBER in channel_rules.opened_by):
         return stranger
-    return not_met("may-not-open", said, by=by or "", channel=channel.value, who=named(said.opened_by))
+    return not_met(
+        "may-not-open", channel_rules, by=by or "", channel=channel.value, who=named(channel_rules.opened_by)
+    )
 
 
 def check_voting_period(
@@ -82,29 +88,29 @@ def check_voting_period(
     span: tuple[datetime, datetime],
     holidays: Container[date],
 ) -> Finding:
-    """Whether a vote that is open from one moment to another (aware) is open neither too short nor too long a time."""
-    now, closes_at = span
-    said, how = terms.channels[channel], open_for(terms, kind, channel)
-    if closes_at <= now and (talk := discussion(terms, kind, channel)) is not None:
-        return not_met("closes-in-discussion", talk, earliest=now.isoformat())
-    if closes_at <= now:
-        return not_met("closes-in-the-past", said, closes_at=closes_at.isoformat())
-    earliest, latest = earliest_close(terms, how, now, holidays), latest_close(how, now)
-    slot = how if how.clause or how.reading else said
+    """Check that a voting period is neither too short nor too long. `span` is its timezone-aware start and end."""
+    starts_at, closes_at = span
+    channel_rules, period = terms.channels[channel], open_for(terms, kind, channel)
+    if closes_at <= starts_at and (discussion_rule := discussion(terms, kind, channel)) is not None:
+        return not_met("closes-in-discussion", discussion_rule, earliest=starts_at.isoformat())
+    if closes_at <= starts_at:
+        return not_met("closes-in-the-past", channel_rules, closes_at=closes_at.isoformat())
+    earliest, latest = earliest_close(terms, period, starts_at, holidays), latest_close(period, starts_at)
+    section = period if period.clause or period.reading else channel_rules
     facts: dict[str, Fact] = {"closes_at": closes_at.isoformat()}
-    clause = slot.clause or said.clause
-    if closes_at < earliest and how.at_least_hours:
-        facts |= {"hours": how.at_least_hours, "earliest": earliest.isoformat()}
-        return Finding(code="open-few-hours", clause=clause, met=False, facts=facts, reading=slot.reading)
+    clause = section.clause or channel_rules.clause
+    if closes_at < earliest and period.at_least_hours:
+        facts |= {"hours": period.at_least_hours, "earliest": earliest.isoformat()}
+        return Finding(code="open-few-hours", clause=clause, met=False, facts=facts, reading=section.reading)
     if closes_at < earliest:
-        facts |= {"days": how.at_least_days, "earliest": earliest.isoformat()}
-        return Finding(code="open-too-short", clause=clause, met=False, facts=facts, reading=slot.reading)
-    if latest is not None and closes_at > latest and how.at_most_hours:
-        facts |= {"hours": how.at_most_hours, "latest": latest.isoformat()}
-        return Finding(code="open-many-hours", clause=clause, met=False, facts=facts, reading=slot.reading)
+        facts |= {"days": period.at_least_days, "earliest": earliest.isoformat()}
+        return Finding(code="open-too-short", clause=clause, met=False, facts=facts, reading=section.reading)
+    if latest is not None and closes_at > latest and period.at_most_hours:
+        facts |= {"hours": period.at_most_hours, "latest": latest.isoformat()}
+        return Finding(code="open-many-hours", clause=clause, met=False, facts=facts, reading=section.reading)
     if latest is not None and closes_at > latest:
-        facts |= {"days": how.at_most_days or 0, "latest": latest.isoformat()}
-        return Finding(code="open-too-long", clause=clause, met=False, facts=facts, reading=slot.reading)
+        facts |= {"days": period.at_most_days or 0, "latest": latest.isoformat()}
+        return Finding(code="open-too-long", clause=clause, met=False, facts=facts, reading=section.reading)
     return IN_ORDER
 
 
@@ -121,24 +127,24 @@ def may_cast(
     acting: bool = False,
     voted: bool = False,
 ) -> Finding:
-    """Whether somebody may hand in a ballot for a seat (by default the own). `voted`: the seat has one already.
+    """Check whether `by` may cast a ballot for a seat, by default their own. `voted` means it already has one.
 
-    `acting`: the caster is the alternate who acts in that seat; without a word of it in `alternates`, a notified one.
-    Nothing is searched: this is asked at every vote.
+    `acting` means that the voter is the seat's alternate, who is assumed to be notified unless `alternates` says
+    otherwise. This runs on every vote, so it uses lookups only and never searches.
     """
     seat = terms.seat_by_id.get(for_seat or by or "")
     if seat is None:
         return outsider(terms, by) or not_met("no-seat", terms.membership, by=for_seat or "")
     if by != seat.id:
-        stranger = _for_another(terms, by, seat, alternates)
+        stranger = _check_other_seat(terms, by, seat, alternates)
         if stranger is not None:
             return stranger
         acting = True
-    said = terms.channels[channel]
-    if not said.allowed:
-        return not_met("channel-not-allowed", said, channel=channel.value)
-    if said.alone:
-        return not_met("alone-no-ballots", said, channel=channel.value)
+    channel_rules = terms.channels[channel]
+    if not channel_rules.allowed:
+        return not_met("channel-not-allowed", channel_rules, channel=channel.value)
+    if channel_rules.alone:
+        return not_met("alone-no-ballots", channel_rules, channel=channel.value)
     if closed:
         return not_met("closed", None)
     if seat.id in vacant:
@@ -147,17 +153,17 @@ def may_cast(
         return not_met("not-entitled", terms.membership, by=seat.id, seat=seat.id)
     if voted and not terms.ballots.may_change:
         return not_met("ballot-stands", terms.ballots, by=seat.id)
-    return _in_right(terms, seat, alternates.get(seat.id), recused, acting=acting)
+    return _check_alternate_and_recusal(terms, seat, alternates.get(seat.id), recused, acting=acting)
 
 
-def _for_another(terms: Terms, by: str | None, seat: Seat, alternates: Mapping[str, Alternate]) -> Finding | None:
-    """Why somebody may not act in a seat that is not the own; None for its alternate, who holds no seat."""
+def _check_other_seat(terms: Terms, by: str | None, seat: Seat, alternates: Mapping[str, Alternate]) -> Finding | None:
+    """Return the reason why `by` may not vote in someone else's seat. None for its alternate, who holds no seat."""
     if by in terms.seat_by_id:
         return not_met("not-your-seat", terms.alternates or terms.membership, by=by or "", seat=seat.id)
     return None if seat.id in alternates else outsider(terms, by)
 
 
-def _in_right(
+def _check_alternate_and_recusal(
     terms: Terms, seat: Seat, alternate: Alternate | None, recused: Collection[str], *, acting: bool
 ) -> Finding:
     rule = terms.alternates
@@ -165,10 +171,10 @@ def _in_right(
         return not_met("no-alternates", terms.membership)
     if seat.id in recused and not (acting and alternate is not None and alternate.cleared):
         return not_met("recused", terms.conflicts, by=seat.id)
-    unknown = alternate is not None and rule is not None and rule.must_be_notified and not alternate.notified
-    if acting and unknown:
+    not_notified = alternate is not None and rule is not None and rule.must_be_notified and not alternate.notified
+    if acting and not_notified:
         return not_met("not-notified", rule, seat=seat.id)
-    if not acting and alternate is not None and not unknown:
+    if not acting and alternate is not None and not not_notified:
         return not_met("alternate-acting", rule, seat=seat.id)
     return IN_ORDER
 
@@ -182,7 +188,7 @@ def may_give_proxy(
     recused: Collection[str] = _NOBODY,
     vacant: Collection[str] = _NOBODY,
 ) -> Finding:
-    """Whether the holder of a seat may lodge a vote with the holder of another, who carries `holder_has` already."""
+    """Check whether the seat `by` may give a proxy to the seat `holder`, which already holds `holder_has` proxies."""
     rule = terms.proxies
     if rule is None:
         return outsider(terms, by) or not_met("no-proxies", terms.membership)
@@ -213,7 +219,11 @@ def may_nominate_alternate(
     acts_for: Collection[str] = (),
     acting: bool = False,
 ) -> Finding:
-    """Whether the holder of a seat may send this person, who holds `holds_seat` and is the alternate of `acts_for`."""
+    """Check whether the holder of the seat `by` may name `person` as their alternate.
+
+    `holds_seat` is any seat that the person holds, and `acts_for` lists the seats for which they are already an
+    alternate.
+    """
     rule = terms.alternates
     if (stranger := outsider(terms, by)) is not None:
         return stranger

@@ -1,4 +1,4 @@
-"""Who may vote, who is present, and which ballots count: recusal, alternates, proxies, one vote an organisation."""
+"""Work out who may vote, who is present and which votes count, allowing for recusals, alternates and proxies."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from bot.rules.terms.parts import Terms
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Roll:
-    """Who may vote on one decision, who is present, and what was counted.
+    """Who may vote on one decision, who is present, and which votes were counted.
 
-    `in_post`, `present`, `recused`, `proxied` (their lodged proxy is their vote) and `replaced` (their lodged proxy
-    gave way) are seats; `votes` and `eligible` are units: seats, or organisations where each has one vote.
-    `refused`: ballots and proxies not counted, by seat, and why.
+    `votes` and `eligible` hold voting units: seats, or organisations if each organisation has one vote. The other
+    fields hold seats. `proxied` seats voted by proxy, and `replaced` seats had their proxy overridden by a ballot.
+    `refused` gives the reason for each ballot or proxy that was not counted.
     """
 
     in_post: frozenset[str]
@@ -34,16 +34,16 @@ class Roll:
     acting: tuple[str, ...]
     """Seats that are present through a notified alternate."""
     standing_in: frozenset[str] = frozenset()
-    """The seat of the member who counts as the chair, because the chair is away and has put them there."""
+    """The seat of the member who counts as the chair, because the chair is absent and named them to stand in."""
 
 
 def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) -> Roll:
-    """Work out the roll. Ballots handed in at or after `closes_at` are not counted."""
+    """Build the roll for a decision. Ballots cast at or after `closes_at` are not counted."""
     facts = build_facts(terms, record, closes_at)
     in_post = terms.seat_ids - record.vacant if record.vacant else terms.seat_ids
     recused = (record.recused - facts.cleared) & in_post
     counted = count_ballots(facts)
-    present = _attending(facts, counted, in_post)
+    present = _find_present(facts, counted, in_post)
     if recused and not terms.conflicts.counts_as_present:
         present -= recused
     proxied, replaced = count_proxies(facts, present, counted)
@@ -59,18 +59,18 @@ def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) 
         in_post=in_post,
         present=present,
         recused=recused,
-        eligible=_organisations(terms, in_base) if by_organisation else in_base,
-        votes=_by_organisation(facts, counted) if by_organisation else counted,
+        eligible=_get_organisations(terms, in_base) if by_organisation else in_base,
+        votes=_count_by_organisation(facts, counted) if by_organisation else counted,
         refused=facts.refused,
         proxied=proxied,
         replaced=replaced,
         acting=tuple(sorted(facts.notified & present)),
-        standing_in=_standing_in(facts, present) if record.stands_in else frozenset(),
+        standing_in=_find_stand_in(facts, present) if record.stands_in else frozenset(),
     )
 
 
-def _standing_in(facts: Facts, present: frozenset[str]) -> frozenset[str]:
-    """Whoever presides for the chair: a member who is there in person, while the chair's own seat is empty."""
+def _find_stand_in(facts: Facts, present: frozenset[str]) -> frozenset[str]:
+    """Return the presiding seat if it stands in for the chair: its holder attends in person and the chair is away."""
     terms = facts.terms
     if terms.stand_in is None or terms.chair is None or terms.chair in present or facts.record.presiding is None:
         return frozenset()
@@ -78,7 +78,7 @@ def _standing_in(facts: Facts, present: frozenset[str]) -> frozenset[str]:
 
 
 def build_sets(terms: Terms, roll: Roll) -> Sets:
-    """What can be counted, by name."""
+    """Return the named sets that quorum and majority rules can count, such as `present` and `for`."""
     votes = roll.votes.items()
     votes_for, against, abstain = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN
     shrinks = roll.recused and terms.conflicts.quorum_shrinks
@@ -94,11 +94,11 @@ def build_sets(terms: Terms, roll: Roll) -> Sets:
         "entitled": terms.unit_ids,
         STANDING_IN: roll.standing_in,
     }
-    return _Counted(roll, known)
+    return _LazySets(roll, known)
 
 
-class _Counted(dict[str, frozenset[str]]):
-    """Sets by name; those that few rules count are worked out when they are first asked for."""
+class _LazySets(dict[str, frozenset[str]]):
+    """Named sets, of which the rarely used ones are computed on first access."""
 
     __slots__ = ("_roll",)
 
@@ -107,11 +107,11 @@ class _Counted(dict[str, frozenset[str]]):
         self._roll = roll
 
     def __missing__(self, name: str) -> frozenset[str]:
-        found = self[name] = _WORKED_OUT[name](self, self._roll)
-        return found
+        members = self[name] = _DERIVED_SETS[name](self, self._roll)
+        return members
 
 
-_WORKED_OUT: Mapping[str, Callable[[_Counted, Roll], frozenset[str]]] = {
+_DERIVED_SETS: Mapping[str, Callable[[_LazySets, Roll], frozenset[str]]] = {
     "absent": lambda _, roll: roll.in_post - roll.present - roll.recused,
     "vacant": lambda sets, roll: sets["seats"] - roll.in_post,
     "votes_cast": lambda sets, _: sets["for"] | sets["against"],
@@ -120,36 +120,40 @@ _WORKED_OUT: Mapping[str, Callable[[_Counted, Roll], frozenset[str]]] = {
 }
 
 
-def _attending(facts: Facts, counted: Mapping[str, Choice], in_post: frozenset[str]) -> frozenset[str]:
-    """Seats in which somebody who may act in them was in the room, or answered, whether or not the ballot counts.
+def _find_present(facts: Facts, counted: Mapping[str, Choice], in_post: frozenset[str]) -> frozenset[str]:
+    """Return the seats whose holder or alternate was in the room or responded, whether or not their ballot counts.
 
-    An alternate of whom no notice was given is nobody attending. Remotely only an answer is attendance.
+    An alternate who was not notified does not count as present. Between meetings, only a response counts as presence.
     """
     record = facts.record
-    attend = facts.terms.conflicts.counts_as_present
-    more = {
+    recused_are_present = facts.terms.conflicts.counts_as_present
+    uncounted = {
         ballot.seat
         for ballot in (record.ballots if facts.refused else ())
-        if facts.in_right(ballot) and not facts.late(ballot) and (attend or not facts.barred(ballot))
+        if facts.has_standing(ballot)
+        and not facts.is_late(ballot)
+        and (recused_are_present or not facts.is_barred(ballot))
     }
     objecting = record.objections or frozenset()
-    more |= (objecting - facts.sent) | (objecting & facts.notified)
+    uncounted |= (objecting - facts.sent) | (objecting & facts.notified)
     if record.channel is Channel.MEETING:
-        more |= (record.present - facts.sent) | (facts.notified if attend else facts.notified - facts.conflicted)
-    found = frozenset(counted)
-    if more:
-        found |= more & in_post
+        uncounted |= (record.present - facts.sent) | (
+            facts.notified if recused_are_present else facts.notified - facts.conflicted
+        )
+    present = frozenset(counted)
+    if uncounted:
+        present |= uncounted & in_post
     rule = facts.terms.alternates
-    return found if rule is None or rule.counts_as_present else found - facts.notified
+    return present if rule is None or rule.counts_as_present else present - facts.notified
 
 
-def _organisations(terms: Terms, seats: AbstractSet[str]) -> frozenset[str]:
-    found = (terms.seat_by_id[seat].organisation for seat in seats)
-    return frozenset(name for name in found if name is not None)
+def _get_organisations(terms: Terms, seats: AbstractSet[str]) -> frozenset[str]:
+    names = (terms.seat_by_id[seat].organisation for seat in seats)
+    return frozenset(name for name in names if name is not None)
 
 
-def _by_organisation(facts: Facts, counted: Mapping[str, Choice]) -> dict[str, Choice]:
-    """One vote an organisation: its lead's; while the lead casts none, that on which its other members agree."""
+def _count_by_organisation(facts: Facts, counted: Mapping[str, Choice]) -> dict[str, Choice]:
+    """Give each organisation one vote: its lead's or, if the lead did not vote, the one its other members agree on."""
     seats: dict[str, list[str]] = {}
     for seat in counted:
         organisation = facts.terms.seat_by_id[seat].organisation

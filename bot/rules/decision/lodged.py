@@ -1,4 +1,4 @@
-"""Votes that were lodged beforehand: which of them count, and whose own ballot they give way to."""
+"""Count proxy votes: decide which count, which are refused and which are overridden by a ballot."""
 
 from __future__ import annotations
 
@@ -18,33 +18,36 @@ from bot.rules.facts.record import Choice, Proxy
 def count_proxies(
     facts: Facts, present: frozenset[str], counted: dict[str, Choice]
 ) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """Add the lodged votes that count to `counted`; the seats whose proxy counts, and those whose proxy gave way."""
+    """Add the proxies that count to `counted`, and record the reasons for refused ones in `facts.refused`.
+
+    Return the seats whose proxy counts, and the seats whose proxy was overridden by a ballot.
+    """
     rule = facts.terms.proxies
-    limit, in_all = (0, 0) if rule is None else (rule.per_holder, rule.at_most)
-    carried: dict[str, int] = {}
-    taken: list[str] = []
+    max_per_holder, max_total = (0, 0) if rule is None else (rule.per_holder, rule.at_most)
+    count_by_holder: dict[str, int] = {}
+    accepted: list[str] = []
     replaced: list[str] = []
     for proxy in facts.record.proxies:
         if proxy.grantor in counted:
             replaced.append(proxy.grantor)
             continue
-        why = _proxy_objection(facts, proxy, present)
-        if why is None and proxy.instruction is None:
+        reason = _find_refusal_reason(facts, proxy, present)
+        if reason is None and proxy.instruction is None:
             continue
-        if why is None and (carried.get(proxy.holder, 0) >= limit or len(taken) == in_all):
-            why = PROXY_OVER_LIMIT
-        if why is not None:
-            facts.refused.setdefault(proxy.grantor, why)
+        if reason is None and (count_by_holder.get(proxy.holder, 0) >= max_per_holder or len(accepted) == max_total):
+            reason = PROXY_OVER_LIMIT
+        if reason is not None:
+            facts.refused.setdefault(proxy.grantor, reason)
             continue
-        carried[proxy.holder] = carried.get(proxy.holder, 0) + 1
-        taken.append(proxy.grantor)
+        count_by_holder[proxy.holder] = count_by_holder.get(proxy.holder, 0) + 1
+        accepted.append(proxy.grantor)
     for proxy in facts.record.proxies:
-        if proxy.grantor in taken and proxy.instruction is not None:
+        if proxy.grantor in accepted and proxy.instruction is not None:
             counted[proxy.grantor] = proxy.instruction
-    return tuple(taken), tuple(replaced)
+    return tuple(accepted), tuple(replaced)
 
 
-def _proxy_objection(facts: Facts, proxy: Proxy, present: frozenset[str]) -> str | None:
+def _find_refusal_reason(facts: Facts, proxy: Proxy, present: frozenset[str]) -> str | None:
     seat = facts.terms.seat_by_id.get(proxy.grantor)
     if seat is None:
         return NOT_ENTITLED if proxy.grantor in facts.terms.attendee_ids else NO_SEAT

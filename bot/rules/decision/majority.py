@@ -1,4 +1,4 @@
-"""Is the vote carried? Weighs the votes for against what the terms ask of this class of decision."""
+"""Decide whether a vote is carried, by comparing the votes with the rule for its decision class."""
 
 from __future__ import annotations
 
@@ -14,12 +14,16 @@ from bot.rules.facts.sets import Sets
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.requirements import Rule
 
-_ONE = 1
-"""The fewest votes for that carry anything, whatever a share of nothing comes to."""
+_MIN_VOTES_FOR = 1
+"""Carrying a decision takes at least one vote for, even if the required share works out at zero."""
 
 
 class Majority(NamedTuple):
-    """`met` is None while a blank that it rests on is open; `needed` and `base` where the rule has no such number."""
+    """The result of a majority rule.
+
+    `met` is None if it depends on an unfilled blank in the terms. `needed` and `base` are None if the rule has no such
+    number.
+    """
 
     met: bool | None
     needed: int | None
@@ -30,89 +34,96 @@ class Majority(NamedTuple):
 def evaluate_majority(
     terms: Terms, rule: Rule, sets: Sets, *, silence: bool = False, edition: int = EDITION
 ) -> Majority:
-    """Weigh a vote. `silence`: it is assent, so nobody need vote for."""
-    fewest = 0 if silence and edition != FIRST_EDITION else _ONE
+    """Apply a majority rule to the votes. With `silence`, silence is assent, so no vote for is needed."""
+    minimum = 0 if silence and edition != FIRST_EDITION else _MIN_VOTES_FOR
     answer = weigh(rule.condition, sets, "for")
-    found = [
-        _in_each(one, rule, edition) or _finding(terms, one, rule, sets, fewest)
-        for one in select_explanation(answer, edition)
+    findings = [
+        _explain_per_organisation(comparison, rule, edition)
+        or _explain_comparison(terms, comparison, rule, sets, minimum)
+        for comparison in select_explanation(answer, edition)
     ]
     if edition != FIRST_EDITION:
-        found = [_as_counted(one) for one in found]
-    if (
-        edition > SECOND_EDITION and not answer.met
-    ):  # that there were enough in each by another measure would only puzzle
-        found = [one for one in found if one.code != "votes-in-each" or not one.met]
+        findings = [_reconcile_with_numbers(finding) for finding in findings]
+    if edition > SECOND_EDITION and not answer.met:
+        # Saying that each organisation had enough votes would be confusing when the vote failed on another count.
+        findings = [finding for finding in findings if finding.code != "votes-in-each" or not finding.met]
     met = answer.met
     if met and not sets["for"] and not silence:
         met = False
-        found.append(Finding(code="no-vote-for", clause=rule.clause, met=False, facts={"for": 0}))
-    line = answer.deciding
+        findings.append(Finding(code="no-vote-for", clause=rule.clause, met=False, facts={"for": 0}))
+    deciding = answer.deciding
     return Majority(
         met=met,
-        needed=None if line is None else max(line.needed, fewest),
-        base=None if line is None else line.base,
-        findings=tuple(found),
+        needed=None if deciding is None else max(deciding.needed, minimum),
+        base=None if deciding is None else deciding.base,
+        findings=tuple(findings),
     )
 
 
-def _as_counted(one: Finding) -> Finding:
-    """A finding whose numbers say what it says: without any vote for, a share of nothing is not met either.
+def _reconcile_with_numbers(finding: Finding) -> Finding:
+    """Correct a met finding that shows fewer votes than needed, which happens when a share works out at zero.
 
-    Of some votes, or by a weight, none may be needed.
+    A plain count with no vote for becomes unmet. A weighted or restricted count can legitimately need zero votes, so
+    its `needed` is lowered instead.
     """
-    votes, needed = one.facts.get("for", one.facts.get("count")), one.facts.get("needed")
-    if not one.met or one.code == "ceiling" or not isinstance(votes, int) or not isinstance(needed, int):
-        return one
+    votes, needed = finding.facts.get("for", finding.facts.get("count")), finding.facts.get("needed")
+    if not finding.met or finding.code == "ceiling" or not isinstance(votes, int) or not isinstance(needed, int):
+        return finding
     if votes >= needed:
-        return one
-    return replace(one, met=False) if "for" in one.facts else replace(one, facts={**one.facts, "needed": votes})
+        return finding
+    return (
+        replace(finding, met=False)
+        if "for" in finding.facts
+        else replace(finding, facts={**finding.facts, "needed": votes})
+    )
 
 
-def _in_each(one: Weighed, rule: Rule, edition: int) -> Finding | None:
-    """Of votes that are needed in each organisation, which fell short: no sum over all of them says that."""
-    count = one.of
+def _explain_per_organisation(comparison: Weighed, rule: Rule, edition: int) -> Finding | None:
+    """If a rule needs votes in each organisation, name those that fell short, which a total would hide."""
+    count = comparison.of
     if (
         edition == FIRST_EDITION
         or count.groups is None
-        or one.limit is None
+        or comparison.limit is None
         or count.what != "for"
         or not count.is_floor
     ):
         return None
     clause, reading = count.clause or rule.clause, count.reading or rule.reading
-    return Finding(code="votes-in-each", clause=clause, met=one.met, facts={"lacking": one.lacking}, reading=reading)
+    return Finding(
+        code="votes-in-each", clause=clause, met=comparison.met, facts={"lacking": comparison.lacking}, reading=reading
+    )
 
 
-def _finding(terms: Terms, one: Weighed, rule: Rule, sets: Sets, fewest: int) -> Finding:
-    count = one.of
+def _explain_comparison(terms: Terms, comparison: Weighed, rule: Rule, sets: Sets, minimum: int) -> Finding:
+    count = comparison.of
     clause, reading = count.clause or rule.clause, count.reading or rule.reading
-    if one.limit is None:
+    if comparison.limit is None:
         return Finding(code="blank-open", clause=clause, facts={"blank": count.blank}, reading=reading)
     if count.what != "for" or not count.is_floor:
-        return explain_other_count(one, clause, reading)
+        return explain_other_count(comparison, clause, reading)
     if count.measure is not None or count.narrowed:
         by = "" if count.measure is None else count.measure.by
-        found: dict[str, Fact] = {
-            "count": one.counted,
-            "needed": max(one.needed, fewest),
+        weighted_facts: dict[str, Fact] = {
+            "count": comparison.counted,
+            "needed": max(comparison.needed, minimum),
             "by": by,
-            **describe_share(one),
+            **describe_share(comparison),
         }
         code = "votes-weighed" if by else "votes-of-some"
-        return Finding(code=code, clause=clause, met=one.met, facts=found, reading=reading)
+        return Finding(code=code, clause=clause, met=comparison.met, facts=weighted_facts, reading=reading)
     facts: dict[str, Fact] = {
         "for": len(sets["for"]),
         "against": len(sets["against"]),
         "abstain": len(sets["abstain"]),
-        "needed": max(one.needed, fewest),
+        "needed": max(comparison.needed, minimum),
         "unit": terms.ballots.unit,
     }
-    facts.update(describe_share(one))
-    return Finding(code=_code(count), clause=clause, met=one.met, facts=facts, reading=reading)
+    facts.update(describe_share(comparison))
+    return Finding(code=_choose_finding_code(count), clause=clause, met=comparison.met, facts=facts, reading=reading)
 
 
-def _code(count: Count) -> str:
+def _choose_finding_code(count: Count) -> str:
     if count.share is None:
         return "votes"
     if count.share == 1:

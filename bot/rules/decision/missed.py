@@ -1,4 +1,4 @@
-"""Members who have missed so many meetings or votes that the terms leave them out, and until when."""
+"""Exclude members who have missed more meetings or votes than the terms allow, until they take part again."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.rules.terms.parts import Terms
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Missed:
-    """How much a member has missed, each of it running: the terms say what counts as missed."""
+    """How many meetings or votes in a row a member has missed. The terms define what counts as missed."""
 
     meetings: int = 0
     without_word: int = 0
@@ -21,16 +21,16 @@ class Missed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lapses:
-    """Seats whose members missed too much, each with the clause that says so.
+    """The seats whose members have missed too much, each with the clause that applies.
 
-    `uncounted`: until they answer or come; `voteless`: until they come.
+    `uncounted` seats are excluded until they respond or attend. `voteless` seats are excluded until they attend.
     """
 
     uncounted: Mapping[str, str] = field(default_factory=dict)
     voteless: Mapping[str, str] = field(default_factory=dict)
 
     def absent(self, there: Collection[str]) -> dict[str, str]:
-        """Whom they leave out of a meeting to which these have come."""
+        """Return the lapsed seats that stay excluded from a meeting attended by the seats in `there`."""
         return {seat: clause for seat, clause in {**self.uncounted, **self.voteless}.items() if seat not in there}
 
 
@@ -38,31 +38,31 @@ NO_LAPSES = Lapses()
 
 
 def find_triggered_rules(terms: Terms, missed: Missed) -> Iterator[MissedForm]:
-    """What the terms say of somebody who has missed so much."""
-    for one in terms.meetings.missed:
-        much = missed.votes if one.votes else missed.without_word if one.without_word else missed.meetings
-        if much >= one.number:
-            yield one
+    """Yield the absence rules whose threshold a member has reached."""
+    for rule in terms.meetings.missed:
+        count = missed.votes if rule.votes else missed.without_word if rule.without_word else missed.meetings
+        if count >= rule.number:
+            yield rule
 
 
 def find_lapses(terms: Terms, missed: Mapping[str, Missed]) -> Lapses:
-    """Whom the terms leave out."""
-    found: dict[str, dict[str, str]] = {"not-counted": {}, "no-vote": {}, "taken-up": {}}
-    for seat, one in missed.items():
-        for rule in find_triggered_rules(terms, one):
-            found[rule.then].setdefault(seat, rule.clause)
-    return Lapses(uncounted=found["not-counted"], voteless=found["no-vote"])
+    """Return the seats that the terms exclude, given what each has missed."""
+    by_consequence: dict[str, dict[str, str]] = {"not-counted": {}, "no-vote": {}, "taken-up": {}}
+    for seat, absences in missed.items():
+        for rule in find_triggered_rules(terms, absences):
+            by_consequence[rule.then].setdefault(seat, rule.clause)
+    return Lapses(uncounted=by_consequence["not-counted"], voteless=by_consequence["no-vote"])
 
 
 def exclude_lapsed(record: Record, lapsed: Lapses) -> Record:
-    """The record with these seats left out as if nobody held them, but for members who have come, or may answer."""
-    if lapsed == NO_LAPSES or record.channel is Channel.URGENT:  # there nobody votes
+    """Return the record with lapsed seats treated as vacant, except those whose lapse ends by taking part."""
+    if lapsed == NO_LAPSES or record.channel is Channel.URGENT:  # No one votes on an urgent decision.
         return record
-    came = {one.seat for one in record.ballots} | {one.seat for one in record.alternates}
-    came |= record.present | (record.objections or frozenset())
-    answered = came | {one.grantor for one in record.proxies if one.instruction is not None}
-    barred = [seat for seat in lapsed.voteless if record.channel is not Channel.MEETING or seat not in came]
-    out = {seat: clause for seat, clause in lapsed.uncounted.items() if seat not in answered}
-    out |= {seat: lapsed.voteless[seat] for seat in barred}
-    out = {seat: clause for seat, clause in out.items() if seat not in record.vacant}
-    return replace(record, lapsed=out, vacant=record.vacant | out.keys())
+    took_part = {ballot.seat for ballot in record.ballots} | {alternate.seat for alternate in record.alternates}
+    took_part |= record.present | (record.objections or frozenset())
+    answered = took_part | {proxy.grantor for proxy in record.proxies if proxy.instruction is not None}
+    barred = [seat for seat in lapsed.voteless if record.channel is not Channel.MEETING or seat not in took_part]
+    excluded = {seat: clause for seat, clause in lapsed.uncounted.items() if seat not in answered}
+    excluded |= {seat: lapsed.voteless[seat] for seat in barred}
+    excluded = {seat: clause for seat, clause in excluded.items() if seat not in record.vacant}
+    return replace(record, lapsed=excluded, vacant=record.vacant | excluded.keys())

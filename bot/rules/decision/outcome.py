@@ -1,4 +1,4 @@
-"""How a decision ends when every fact is certain: who may vote, is there a quorum, is it carried, what follows."""
+"""Decide a record with no missing answers: build the roll, check the quorum, count the votes, apply later stages."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from bot.rules.facts.sets import Sets
 from bot.rules.terms.by_class import as_for
 from bot.rules.terms.parts import DecisionClass, Terms
 
-_Ended = tuple[Result, tuple[Finding, ...]]
-"""How the group's decision ended, before anything follows from it, and why."""
+_Verdict = tuple[Result, tuple[Finding, ...]]
+"""The group's result and its findings, before later stages such as ratification."""
 
 
 class _Case(NamedTuple):
-    """One decision of a group, as far as it is worked out."""
+    """The intermediate values of one group decision."""
 
     terms: Terms
     record: Record
@@ -37,33 +37,41 @@ class _Case(NamedTuple):
 
 
 def decide_certain(terms: Terms, record: Record) -> Outcome:
-    """The outcome of a record that is whole and leaves nothing in doubt. Outside the rules ask `doubts.decide`."""
+    """Return the outcome of a complete record with no missing answers. Outside the rules, call `decide` instead."""
     if record.opened_as:
-        return _by_both_classes(terms, record)
+        return _decide_under_both_classes(terms, record)
     if terms.told_apart:
         terms = as_for(terms, record.decision_class)
-    kind = terms.decision_class(record.decision_class)
-    if not kind.taken_in(record.channel):
-        elsewhere = Finding(code="class-not-here", clause=kind.clause, met=False, facts={"class": kind.id})
-        return Outcome(result=Result.INQUORATE, findings=(elsewhere,))
+    decision_class = terms.decision_class(record.decision_class)
+    if not decision_class.taken_in(record.channel):
+        wrong_channel = Finding(
+            code="class-not-here", clause=decision_class.clause, met=False, facts={"class": decision_class.id}
+        )
+        return Outcome(result=Result.INQUORATE, findings=(wrong_channel,))
     if record.channel is Channel.URGENT:
-        return decide_by_one_person(terms, record, kind)
+        return decide_by_one_person(terms, record, decision_class)
 
-    who = build_roll(terms, record, record.closes_at)
-    if is_agreed_in_plan(terms, record, kind, who):
-        return decide_planned(terms, record, kind, who)
+    roll = build_roll(terms, record, record.closes_at)
+    if is_agreed_in_plan(terms, record, decision_class, roll):
+        return decide_planned(terms, record, decision_class, roll)
 
-    sets = build_sets(terms, who)
-    rules = resolve_rules(terms, kind, record, sets)
+    sets = build_sets(terms, roll)
+    rules = resolve_rules(terms, decision_class, record, sets)
     quorum = rules.quorum
 
-    silence = assent(kind, record.channel, record.edition) is not None
-    agreement = terms.consensus is not None and record.objections is not None
-    line = None if agreement else evaluate_majority(terms, rules.vote, sets, silence=silence, edition=record.edition)
-    case = _Case(terms, record, kind, who, sets, rules)
-    result, why = _hindered(case) or (_by_consensus(case) if line is None else _by_vote(case, line))
+    silence = assent(decision_class, record.channel, record.edition) is not None
+    by_consensus = terms.consensus is not None and record.objections is not None
+    majority = (
+        None if by_consensus else evaluate_majority(terms, rules.vote, sets, silence=silence, edition=record.edition)
+    )
+    case = _Case(terms, record, decision_class, roll, sets, rules)
+    result, reasons = _find_obstacle(case) or (
+        _decide_by_consensus(case) if majority is None else _decide_by_vote(case, majority)
+    )
 
-    result, waiting, later = stages.apply_later_stages(terms, record, kind, result, ratify=rules.ratify)
+    result, waiting, later_findings = stages.apply_later_stages(
+        terms, record, decision_class, result, ratify=rules.ratify
+    )
     return Outcome(
         result=result,
         waiting_for=waiting,
@@ -73,21 +81,21 @@ def decide_certain(terms: Terms, record: Record) -> Outcome:
         votes_for=terms.weight_of(sets["for"]),
         votes_against=terms.weight_of(sets["against"]),
         abstentions=terms.weight_of(sets["abstain"]),
-        needed=None if line is None else line.needed,
-        base=None if line is None else line.base,
-        refused=who.refused,
+        needed=None if majority is None else majority.needed,
+        base=None if majority is None else majority.base,
+        refused=roll.refused,
         findings=(
-            *_put_to_the_group(terms, record, kind),
-            *explain_participation(terms, record, who),
+            *_explain_channel(terms, record, decision_class),
+            *explain_participation(terms, record, roll),
             *quorum.findings,
-            *why,
-            *later,
+            *reasons,
+            *later_findings,
         ),
     )
 
 
-def _by_both_classes(terms: Terms, record: Record) -> Outcome:
-    """A member said that it commits money: judged by the class for money, and by the one under which it was opened."""
+def _decide_under_both_classes(terms: Terms, record: Record) -> Outcome:
+    """Decide under both the financial class and the original one, after a member said that it commits money."""
     money, own = (
         decide_certain(terms, replace(record, decision_class=name, opened_as=""))
         for name in (record.decision_class, record.opened_as)
@@ -95,24 +103,42 @@ def _by_both_classes(terms: Terms, record: Record) -> Outcome:
     return combine_outcomes(terms, record, money, own)
 
 
-def _put_to_the_group(terms: Terms, record: Record, kind: DecisionClass) -> tuple[Finding, ...]:
-    """What is to be said of the channel, and of a plan that had agreed it already."""
-    said, found = terms.channels[record.channel], []
-    if not said.allowed:
-        found.append(not_met("channel-not-allowed", said, channel=record.channel.value))
+def _explain_channel(terms: Terms, record: Record, decision_class: DecisionClass) -> tuple[Finding, ...]:
+    """Return the findings on the channel used, and on whether the plan had already agreed the decision."""
+    channel_rules, findings = terms.channels[record.channel], []
+    if not channel_rules.allowed:
+        findings.append(not_met("channel-not-allowed", channel_rules, channel=record.channel.value))
     elif record.channel is not Channel.MEETING:
         where = {"channel": record.channel.value}
-        found.append(Finding(code="decided-remotely", clause=said.clause, met=True, facts=where, reading=said.reading))
-    if kind.ratification_only:
-        found.append(Finding(code="planned-asked", clause=kind.clause, facts={"class": kind.id}, reading=kind.reading))
-    return tuple(found)
+        findings.append(
+            Finding(
+                code="decided-remotely",
+                clause=channel_rules.clause,
+                met=True,
+                facts=where,
+                reading=channel_rules.reading,
+            )
+        )
+    if decision_class.ratification_only:
+        findings.append(
+            Finding(
+                code="planned-asked",
+                clause=decision_class.clause,
+                facts={"class": decision_class.id},
+                reading=decision_class.reading,
+            )
+        )
+    return tuple(findings)
 
 
-def _hindered(case: _Case) -> _Ended | None:
-    """What keeps the group from deciding: the channel, no quorum, too many recused, or a member without authority."""
+def _find_obstacle(case: _Case) -> _Verdict | None:
+    """Return the verdict if the group cannot decide, or None if it can.
+
+    The obstacles are a channel that is not allowed, no quorum, too many recusals and a member who lacks authority.
+    """
     terms, record, quorum = case.terms, case.record, case.rules.quorum
     if not terms.channels[record.channel].allowed or quorum.met is False:
-        return Result.INQUORATE, _missed(case)
+        return Result.INQUORATE, _explain_missed_quorum(case)
     if (too_many := check_recusal_limit(terms, case.roll)) is not None:
         return Result.INQUORATE, (too_many,)
     if quorum.met is None:
@@ -124,44 +150,44 @@ def _hindered(case: _Case) -> _Ended | None:
     return Result.DEFERRED, (Finding(code="lacks-authority", clause=terms.deferral.clause, met=False, facts=seats),)
 
 
-def _missed(case: _Case) -> tuple[Finding, ...]:
-    """What the terms say of a vote between meetings that missed its quorum; the body above takes a meeting's too."""
-    said = case.terms.quorum_of(case.kind, case.record.channel).missed
-    if said is None or case.rules.quorum.met is not False:
+def _explain_missed_quorum(case: _Case) -> tuple[Finding, ...]:
+    """Return what the terms prescribe after a missed quorum. At a meeting, only referral to the parent body applies."""
+    rule = case.terms.quorum_of(case.kind, case.record.channel).missed
+    if rule is None or case.rules.quorum.met is not False:
         return ()
-    if case.record.channel is not Channel.REMOTE and said.then != "above":
+    if case.record.channel is not Channel.REMOTE and rule.then != "above":
         return ()
-    facts: dict[str, Fact] = {"then": said.then, "attempt": case.record.attempt}
-    return (Finding(code="quorum-missed", clause=said.clause, facts=facts, reading=said.reading),)
+    facts: dict[str, Fact] = {"then": rule.then, "attempt": case.record.attempt}
+    return (Finding(code="quorum-missed", clause=rule.clause, facts=facts, reading=rule.reading),)
 
 
 def is_referred_to_parent(outcome: Outcome) -> bool:
-    """Whether the body above decides it instead."""
-    return any(one.facts.get("then") == "above" for one in outcome.findings)
+    """Return whether the parent body takes the decision instead."""
+    return any(finding.facts.get("then") == "above" for finding in outcome.findings)
 
 
-def _by_consensus(case: _Case) -> _Ended:
-    """Agreed, or open for a vote."""
-    found = stages.evaluate_consensus(case.terms, case.record, case.roll, case.rules.vote)
-    return Result.CARRIED if found[0].met else Result.NO_CONSENSUS, found
+def _decide_by_consensus(case: _Case) -> _Verdict:
+    """Return carried if no one objects, and otherwise no consensus, which opens the way to a vote."""
+    findings = stages.evaluate_consensus(case.terms, case.record, case.roll, case.rules.vote)
+    return Result.CARRIED if findings[0].met else Result.NO_CONSENSUS, findings
 
 
-def _by_vote(case: _Case, line: Majority) -> _Ended:
-    """Carried, lost, or tied with what the terms make of a tie."""
+def _decide_by_vote(case: _Case, majority: Majority) -> _Verdict:
+    """Return the result of the vote, applying the terms' rule on ties if there is one."""
     terms, record = case.terms, case.record
-    if line.met is None:
-        return Result.UNDETERMINED, line.findings
-    if line.met and (early := too_early(case.kind, record)) is not None:
-        return Result.UNDETERMINED, (*line.findings, early)
-    level = None if line.met else evaluate_tie(terms, record, case.sets, case.rules.vote)
-    if level is None:
-        return Result.CARRIED if line.met else Result.LOST, (
-            *line.findings,
+    if majority.met is None:
+        return Result.UNDETERMINED, majority.findings
+    if majority.met and (early := too_early(case.kind, record)) is not None:
+        return Result.UNDETERMINED, (*majority.findings, early)
+    tie = None if majority.met else evaluate_tie(terms, record, case.sets, case.rules.vote)
+    if tie is None:
+        return Result.CARRIED if majority.met else Result.LOST, (
+            *majority.findings,
             *explain_unused_casting_vote(terms, record),
         )
-    found = (*line.findings, *level.findings)
+    findings = (*majority.findings, *tie.findings)
     if not terms.tie.casting_vote:
-        return Result.CARRIED if terms.tie.otherwise == "carried" else Result.REFERRED, found
-    if level.casting is None:
-        return Result.TIED, found
-    return Result.CARRIED if level.casting is Choice.FOR else Result.LOST, found
+        return Result.CARRIED if terms.tie.otherwise == "carried" else Result.REFERRED, findings
+    if tie.casting is None:
+        return Result.TIED, findings
+    return Result.CARRIED if tie.casting is Choice.FOR else Result.LOST, findings

@@ -1,4 +1,4 @@
-"""In what right is a ballot handed in? Recusal, vacant seats, alternates, lateness: each may keep it from counting."""
+"""Decide whether each ballot counts. Recusal, a vacant seat, the rules on alternates or lateness can exclude it."""
 
 from __future__ import annotations
 
@@ -26,108 +26,121 @@ WITHOUT_REASON = "without-reason"
 NO_RIGHT = frozenset(
     {NOT_ENTITLED, NO_SEAT, LAPSED, RECUSED, NOT_NOTIFIED, TOO_LATE, CASTING_ONLY, ALTERNATE_OVER_LIMIT}
 )
-"""Reasons for which a ballot is as good as never handed in."""
+"""The refusal reasons under which a ballot is treated as never cast."""
 
 
 @dataclass(slots=True)
 class Facts:
-    """The record as the terms see it: seats whose alternate acts, and seats that are barred whoever acts there."""
+    """A record together with the sets of seats that the terms derive from it, used while counting ballots."""
 
     terms: Terms
     record: Record
     closes_at: datetime | None
     sent: frozenset[str]
+    """Seats that have an alternate in the record."""
     notified: frozenset[str]
+    """Seats whose alternate may act: recognised by the terms and within their limit."""
     cleared: frozenset[str]
+    """Seats whose alternate may act even if the holder is recused."""
     conflicted: frozenset[str]
     """Seats whose alternate is recused for an interest of their own."""
     surplus: frozenset[str]
+    """Seats whose alternate exceeds the limit on how many may act at once."""
     presiding: str | None
-    """Whoever votes on a tie only; None where whoever presides votes as all do."""
+    """The presiding seat if it votes only to break a tie. None if it votes like any other."""
     plain: frozenset[str]
-    """Seats whose holder's own ballot meets with no objection, unless it comes too late."""
+    """Seats whose holder's own ballot always counts unless it is late. This is the fast path of counting."""
     refused: dict[str, str]
+    """The reason why each seat's vote was not counted. Counting fills this in."""
 
-    def barred(self, ballot: Ballot) -> bool:
-        """Whether a conflict bars this ballot: the holder's always, an alternate's unless the chair cleared it.
+    def is_barred(self, ballot: Ballot) -> bool:
+        """Return whether a conflict of interest bars this ballot.
 
-        An alternate's own conflict bars what the alternate hands in.
+        A seat's conflict always bars its holder, and bars its alternate unless the chair cleared them. An alternate's
+        own conflict bars the alternate's ballot.
         """
-        own = ballot.capacity is Capacity.SELF
-        if not own and ballot.seat in self.conflicted:
+        by_holder = ballot.capacity is Capacity.SELF
+        if not by_holder and ballot.seat in self.conflicted:
             return True
-        return ballot.seat in self.record.recused and (own or ballot.seat not in self.cleared)
+        return ballot.seat in self.record.recused and (by_holder or ballot.seat not in self.cleared)
 
-    def in_right(self, ballot: Ballot) -> bool:
-        """Whether a ballot is the holder's, or a notified alternate's."""
+    def has_standing(self, ballot: Ballot) -> bool:
+        """Return whether a ballot was cast by the seat's holder or by an alternate who may act."""
         return ballot.capacity is Capacity.SELF or ballot.seat in self.notified
 
-    def only_attends(self, seat: str) -> bool:
-        """Whether the holder of a seat sent the alternate to attend, and not to vote."""
-        return any(one.attends for one in self.record.alternates if one.seat == seat)
+    def is_attending_only(self, seat: str) -> bool:
+        """Return whether the seat's holder sent the alternate to attend but not to vote."""
+        return any(alternate.attends for alternate in self.record.alternates if alternate.seat == seat)
 
-    def late(self, ballot: Ballot) -> bool:
-        """Whether a ballot came at the close or after it."""
+    def is_late(self, ballot: Ballot) -> bool:
+        """Return whether a ballot was cast at or after the close."""
         return self.closes_at is not None and ballot.cast_at is not None and ballot.cast_at >= self.closes_at
+
+    # Names from earlier releases.
+    barred = is_barred
+    in_right = has_standing
+    only_attends = is_attending_only
+    late = is_late
 
 
 def is_recognised(terms: Terms, alternate: Alternate) -> bool:
-    """Whether somebody may act in a seat instead of its holder: the terms provide for it, and notice was given."""
+    """Return whether the terms allow alternates, and any notice they require was given for this one."""
     rule = terms.alternates
     return rule is not None and (alternate.notified or not rule.must_be_notified)
 
 
 def needs_reason(terms: Terms, what: Literal["against", "block"]) -> bool:
-    """Whether a vote against, or a block, counts only with its reason."""
+    """Return whether a vote against, or a block, counts only with a reason."""
     return what in (terms.ballots.reasons or ())
 
 
 def split_alternates(terms: Terms, record: Record) -> tuple[list[Alternate], list[Alternate]]:
-    """The alternates who act at once, the first notified first, and those who are more than the terms allow."""
-    known = [one for one in record.alternates if is_recognised(terms, one)]
-    most = None if terms.alternates is None else terms.alternates.at_most
-    return known[:most], [] if most is None else known[most:]
+    """Split the recognised alternates, in order of notice, into those who may act and those over the terms' limit."""
+    recognised = [alternate for alternate in record.alternates if is_recognised(terms, alternate)]
+    limit = None if terms.alternates is None else terms.alternates.at_most
+    return recognised[:limit], [] if limit is None else recognised[limit:]
 
 
 def build_facts(terms: Terms, record: Record, closes_at: datetime | None) -> Facts:
-    known, surplus = split_alternates(terms, record)
+    acting, surplus = split_alternates(terms, record)
     presiding = (record.presiding or terms.chair) if terms.tie.only_vote else None
-    without = record.vacant | record.recused | (frozenset() if presiding is None else {presiding})
+    exceptions = record.vacant | record.recused | (frozenset() if presiding is None else {presiding})
     if record.unreasoned:
-        without |= record.unreasoned
+        exceptions |= record.unreasoned
     return Facts(
         terms=terms,
         record=record,
         closes_at=closes_at,
-        sent=frozenset(one.seat for one in record.alternates),
-        notified=frozenset(one.seat for one in known),
-        cleared=frozenset(one.seat for one in known if one.cleared and not one.recused),
-        conflicted=frozenset(one.seat for one in record.alternates if one.recused),
-        surplus=frozenset(one.seat for one in surplus),
+        sent=frozenset(alternate.seat for alternate in record.alternates),
+        notified=frozenset(alternate.seat for alternate in acting),
+        cleared=frozenset(alternate.seat for alternate in acting if alternate.cleared and not alternate.recused),
+        conflicted=frozenset(alternate.seat for alternate in record.alternates if alternate.recused),
+        surplus=frozenset(alternate.seat for alternate in surplus),
         presiding=presiding,
-        plain=terms.voters - without if without else terms.voters,
+        plain=terms.voters - exceptions if exceptions else terms.voters,
         refused={},
     )
 
 
 def count_ballots(facts: Facts) -> dict[str, Choice]:
-    """The choice of every seat whose ballot counts; of the others the reason is noted."""
-    own, plain, untimed = Capacity.SELF, facts.plain, facts.closes_at is None
+    """Return the choice of each seat whose ballot counts, and record the reasons for the others in `facts.refused`."""
+    as_holder, plain, untimed = Capacity.SELF, facts.plain, facts.closes_at is None
     return {
-        one.seat: one.choice
-        for one in facts.record.ballots
-        if (one.capacity is own and one.seat in plain and (untimed or not facts.late(one))) or _counts(facts, one)
+        ballot.seat: ballot.choice
+        for ballot in facts.record.ballots
+        if (ballot.capacity is as_holder and ballot.seat in plain and (untimed or not facts.is_late(ballot)))
+        or _accept_or_refuse(facts, ballot)
     }
 
 
-def _counts(facts: Facts, ballot: Ballot) -> bool:
-    why = _objection(facts, ballot)
-    if why is not None:
-        facts.refused[ballot.seat] = why
-    return why is None
+def _accept_or_refuse(facts: Facts, ballot: Ballot) -> bool:
+    reason = _find_refusal_reason(facts, ballot)
+    if reason is not None:
+        facts.refused[ballot.seat] = reason
+    return reason is None
 
 
-def _objection(facts: Facts, ballot: Ballot) -> str | None:
+def _find_refusal_reason(facts: Facts, ballot: Ballot) -> str | None:
     rule = facts.terms.alternates
     seat = facts.terms.seat_by_id.get(ballot.seat)
     if seat is None:
@@ -136,14 +149,18 @@ def _objection(facts: Facts, ballot: Ballot) -> str | None:
         return LAPSED if seat.id in facts.record.lapsed else NO_SEAT
     if not seat.votes:
         return NOT_ENTITLED
-    if facts.barred(ballot):
+    if facts.is_barred(ballot):
         return RECUSED
-    if not facts.in_right(ballot):
+    if not facts.has_standing(ballot):
         return ALTERNATE_OVER_LIMIT if ballot.seat in facts.surplus else NOT_NOTIFIED
-    if ballot.capacity is Capacity.ALTERNATE and rule is not None and (not rule.votes or facts.only_attends(seat.id)):
+    if (
+        ballot.capacity is Capacity.ALTERNATE
+        and rule is not None
+        and (not rule.votes or facts.is_attending_only(seat.id))
+    ):
         return NOT_ENTITLED
     if seat.id == facts.presiding:
         return CASTING_ONLY
     if ballot.choice is Choice.AGAINST and seat.id in facts.record.unreasoned and needs_reason(facts.terms, "against"):
         return WITHOUT_REASON
-    return TOO_LATE if facts.late(ballot) else None
+    return TOO_LATE if facts.is_late(ballot) else None

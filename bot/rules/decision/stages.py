@@ -1,4 +1,4 @@
-"""The stages around a vote: consensus before it; escalation, ratification and signature after it."""
+"""The stages around a vote: consensus before it, and escalation, ratification and signature after it."""
 
 from __future__ import annotations
 
@@ -13,110 +13,114 @@ from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.requirements import Rule
 
 Judged = tuple[Result, frozenset[Waiting], tuple[Finding, ...]]
-"""How a decision ends, what it waits for, and why."""
+"""A decision's result, what it waits for, and the findings."""
 
 
 def evaluate_consensus(terms: Terms, record: Record, roll: Roll, vote: Rule) -> tuple[Finding, ...]:
-    """Whether nobody in post objected. A ballot or a proxy against that counts at this stage is an objection too."""
+    """Check that no member in post objects. A vote against, by a present seat or counted proxy, objects too."""
     objecting = (record.objections or frozenset()) & roll.in_post - roll.recused
     if needs_reason(terms, "block"):
         objecting -= record.unreasoned
-    against = [one.seat for one in record.ballots if one.choice is Choice.AGAINST and one.seat in roll.present]
-    against += [
-        one.grantor for one in record.proxies if one.instruction is Choice.AGAINST and one.grantor in roll.proxied
+    against = [
+        ballot.seat for ballot in record.ballots if ballot.choice is Choice.AGAINST and ballot.seat in roll.present
     ]
-    names = tuple(sorted(objecting.union(against)))
-    said = terms.consensus
-    clause, reading = ("", "") if said is None else (said.clause, said.reading)
-    facts: dict[str, Fact] = {"objectors": names, "count": len(names)}
-    found = (Finding(code="consensus", clause=clause, met=not names, facts=facts, reading=reading),)
-    return (*found, Finding(code="vote-follows", clause=vote.clause)) if names else found
+    against += [
+        proxy.grantor
+        for proxy in record.proxies
+        if proxy.instruction is Choice.AGAINST and proxy.grantor in roll.proxied
+    ]
+    objectors = tuple(sorted(objecting.union(against)))
+    section = terms.consensus
+    clause, reading = ("", "") if section is None else (section.clause, section.reading)
+    facts: dict[str, Fact] = {"objectors": objectors, "count": len(objectors)}
+    findings = (Finding(code="consensus", clause=clause, met=not objectors, facts=facts, reading=reading),)
+    return (*findings, Finding(code="vote-follows", clause=vote.clause)) if objectors else findings
 
 
 def escalate(terms: Terms, record: Record) -> tuple[Result, tuple[Finding, ...]]:
-    """What becomes of a vote that was not carried."""
+    """Return the result of a vote that was not carried: lost, or whatever the terms prescribe for this attempt."""
     failure = terms.failure
     if failure is None:
         return Result.LOST, ()
     then = failure.at(record.attempt)
     facts: dict[str, Fact] = {"attempt": record.attempt, "then": then}
-    found = [Finding(code="failed-again", clause=failure.clause, facts=facts, reading=failure.reading)]
+    findings = [Finding(code="failed-again", clause=failure.clause, facts=facts, reading=failure.reading)]
     if failure.besides.clause:
-        found.append(Finding(code="may-escalate", clause=failure.besides.clause, reading=failure.besides.reading))
-    return Result(then), tuple(found)
+        findings.append(Finding(code="may-escalate", clause=failure.besides.clause, reading=failure.besides.reading))
+    return Result(then), tuple(findings)
 
 
 def needs_ratification(terms: Terms, record: Record, kind: DecisionClass, *, voted: bool) -> bool:
-    """Whether the next meeting must ratify: it was decided elsewhere, or agreed in the plan and not yet put to one."""
-    elsewhere = terms.channels[record.channel].needs_ratification
-    return elsewhere or kind.needs_ratification or (kind.ratification_only and not voted)
+    """Return whether the next meeting must ratify: the channel or class says so, or the plan agreed it with no vote."""
+    channel_requires = terms.channels[record.channel].needs_ratification
+    return channel_requires or kind.needs_ratification or (kind.ratification_only and not voted)
 
 
 def apply_later_stages(terms: Terms, record: Record, kind: DecisionClass, result: Result, *, ratify: bool) -> Judged:
-    """What comes of the group's decision: it takes effect or waits, or goes another way where it was lost."""
+    """Apply what follows the group's result: approvals if carried, escalation if lost, a casting vote if tied."""
     if result is Result.CARRIED:
         return apply_approvals(terms, record, kind, voted=True, ratify=ratify)
     if result is Result.LOST:
-        then, found = escalate(terms, record)
-        return then, frozenset(), found
+        then, findings = escalate(terms, record)
+        return then, frozenset(), findings
     return result, frozenset({Waiting.CASTING_VOTE} if result is Result.TIED else ()), ()
 
 
 def apply_approvals(terms: Terms, record: Record, kind: DecisionClass, *, voted: bool, ratify: bool = False) -> Judged:
-    """What a carried decision comes to: ratified, refused or waiting; signed or waiting.
+    """Apply ratification and signature to a carried decision, which may then stand, wait, or be rejected or vetoed.
 
-    `ratify`: the next meeting must agree, whatever class and channel say.
+    `ratify` requires ratification regardless of the class and channel.
     """
     waiting: set[Waiting] = set()
-    found: list[Finding] = []
-    if (said := terms.ratification) is not None and (ratify or needs_ratification(terms, record, kind, voted=voted)):
-        found += _ratification(said, record)
+    findings: list[Finding] = []
+    if (section := terms.ratification) is not None and (ratify or needs_ratification(terms, record, kind, voted=voted)):
+        findings += _explain_ratification(section, record)
         if record.ratified is False:
-            return Result.NOT_RATIFIED, frozenset(), tuple(found)
+            return Result.NOT_RATIFIED, frozenset(), tuple(findings)
         if record.ratified is None:
             waiting.add(Waiting.RATIFICATION)
     if kind.needs_signature and terms.signature is not None:
-        found += _signature(terms.signature, record)
+        findings += _explain_signature(terms.signature, record)
         if record.signed is False and terms.signature.veto:
-            return Result.VETOED, frozenset(), (found[-1],)
+            return Result.VETOED, frozenset(), (findings[-1],)
         if record.signed is not True and not (record.unopposed and terms.signature.within_days):
             waiting.add(Waiting.SIGNATURE)
-    return Result.CARRIED, frozenset(waiting), tuple(found)
+    return Result.CARRIED, frozenset(waiting), tuple(findings)
 
 
-def _ratification(said: RatificationForm, record: Record) -> list[Finding]:
-    """A finding for every clause that asks for ratification; some speak only of what was decided outside a meeting."""
-    found = [Finding(code="ratification", clause=said.clause, met=record.ratified, reading=said.reading)]
+def _explain_ratification(section: RatificationForm, record: Record) -> list[Finding]:
+    """Return a finding for each clause that requires ratification. Some apply only to decisions outside a meeting."""
+    findings = [Finding(code="ratification", clause=section.clause, met=record.ratified, reading=section.reading)]
     if record.channel is not Channel.MEETING:
-        found += [Finding(code="ratification", clause=other.clause, met=record.ratified) for other in said.also]
-    return found
+        findings += [Finding(code="ratification", clause=other.clause, met=record.ratified) for other in section.also]
+    return findings
 
 
-def _signature(said: SignatureForm, record: Record) -> list[Finding]:
-    alone = record.channel is Channel.URGENT and bool(said.alone.clause)
-    clause = said.alone.clause if alone else said.clause
-    facts: dict[str, Fact] = {"office": said.office, "body": said.of_body}
-    if said.veto and record.signed is False:
-        return [Finding(code="veto", clause=clause, met=False, reading=said.reading)]
-    if said.within_days and record.signed is None:
-        return [Finding(code="veto", clause=clause, met=record.unopposed or None, reading=said.reading)]
+def _explain_signature(section: SignatureForm, record: Record) -> list[Finding]:
+    alone = record.channel is Channel.URGENT and bool(section.alone.clause)
+    clause = section.alone.clause if alone else section.clause
+    facts: dict[str, Fact] = {"office": section.office, "body": section.of_body}
+    if section.veto and record.signed is False:
+        return [Finding(code="veto", clause=clause, met=False, reading=section.reading)]
+    if section.within_days and record.signed is None:
+        return [Finding(code="veto", clause=clause, met=record.unopposed or None, reading=section.reading)]
     met = True if record.signed else None
-    found = [Finding(code="signature", clause=clause, met=met, facts=facts, reading=said.reading)]
+    findings = [Finding(code="signature", clause=clause, met=met, facts=facts, reading=section.reading)]
     if record.signed is False:
-        found.append(Finding(code="signature-declined", clause=clause, met=False, facts=facts))
-    return found
+        findings.append(Finding(code="signature-declined", clause=clause, met=False, facts=facts))
+    return findings
 
 
 def is_consensus_first(terms: Terms, channel: Channel) -> bool:
-    """Whether agreement is sought in this channel before a vote is held."""
+    """Return whether consensus is sought in this channel before a vote is held."""
     return terms.consensus is not None and channel in terms.consensus.before_a_vote
 
 
 def can_block(terms: Terms) -> bool:
-    """Whether the terms tell a concern, which is noted, from a block, which stands in the way."""
+    """Return whether the terms distinguish a block, which prevents agreement, from a concern, which is only noted."""
     return terms.consensus is not None and terms.consensus.block
 
 
 def find_objectors(terms: Terms, *, concerned: Collection[str], blocking: Collection[str]) -> frozenset[str]:
-    """The seats that stand in the way of agreement: those that block, or any with a concern where none can block."""
+    """Return the seats that prevent agreement. If the terms have no blocks, a concern prevents it too."""
     return frozenset(blocking) if can_block(terms) else frozenset(blocking).union(concerned)

@@ -1,4 +1,4 @@
-"""Are the facts sufficient? A fact that is missing, unknown to the terms or contradicts another is named here."""
+"""Validate a record: report facts that are missing, unknown to the terms or contradictory."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from bot.rules.terms.parts import Terms
 
 
 def find_missing_facts(terms: Terms, record: Record) -> tuple[Finding, ...]:
-    """What keeps a decision from being determined; nothing when the facts are whole."""
+    """Return a finding for each problem that prevents a result. A complete record has none."""
     return tuple(
         Finding(code="record-incomplete", facts={"what": what, "names": tuple(sorted(names))})
-        for what, names in _gaps(terms, record)
+        for what, names in _find_gaps(terms, record)
         if names
     )
 
 
-def _gaps(terms: Terms, record: Record) -> Iterator[tuple[str, Collection[str]]]:
+def _find_gaps(terms: Terms, record: Record) -> Iterator[tuple[str, Collection[str]]]:
     seats, places = terms.seat_ids, terms.places
     yield "vacant", record.vacant - seats
     yield "recused", record.recused - places
@@ -32,14 +32,14 @@ def _gaps(terms: Terms, record: Record) -> Iterator[tuple[str, Collection[str]]]
         yield "positions", record.positions.keys() - terms.organisations.keys()
     if record.presiding is not None:
         yield "presiding", {record.presiding} - seats
-    yield "two-ballots", _twice([one.seat for one in record.ballots])
+    yield "two-ballots", _find_duplicates([ballot.seat for ballot in record.ballots])
     if record.alternates:
-        yield "alternates", {one.seat for one in record.alternates} - seats
-        yield "two-alternates", _twice([one.seat for one in record.alternates])
+        yield "alternates", {alternate.seat for alternate in record.alternates} - seats
+        yield "two-alternates", _find_duplicates([alternate.seat for alternate in record.alternates])
     if record.proxies:
-        yield "proxies", {one.grantor for one in record.proxies} - seats
-        yield "proxy-holders", {one.holder for one in record.proxies} - places
-        yield "two-proxies", _twice([one.grantor for one in record.proxies])
+        yield "proxies", {proxy.grantor for proxy in record.proxies} - seats
+        yield "proxy-holders", {proxy.holder for proxy in record.proxies} - places
+        yield "two-proxies", _find_duplicates([proxy.grantor for proxy in record.proxies])
     if record.attempt < 1:
         yield "attempt", (str(record.attempt),)
     channel = terms.channels[record.channel]
@@ -47,5 +47,5 @@ def _gaps(terms: Terms, record: Record) -> Iterator[tuple[str, Collection[str]]]
         yield "decided-by", ("?",)
 
 
-def _twice(names: list[str]) -> Collection[str]:
+def _find_duplicates(names: list[str]) -> Collection[str]:
     return () if len(names) == len(set(names)) else {name for name in names if names.count(name) > 1}

@@ -1,4 +1,4 @@
-"""What a tie is, and who has the casting vote. As many votes for as against: that is, of those that the rule counts."""
+"""Detect a tie and apply the casting vote. A tie is an equal vote for and against among the votes the rule counts."""
 
 from __future__ import annotations
 
@@ -15,132 +15,148 @@ from bot.rules.terms.parts import Terms
 from bot.rules.terms.requirements import Rule
 
 CASTING = "a casting vote"
-"""A vote that no seat has: in every set it counts one."""
-_ONE_MORE = ("for", "votes_cast", "responded")
+"""A pseudo-seat for the casting vote. It matches no real seat, and counts as one in any set."""
+_SETS_WITH_CASTING_VOTE = ("for", "votes_cast", "responded")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tie:
-    """A vote with as many for as against. `casting`: the casting vote that breaks it, if one counts."""
+    """A tied vote. `casting` is the casting vote that breaks it, if there is one that counts."""
 
     casting: Choice | None
     findings: tuple[Finding, ...]
 
 
 def evaluate_tie(terms: Terms, record: Record, sets: Sets, rule: Rule) -> Tie | None:
-    """The tie, if the vote is one that a casting vote may break: at least one vote each way, and as many.
+    """Return the tie if the vote is equal, with at least one vote each way, and the terms treat it as a tie.
 
-    A casting vote is one vote more; where the rule asks for more than that, there is nothing to break.
+    A casting vote is only one more vote. If the rule would still fail with it, there is no tie to break.
     """
-    votes = _level(terms, record, sets, rule)
+    votes = _count_tied_votes(terms, record, sets, rule)
     if not votes:
         return None
-    said = terms.tie
+    section = terms.tie
     facts: dict[str, Fact] = {"for": votes, "against": votes}
-    facts |= {"then": "above"} if said.otherwise == "above" else {}
-    in_all = terms.weight_of(sets["for"]) == terms.weight_of(sets["against"]) == votes
-    code = "tie" if in_all else "tie-of-some"
-    found = [Finding(code=code, clause=said.clause, facts=facts, reading=said.reading)]
+    facts |= {"then": "above"} if section.otherwise == "above" else {}
+    is_overall_tie = terms.weight_of(sets["for"]) == terms.weight_of(sets["against"]) == votes
+    code = "tie" if is_overall_tie else "tie-of-some"
+    findings = [Finding(code=code, clause=section.clause, facts=facts, reading=section.reading)]
     if not is_tie_broken_by_one_vote(terms, record.edition):
-        return None if said.otherwise == "lost" else Tie(casting=None, findings=tuple(found))
+        return None if section.otherwise == "lost" else Tie(casting=None, findings=tuple(findings))
     presiding = record.presiding or terms.chair
-    if not _breaks(add_casting_vote(terms, rule.condition, presiding, record.edition), sets):
+    if not _carries_with_one_more(add_casting_vote(terms, rule.condition, presiding, record.edition), sets):
         return None
-    if record.casting is None or not said.casting_vote:
-        return Tie(casting=None, findings=tuple(found))
-    why = _barred(terms, record, presiding)
-    named: dict[str, Fact] = {"presiding": presiding or "", "choice": record.casting.value}
-    if why:
-        found.append(Finding(code="casting-not-counted", clause=said.clause, facts={**named, "why": why}))
-        return Tie(casting=None, findings=tuple(found))
-    breaks = None if record.casting is Choice.ABSTAIN else record.casting
-    met = None if breaks is None else breaks is Choice.FOR
-    found.append(Finding(code="casting-vote", clause=said.clause, met=met, facts=named, reading=said.reading))
-    return Tie(casting=breaks, findings=tuple(found))
+    if record.casting is None or not section.casting_vote:
+        return Tie(casting=None, findings=tuple(findings))
+    reason = _find_casting_refusal_reason(terms, record, presiding)
+    casting_facts: dict[str, Fact] = {"presiding": presiding or "", "choice": record.casting.value}
+    if reason:
+        findings.append(
+            Finding(code="casting-not-counted", clause=section.clause, facts={**casting_facts, "why": reason})
+        )
+        return Tie(casting=None, findings=tuple(findings))
+    deciding_choice = None if record.casting is Choice.ABSTAIN else record.casting
+    met = None if deciding_choice is None else deciding_choice is Choice.FOR
+    findings.append(
+        Finding(code="casting-vote", clause=section.clause, met=met, facts=casting_facts, reading=section.reading)
+    )
+    return Tie(casting=deciding_choice, findings=tuple(findings))
 
 
 def is_tie_broken_by_one_vote(terms: Terms, edition: int) -> bool:
-    """Whether a tie is one only where one vote more would carry it."""
+    """Return whether an equal vote is a tie only if one more vote would carry it."""
     return terms.tie.casting_vote or (terms.tie.otherwise == "carried" and edition > SECOND_EDITION)
 
 
-def _level(terms: Terms, record: Record, sets: Sets, rule: Rule) -> int:
-    """How many votes there are on either side, if they are as many; 0: it is no tie."""
-    judged = () if record.edition == FIRST_EDITION else select_tie_comparisons(rule.condition)
-    unmet = [one for one in judged if one.weigh(sets).met is not True]
-    sides = [(one.size("for", sets), one.size("against", sets)) for one in unmet or judged]
+def _count_tied_votes(terms: Terms, record: Record, sets: Sets, rule: Rule) -> int:
+    """Return the number of votes on each side if they are equal, or 0 if there is no tie."""
+    comparisons = () if record.edition == FIRST_EDITION else select_tie_comparisons(rule.condition)
+    unmet = [count for count in comparisons if count.weigh(sets).met is not True]
+    sides = [(count.size("for", sets), count.size("against", sets)) for count in unmet or comparisons]
     sides = sides or [(terms.weight_of(sets["for"]), terms.weight_of(sets["against"]))]
-    return max(sides)[0] if all(one == other for one, other in sides) else 0
+    return max(sides)[0] if all(votes_for == votes_against for votes_for, votes_against in sides) else 0
 
 
 def select_tie_comparisons(condition: Condition) -> tuple[Count, ...]:
-    """The comparisons of a rule by which a tie is judged: those that ask for enough votes for.
+    """Return the comparisons by which a tie is judged: those that set a minimum of votes for.
 
-    Of several it is those that are not met. Where there are none, a tie is as many votes for as against in the body.
+    If there are several, the caller uses the unmet ones. If there are none, it compares the votes of the whole body.
     """
-    return tuple(one for one in counts(condition) if one.what == "for" and one.is_floor and one.groups is None)
+    return tuple(
+        count for count in counts(condition) if count.what == "for" and count.is_floor and count.groups is None
+    )
 
 
 def add_casting_vote(terms: Terms, condition: Condition, presiding: str | None, edition: int = EDITION) -> Condition:
-    """The condition as it counts the casting vote: wherever it counts a vote of whoever presides, or every vote.
+    """Rewrite a condition so that it counts the casting vote in the right comparisons.
 
-    Where the terms give it in one group only, wherever it counts votes of that group alone. A tie that is carried
-    has it everywhere. It is no member, unless it is their only vote: it makes no larger share of them, and no turnout.
+    The casting vote counts wherever the presiding member's vote, or every vote, is counted. If the terms give it within
+    one group, it counts only in comparisons limited to that group. If the terms carry a tie outright, it counts
+    everywhere.
+
+    It does not stand for an extra member, so it cannot complete a supermajority of the members or a turnout. The
+    exception is when it is the presiding member's only vote.
     """
     if edition == FIRST_EDITION:
         return condition
     second_vote, everybody = edition > SECOND_EDITION and not terms.tie.only_vote, terms.unit_ids | terms.seat_ids
     seat = terms.seat_by_id.get(presiding or "")
-    own = None if seat is None else seat.organisation if terms.ballots.unit == "organisation" else seat.id
+    presiding_unit = None if seat is None else seat.organisation if terms.ballots.unit == "organisation" else seat.id
     group = terms.casting_among
 
-    def joined(among: frozenset[str] | None) -> frozenset[str] | None:
+    def extend(among: frozenset[str] | None) -> frozenset[str] | None:
         if not terms.tie.casting_vote:
             return among and among | {CASTING}
         if group is not None:
             return terms.unit_ids if among is None else among | {CASTING} if among <= group else among
-        return among if among is None or not (own in among or among >= terms.unit_ids) else among | {CASTING}
+        return among if among is None or not (presiding_unit in among or among >= terms.unit_ids) else among | {CASTING}
 
-    def told(part: Condition) -> Condition:
-        if isinstance(part, Count) and second_vote and _of_members(part, cast=terms.tie.casting_vote):
-            counted, base = (everybody if one is None else one for one in (part.among, part.base_among))
+    def rewrite(part: Condition) -> Condition:
+        if (
+            isinstance(part, Count)
+            and second_vote
+            and _is_turnout_or_supermajority(part, is_vote=terms.tie.casting_vote)
+        ):
+            counted, base = (everybody if seats is None else seats for seats in (part.among, part.base_among))
             return replace(part, among=counted, base_among=base)
         if isinstance(part, Count):
             narrow = group is not None or part.among is not None or part.base_among is not None
-            return replace(part, among=joined(part.among), base_among=joined(part.base_among)) if narrow else part
+            return replace(part, among=extend(part.among), base_among=extend(part.base_among)) if narrow else part
         if isinstance(part, NotOf):
-            return NotOf(told(part.part))
-        parts = tuple(told(one) for one in part.parts)
+            return NotOf(rewrite(part.part))
+        parts = tuple(rewrite(child) for child in part.parts)
         return AllOf(parts) if isinstance(part, AllOf) else AnyOf(parts)
 
-    return told(condition)
+    return rewrite(condition)
 
 
-def _of_members(count: Count, *, cast: bool) -> bool:
-    """Whether it asks for a turnout, or for more than a majority: of many for it, or of few against.
+def _is_turnout_or_supermajority(count: Count, *, is_vote: bool) -> bool:
+    """Return whether a comparison requires a turnout or more than a majority, as many votes for or as few against.
 
-    `cast`: it is a vote, and so one of those of which a share of the votes is taken.
+    `is_vote` means that the tie is broken by a real casting vote, which does count towards a share of the votes.
     """
     if not {"votes_cast", "responded"}.isdisjoint(count.what.split(SUM)):
         return True
-    if cast and count.base in (*_ONE_MORE, "against"):
+    if is_vote and count.base in (*_SETS_WITH_CASTING_VOTE, "against"):
         return False
-    level = 1 if count.base in ("for", "against") else Fraction(1, 2)
-    return count.share is not None and (count.share > level if count.is_floor else count.share < level)
+    even_share = 1 if count.base in ("for", "against") else Fraction(1, 2)
+    return count.share is not None and (count.share > even_share if count.is_floor else count.share < even_share)
 
 
-def _breaks(condition: Condition, sets: Sets) -> bool:
-    """Whether one vote more would carry it."""
+def _carries_with_one_more(condition: Condition, sets: Sets) -> bool:
+    """Return whether one more vote for would meet the condition."""
     return weigh(condition, with_one_more_vote(sets), "for").met is True
 
 
 def with_one_more_vote(sets: Sets) -> Sets:
     """Return the sets as they would be after a casting vote in favour."""
-    return {name: sets[name] | {CASTING} if name in _ONE_MORE else sets[name] for name in (*HEADS, *VOTES)}
+    return {
+        name: sets[name] | {CASTING} if name in _SETS_WITH_CASTING_VOTE else sets[name] for name in (*HEADS, *VOTES)
+    }
 
 
 def explain_unused_casting_vote(terms: Terms, record: Record) -> tuple[Finding, ...]:
-    """What to say of a casting vote that was given where none is counted."""
+    """Return a finding for a casting vote that was given although there is no tie, or the terms allow none."""
     if record.casting is None:
         return ()
     facts: dict[str, Fact] = {
@@ -151,13 +167,13 @@ def explain_unused_casting_vote(terms: Terms, record: Record) -> tuple[Finding, 
     return (Finding(code="casting-not-counted", clause=terms.tie.clause, facts=facts, reading=terms.tie.reading),)
 
 
-def _barred(terms: Terms, record: Record, presiding: str | None) -> str:
-    """Why the casting vote of whoever presides does not count; "" when it does."""
+def _find_casting_refusal_reason(terms: Terms, record: Record, presiding: str | None) -> str:
+    """Return the reason why the presiding member's casting vote does not count, or an empty string if it does."""
     if presiding not in terms.seat_by_id:
         return "nobody-presides"
     if presiding in record.vacant:
         return "vacant"
-    acting = next((one for one in record.alternates if one.seat == presiding), None)
+    acting = next((alternate for alternate in record.alternates if alternate.seat == presiding), None)
     if acting is not None and not is_recognised(terms, acting):
         return NOT_NOTIFIED
     if acting is not None and acting in split_alternates(terms, record)[1]:

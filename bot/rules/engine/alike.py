@@ -1,4 +1,7 @@
-"""Seats that no rule tells apart: of doubts about such seats it matters how many go which way, and not which."""
+"""Find seats that no rule distinguishes, so that fewer scenarios need to be tried.
+
+Among interchangeable seats, it matters how many answers go each way, but not which seats they belong to.
+"""
 
 from __future__ import annotations
 
@@ -16,36 +19,42 @@ T = TypeVar("T")
 
 
 def enumerate_distinct_subsets(items: Sequence[T], mark: Callable[[T], Hashable]) -> Iterator[tuple[T, ...]]:
-    """Every selection of these but for the exchange of those with the same mark: first none, then all."""
+    """Yield the subsets of `items`, treating items with the same `mark` as interchangeable.
+
+    The empty subset comes first and the full one second.
+    """
     groups: dict[Hashable, list[T]] = {}
-    for one in items:
-        groups.setdefault(mark(one), []).append(one)
+    for item in items:
+        groups.setdefault(mark(item), []).append(item)
     yield ()
     if items:
         yield tuple(items)
     for numbers in product(*(range(len(group) + 1) for group in groups.values())):
         if 0 < sum(numbers) < len(items):
             chosen = zip(groups.values(), numbers, strict=True)
-            yield tuple(one for group, number in chosen for one in group[:number])
+            yield tuple(item for group, number in chosen for item in group[:number])
 
 
-def _groups(terms: Terms, record: Record) -> Iterator[frozenset[str]]:
-    """Those who alone have a vote on it, and those among whom alone a casting vote counts."""
-    kinds = [terms.decision_class(name) for name in (record.decision_class, record.opened_as) if name]
-    yield from (kind.voters for kind in kinds if kind.voters is not None)
+def _list_restricted_groups(terms: Terms, record: Record) -> Iterator[frozenset[str]]:
+    """Yield the groups that have an exclusive vote on the decision, and the group in which a casting vote counts."""
+    classes = [terms.decision_class(name) for name in (record.decision_class, record.opened_as) if name]
+    yield from (decision_class.voters for decision_class in classes if decision_class.voters is not None)
     yield terms.casting_among or frozenset()
 
 
 def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
-    """What the rules and the record say of a seat: exchanging two seats of the same mark changes no result."""
-    compared = () if record.channel is Channel.URGENT else tuple(list_comparisons(terms, record))
-    sharing = Counter(name for seat in terms.seats for name in seat.organisations)
-    alone = {record.presiding or terms.chair, record.decided_by}
-    alone |= {seat for proxy in record.proxies for seat in (proxy.grantor, proxy.holder)}
+    """Return a function that gives each seat a key. Swapping two seats with the same key never changes a result.
+
+    The key must therefore cover everything that the terms and the record say about the seat.
+    """
+    comparisons = () if record.channel is Channel.URGENT else tuple(list_comparisons(terms, record))
+    seats_per_organisation = Counter(name for seat in terms.seats for name in seat.organisations)
+    unique_seats = {record.presiding or terms.chair, record.decided_by}
+    unique_seats |= {seat for proxy in record.proxies for seat in (proxy.grantor, proxy.holder)}
     if terms.alternates is not None and terms.alternates.at_most is not None:
-        alone |= {one.seat for one in record.alternates}
-    said = [
-        *_groups(terms, record),
+        unique_seats |= {alternate.seat for alternate in record.alternates}
+    seat_sets = [
+        *_list_restricted_groups(terms, record),
         record.unreasoned,
         record.vacant,
         record.doubled,
@@ -55,43 +64,73 @@ def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
         record.recused,
         record.unsure,
     ]
-    said += [record.unruled, record.lacks_authority, record.objections or frozenset()]
+    seat_sets += [record.unruled, record.lacks_authority, record.objections or frozenset()]
 
-    def late(one: Ballot) -> bool:
-        return record.closes_at is not None and one.cast_at is not None and one.cast_at >= record.closes_at
+    def is_late(ballot: Ballot) -> bool:
+        return record.closes_at is not None and ballot.cast_at is not None and ballot.cast_at >= record.closes_at
 
-    def home(seat: str) -> Hashable:
-        """The organisation of a seat; where nobody else sits for that one, only what the rules say of it."""
-        own = terms.seat_by_id[seat].organisations
-        if len(own) != 1 or sharing[own[0]] > 1 or own[0] in record.positions:
-            return tuple(own)
-        return terms.leads.get(own[0]) == seat, terms.weights.get(own[0]), *(_told(one, own[0]) for one in compared)
+    def organisation_key(seat: str) -> Hashable:
+        """Return the seat's organisations or, if it is an organisation's only seat, just how the rules treat it."""
+        organisations = terms.seat_by_id[seat].organisations
+        if (
+            len(organisations) != 1
+            or seats_per_organisation[organisations[0]] > 1
+            or organisations[0] in record.positions
+        ):
+            return tuple(organisations)
+        return (
+            terms.leads.get(organisations[0]) == seat,
+            terms.weights.get(organisations[0]),
+            *(_comparison_key(comparison, organisations[0]) for comparison in comparisons),
+        )
 
-    def mark(seat: str) -> Hashable:
-        if seat in alone or seat not in terms.seat_by_id:
+    def seat_key(seat: str) -> Hashable:
+        if seat in unique_seats or seat not in terms.seat_by_id:
             return seat
         acting = tuple(
-            (one.notified, one.cleared, one.unruled, one.recused, one.unconfirmed, one.attends)
-            for one in record.alternates
-            if one.seat == seat
+            (
+                alternate.notified,
+                alternate.cleared,
+                alternate.unruled,
+                alternate.recused,
+                alternate.unconfirmed,
+                alternate.attends,
+            )
+            for alternate in record.alternates
+            if alternate.seat == seat
         )
-        voted = tuple((one.choice, one.capacity, late(one)) for one in record.ballots if one.seat == seat)
-        votes = (terms.seat_by_id[seat].votes, terms.weights.get(seat), home(seat))
-        return votes, acting, voted, *(seat in one for one in said), *(_told(one, seat) for one in compared)
+        voted = tuple(
+            (ballot.choice, ballot.capacity, is_late(ballot)) for ballot in record.ballots if ballot.seat == seat
+        )
+        votes = (terms.seat_by_id[seat].votes, terms.weights.get(seat), organisation_key(seat))
+        return (
+            votes,
+            acting,
+            voted,
+            *(seat in seats for seats in seat_sets),
+            *(_comparison_key(comparison, seat) for comparison in comparisons),
+        )
 
-    return mark
+    return seat_key
 
 
-def _told(one: Count, name: str) -> Hashable:
-    """What a comparison makes of a seat or an organisation: whether it looks at it, and how it measures it."""
-    measured = tuple(_measured(by, name) for by in (one.measure, one.base_measure) if by is not None)
-    groups = tuple(key if len(seats) > 1 else "" for key, seats in (one.groups or {}).items() if name in seats)
-    return one.among is None or name in one.among, one.base_among is None or name in one.base_among, measured, groups
+def _comparison_key(comparison: Count, name: str) -> Hashable:
+    """Return how a comparison treats a seat or organisation: whether it is counted, its weight and its groups."""
+    measured = tuple(
+        _measure_key(measure, name) for measure in (comparison.measure, comparison.base_measure) if measure is not None
+    )
+    groups = tuple(key if len(seats) > 1 else "" for key, seats in (comparison.groups or {}).items() if name in seats)
+    return (
+        comparison.among is None or name in comparison.among,
+        comparison.base_among is None or name in comparison.base_among,
+        measured,
+        groups,
+    )
 
 
-def _measured(by: Measure, name: str) -> Hashable:
-    """The weight of a seat, or its organisation where others count there too."""
-    if by.weights is not None:
-        return by.weights.get(name)
-    home = by.organisations.get(name)
-    return home if sum(one == home for one in by.organisations.values()) > 1 else None
+def _measure_key(measure: Measure, name: str) -> Hashable:
+    """Return a seat's weight, or its organisation if other seats are counted there too."""
+    if measure.weights is not None:
+        return measure.weights.get(name)
+    organisation = measure.organisations.get(name)
+    return organisation if sum(other == organisation for other in measure.organisations.values()) > 1 else None

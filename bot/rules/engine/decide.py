@@ -1,7 +1,8 @@
-"""What the terms make of a decision: carried or not, what it waits for, and every reason why. Start reading here.
+"""The entry point of the rules engine: `decide` gives a decision's result, what it waits for, and the reasons.
 
-Three things may be in doubt: whether a member was there, whether they sent whoever acted for them, and whether an
-interest bars them. A result is told only where it is the same whatever the answers are (each: `decide_certain`).
+Three questions can be unanswered: whether a member was present, whether they sent the alternate who acted for them, and
+whether a declared interest bars someone. Each combination of answers is a scenario, which `decide_certain` decides. A
+result is reported only if every scenario gives the same one.
 """
 
 from __future__ import annotations
@@ -25,81 +26,85 @@ from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
 
 MAX_MISSING_ANSWERS = 6
-"""Missing answers of which every combination is tried; of more, as many ways as these have, of seats that differ."""
-_Doubted = str | Alternate | Proxy
-"""Of whom an answer is missing: the holder of a seat, an alternate, or whoever chose how a proxy votes."""
-_Certain = Callable[[Record], Outcome]
-"""Decides a record in which nothing is in doubt."""
-_Tries = Literal["every", "alike", "none"]
-"""Of missing answers every way they can go is tried; or it is known that all end alike; or nothing is claimed."""
+"""Every scenario is tried for up to this many missing answers.
+
+With more, the same number of scenarios is allowed, counting only those that differ in more than interchangeable seats.
+"""
+_Subject = str | Alternate | Proxy
+"""The subject of a missing answer: a seat's holder (by seat ID), an alternate or a proxy."""
+_Decider = Callable[[Record], Outcome]
+"""A function that decides a record with no missing answers."""
+_Strategy = Literal["every", "alike", "none"]
+"""How to handle missing answers: try "every" scenario, rely on all being "alike", or claim no result ("none")."""
 
 
 def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
-    """The outcome of a decision by its terms, as the facts of the record stand.
+    """Return the outcome of a decision under its terms, given the facts in the record.
 
-    `at` (aware): the moment of asking; before the record's `closes_at` nothing is decided yet. A missing or
-    contradictory fact gives "undetermined". ValueError: the terms have no such decision class.
+    `at` is the current time (timezone-aware). Before the record's `closes_at` the result is undetermined, as it is if a
+    fact is missing or contradictory. Raise ValueError if the terms have no such decision class.
     """
     terms = in_edition(terms, record.edition)
-    terms.decision_class(record.decision_class)  # an unknown class is an error, whatever else is missing
+    terms.decision_class(record.decision_class)  # An unknown class is an error, whatever else is missing.
     if gaps := find_missing_facts(terms, record):
         return Outcome(result=Result.UNDETERMINED, findings=gaps)
     if not (record.unsure or record.unruled or record.alternates or record.proxies):
-        outcome = decide_certain(terms, record)  # nobody of whom an answer could be missing
+        outcome = decide_certain(terms, record)  # No answer can be missing.
     else:
-        certain = make_cached_decider(terms)
-        outcome = _whatever_is_answered(terms, record, _QUESTIONS, _tries(terms, record, certain), certain)
+        decider = make_cached_decider(terms)
+        outcome = _decide_all_scenarios(terms, record, _QUESTIONS, _choose_strategy(terms, record, decider), decider)
     if record.closes_at is not None and at is not None and at < record.closes_at:
-        found = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
-        return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=found)
+        findings = (Finding(code="still-open", facts={"closes_at": record.closes_at.isoformat()}), *outcome.findings)
+        return replace(outcome, result=Result.UNDETERMINED, waiting_for=frozenset(), findings=findings)
     return outcome
 
 
 def count_missing_answers(record: Record) -> int:
-    """How many answers are missing on which the outcome may hang: rulings, and members' words on who was there."""
-    unconfirmed = () if record.weighed is Weighed.APART else _unconfirmed(record)
-    return len((*_unruled(record), *unconfirmed, *record.unsure))
+    """Count the missing answers that could affect the outcome: rulings, and members' confirmations of attendance."""
+    unconfirmed = () if record.weighed is Weighed.APART else _list_unconfirmed(record)
+    return len((*_list_unruled(record), *unconfirmed, *record.unsure))
 
 
 def enumerate_rulings(terms: Terms, record: Record) -> Iterator[Record]:
-    """The record as each way of ruling on declared interests would leave it; first as if all took part."""
-    return _ways(terms, record, _MAY_VOTE)
+    """Yield the record under each distinct combination of outstanding rulings, starting with no one barred."""
+    return _enumerate_scenarios(terms, record, _MAY_VOTE)
 
 
-def _whatever_is_answered(
-    terms: Terms, record: Record, questions: tuple[_Question, ...], tries: _Tries, certain: _Certain
+def _decide_all_scenarios(
+    terms: Terms, record: Record, questions: tuple[_Question, ...], strategy: _Strategy, decider: _Decider
 ) -> Outcome:
-    """The outcome where it is the same whatever is answered to these questions; else undetermined."""
+    """Return the outcome if it is the same for every answer to these questions, and otherwise undetermined."""
     if not questions:
-        return certain(record)
-    question, others = questions[0], questions[1:]
-    doubted, here = question.unanswered(record), tries
-    if not doubted:
-        return _whatever_is_answered(terms, record, others, tries, certain)
+        return decider(record)
+    question, remaining = questions[0], questions[1:]
+    subjects, own_strategy = question.unanswered(record), strategy
+    if not subjects:
+        return _decide_all_scenarios(terms, record, remaining, strategy, decider)
     if question is _WAS_SENT and record.weighed is Weighed.APART:
-        here = "every" if len(doubted) <= MAX_MISSING_ANSWERS else "none"
-    ends = (question.answered_no(record, some) for some in ((), doubted))
-    ways = _ways(terms, record, question) if here == "every" else ends
-    outcomes = [_whatever_is_answered(terms, one, others, tries, certain) for one in ways]
-    return _told(terms, question, doubted, outcomes, claimed=here != "none")
+        own_strategy = "every" if len(subjects) <= MAX_MISSING_ANSWERS else "none"
+    extremes = (question.apply_answers(record, noes) for noes in ((), subjects))
+    scenarios = _enumerate_scenarios(terms, record, question) if own_strategy == "every" else extremes
+    outcomes = [_decide_all_scenarios(terms, scenario, remaining, strategy, decider) for scenario in scenarios]
+    return _merge_outcomes(terms, question, subjects, outcomes, conclusive=own_strategy != "none")
 
 
-def _told(
-    terms: Terms, question: _Question, doubted: Collection[_Doubted], outcomes: list[Outcome], *, claimed: bool
+def _merge_outcomes(
+    terms: Terms, question: _Question, subjects: Collection[_Subject], outcomes: list[Outcome], *, conclusive: bool
 ) -> Outcome:
-    """One outcome for all answers: where they agree, theirs; else undetermined, with what holds either way.
+    """Merge the outcomes of one question's scenarios. The first must be all-yes, and the second all-no.
 
-    Votes and heads are told as if each answer were yes. `claimed`: the ways that agree stand for all.
+    If they agree, return their result. Otherwise return undetermined, with the findings common to those two. Vote and
+    head counts are those of all-yes. `conclusive` says whether agreement among these scenarios holds for all.
     """
     if_yes, if_no, *_ = outcomes
-    said, facts = question.said(terms), {"seats": tuple(sorted({_seat(one) for one in doubted}))}
-    agreed = claimed and len({(one.result, one.waiting_for) for one in outcomes}) == 1
-    code = question.idle if agreed else question.needed
-    doubt = Finding(code=code, clause=said.clause, facts=facts, reading=said.reading)
+    section, facts = question.section(terms), {"seats": tuple(sorted({_get_seat(subject) for subject in subjects}))}
+    agreed = conclusive and len({(outcome.result, outcome.waiting_for) for outcome in outcomes}) == 1
+    code = question.irrelevant_code if agreed else question.decisive_code
+    doubt = Finding(code=code, clause=section.clause, facts=facts, reading=section.reading)
     if agreed:
         return replace(if_yes, findings=(*if_yes.findings, doubt))
-    # A replay must give what was announced, and of rulings only the two ends were ever compared here.
-    quorate = {one.quorate for one in (outcomes[:2] if question is _MAY_VOTE else outcomes)}
+    # For rulings, compare only all-yes and all-no, as earlier releases did: a replay must match what was announced.
+    quorate = {outcome.quorate for outcome in (outcomes[:2] if question is _MAY_VOTE else outcomes)}
     return replace(
         if_yes,
         result=Result.UNDETERMINED,
@@ -107,134 +112,153 @@ def _told(
         quorate=if_yes.quorate if len(quorate) == 1 else None,
         needed=None,
         base=None,
-        findings=(doubt, *(one for one in if_yes.findings if one in if_no.findings)),
+        findings=(doubt, *(finding for finding in if_yes.findings if finding in if_no.findings)),
     )
 
 
-def _tries(terms: Terms, record: Record, certain: _Certain) -> _Tries:
-    """How the missing answers are weighed. Of many, all ways end alike or nothing is claimed: as soon as two differ."""
+def _choose_strategy(terms: Terms, record: Record, decider: _Decider) -> _Strategy:
+    """Choose how to handle the missing answers. With many, give up when two scenarios differ or there are too many."""
     if count_missing_answers(record) <= MAX_MISSING_ANSWERS:
         return "every"
     if record.weighed is not Weighed.ALL:
         return "none"
     all_no = record
     for question in _QUESTIONS:
-        all_no = question.answered_no(all_no, question.unanswered(all_no))
-    ends = set()
-    for tried, one in enumerate(chain([all_no], _every_way(terms, record, _QUESTIONS)), start=1):
-        outcome = certain(one)
-        ends.add((outcome.result, outcome.waiting_for))
-        if len(ends) > 1 or tried > 1 << MAX_MISSING_ANSWERS:
+        all_no = question.apply_answers(all_no, question.unanswered(all_no))
+    results = set()
+    for tried, scenario in enumerate(chain([all_no], _enumerate_all_scenarios(terms, record, _QUESTIONS)), start=1):
+        outcome = decider(scenario)
+        results.add((outcome.result, outcome.waiting_for))
+        if len(results) > 1 or tried > 1 << MAX_MISSING_ANSWERS:
             return "none"
     return "alike"
 
 
-def _every_way(terms: Terms, record: Record, questions: tuple[_Question, ...]) -> Iterator[Record]:
-    """The record as every combination of answers to these questions would leave it."""
+def _enumerate_all_scenarios(terms: Terms, record: Record, questions: tuple[_Question, ...]) -> Iterator[Record]:
+    """Yield the record under every distinct combination of answers to these questions."""
     if not questions:
         yield record
         return
-    for one in _ways(terms, record, questions[0]):
-        yield from _every_way(terms, one, questions[1:])
+    for scenario in _enumerate_scenarios(terms, record, questions[0]):
+        yield from _enumerate_all_scenarios(terms, scenario, questions[1:])
 
 
-def _ways(terms: Terms, record: Record, question: _Question) -> Iterator[Record]:
-    """The record as each answer would leave it, but for the exchange of seats that no rule tells apart.
+def _enumerate_scenarios(terms: Terms, record: Record, question: _Question) -> Iterator[Record]:
+    """Yield the record under each set of answers to one question, skipping those that only swap equivalent seats.
 
-    First as if all were yes. Where a vote needs authority, those who voted may have been sent to attend only.
+    All-yes comes first. If an alternate needs authority to vote, also try the scenarios in which alternates who voted
+    were sent only to attend.
     """
-    doubted = question.unanswered(record)
-    if not doubted:
-        yield question.answered_no(record, ())
+    subjects = question.unanswered(record)
+    if not subjects:
+        yield question.apply_answers(record, ())
         return
-    mark, of_seats = make_seat_key(terms, record), Counter(_seat(one) for one in doubted)
+    seat_key, subjects_per_seat = make_seat_key(terms, record), Counter(_get_seat(subject) for subject in subjects)
 
-    def alike(one: _Doubted) -> Hashable:
-        seat = _seat(one)
-        return type(one), seat if of_seats[seat] > 1 else mark(seat)
+    def subject_key(subject: _Subject) -> Hashable:
+        seat = _get_seat(subject)
+        return type(subject), seat if subjects_per_seat[seat] > 1 else seat_key(seat)
 
-    for noes in enumerate_distinct_subsets(doubted, alike):
-        answered = question.answered_no(record, noes)
+    for noes in enumerate_distinct_subsets(subjects, subject_key):
+        answered = question.apply_answers(record, noes)
         yield answered
         if question is _WAS_SENT and asks_for_authority(terms):
-            yield from _attending(terms, answered, of_seats.keys() - {_seat(one) for one in noes})
+            yield from _enumerate_attend_only(
+                terms, answered, subjects_per_seat.keys() - {_get_seat(subject) for subject in noes}
+            )
 
 
-def _attending(terms: Terms, record: Record, sent: Collection[str]) -> Iterator[Record]:
-    """The record as it is if some of those who were sent, and voted, were only to attend."""
-    voted = tuple(one.seat for one in record.ballots if one.seat in sent)
+def _enumerate_attend_only(terms: Terms, record: Record, sent: Collection[str]) -> Iterator[Record]:
+    """Yield the record for each subset of the voting alternates in `sent` having been sent only to attend."""
+    voted = tuple(ballot.seat for ballot in record.ballots if ballot.seat in sent)
     for seats in enumerate_distinct_subsets(voted, make_seat_key(terms, record)):
         if seats:
-            told = (replace(one, attends=one.attends or one.seat in seats) for one in record.alternates)
-            yield replace(record, alternates=tuple(told), casting=None if record.presiding in seats else record.casting)
+            alternates = (
+                replace(alternate, attends=alternate.attends or alternate.seat in seats)
+                for alternate in record.alternates
+            )
+            yield replace(
+                record, alternates=tuple(alternates), casting=None if record.presiding in seats else record.casting
+            )
 
 
-def _seat(one: _Doubted) -> str:
-    return one if isinstance(one, str) else one.seat if isinstance(one, Alternate) else one.grantor
+def _get_seat(subject: _Subject) -> str:
+    return subject if isinstance(subject, str) else subject.seat if isinstance(subject, Alternate) else subject.grantor
 
 
-def _unconfirmed(record: Record) -> tuple[_Doubted, ...]:
-    """Alternates whose member has not said that they sent them."""
-    return tuple(one for one in record.alternates if one.unconfirmed)
+def _list_unconfirmed(record: Record) -> tuple[_Subject, ...]:
+    """Return the alternates whose member has not confirmed sending them."""
+    return tuple(alternate for alternate in record.alternates if alternate.unconfirmed)
 
 
-def _unsent(record: Record, some: Collection[_Doubted]) -> Record:
-    """The record as it is if nobody sent these: nobody is there for their seats, and their votes are nobody's."""
-    left = {_seat(one) for one in some}
-    empty = record.seconds & left
+def _apply_not_sent(record: Record, not_sent: Collection[_Subject]) -> Record:
+    """Return the record as if these alternates were not sent, so that neither their presence nor their votes count."""
+    seats = {_get_seat(subject) for subject in not_sent}
+    empty = record.seconds & seats
     return replace(
         record,
-        casting=None if record.presiding in left else record.casting,
-        alternates=tuple(replace(one, unconfirmed=False) for one in record.alternates if one not in some),
+        casting=None if record.presiding in seats else record.casting,
+        alternates=tuple(
+            replace(alternate, unconfirmed=False) for alternate in record.alternates if alternate not in not_sent
+        ),
         vacant=record.vacant | empty,
         doubled=record.doubled | empty,
     )
 
 
-def _unruled(record: Record) -> tuple[_Doubted, ...]:
-    """Seats whose holder declared an interest, and alternates and proxies of people who did: nobody ruled on it."""
-    alternates = (one for one in record.alternates if one.unruled)
-    return (*sorted(record.unruled - record.recused), *alternates, *(one for one in record.proxies if one.unruled))
+def _list_unruled(record: Record) -> tuple[_Subject, ...]:
+    """Return the seats, alternates and proxies affected by a declared interest that has no ruling yet."""
+    alternates = (alternate for alternate in record.alternates if alternate.unruled)
+    return (
+        *sorted(record.unruled - record.recused),
+        *alternates,
+        *(proxy for proxy in record.proxies if proxy.unruled),
+    )
 
 
-def _barred(record: Record, some: Collection[_Doubted]) -> Record:
-    """The record as it is if these are barred. An alternate's own interest bars the alternate alone."""
+def _apply_recusals(record: Record, barred: Collection[_Subject]) -> Record:
+    """Return the record as if these were barred. An alternate's own interest bars only the alternate, not the seat."""
     return replace(
         record,
         unruled=frozenset(),
-        recused=record.recused.union(one for one in some if isinstance(one, str)),
-        alternates=tuple(replace(one, unruled=False, recused=one.recused or one in some) for one in record.alternates),
-        proxies=tuple(replace(one, unruled=False, recused=one.recused or one in some) for one in record.proxies),
+        recused=record.recused.union(subject for subject in barred if isinstance(subject, str)),
+        alternates=tuple(
+            replace(alternate, unruled=False, recused=alternate.recused or alternate in barred)
+            for alternate in record.alternates
+        ),
+        proxies=tuple(
+            replace(proxy, unruled=False, recused=proxy.recused or proxy in barred) for proxy in record.proxies
+        ),
     )
 
 
 class _Question(NamedTuple):
-    """Something that is in doubt of several people, and to which each answer is yes or no.
+    """A yes-or-no question that can be unanswered for several people.
 
-    `idle` is found where the answers change nothing, `needed` where the result depends on them.
+    The finding has `irrelevant_code` if the answers change nothing, and `decisive_code` if the result depends on them.
     """
 
-    unanswered: Callable[[Record], tuple[_Doubted, ...]]
-    answered_no: Callable[[Record, Collection[_Doubted]], Record]
-    """The record as it is if the answer is no of some, and yes of all others."""
-    said: Callable[[Terms], Said]
-    idle: str
-    needed: str
+    unanswered: Callable[[Record], tuple[_Subject, ...]]
+    apply_answers: Callable[[Record, Collection[_Subject]], Record]
+    """Return the record as if the answer were no for the given subjects and yes for all the others."""
+    section: Callable[[Terms], Said]
+    irrelevant_code: str
+    decisive_code: str
     waits_for: Waiting
 
 
-_WAS_THERE = _Question(
+_WAS_PRESENT = _Question(
     lambda record: tuple(sorted(record.unsure)),
-    lambda record, some: replace(record, present=record.present.difference(some), unsure=frozenset()),
+    lambda record, absent: replace(record, present=record.present.difference(absent), unsure=frozenset()),
     lambda terms: terms.proxies or terms.membership,
     "presence-unconfirmed", "presence-needed", Waiting.MEMBER,
 )  # fmt: skip
 _WAS_SENT = _Question(
-    _unconfirmed, _unsent, lambda terms: terms.alternates or terms.membership,
+    _list_unconfirmed, _apply_not_sent, lambda terms: terms.alternates or terms.membership,
     "alternates-unconfirmed", "confirmation-needed", Waiting.MEMBER,
 )  # fmt: skip
 _MAY_VOTE = _Question(
-    _unruled, _barred, lambda terms: terms.conflicts,
+    _list_unruled, _apply_recusals, lambda terms: terms.conflicts,
     "ruling-missing", "ruling-needed", Waiting.RULING,
 )  # fmt: skip
-_QUESTIONS = (_WAS_THERE, _WAS_SENT, _MAY_VOTE)
+_QUESTIONS = (_WAS_PRESENT, _WAS_SENT, _MAY_VOTE)

@@ -1,4 +1,4 @@
-"""Where much is in doubt, the same two records are decided again and again: all say yes, and all say no."""
+"""Cache the two extreme scenarios, all-yes and all-no, which are decided repeatedly when many answers are missing."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from bot.rules.terms.parts import Terms
 
 
 def make_cached_decider(terms: Terms) -> Callable[[Record], Outcome]:
-    """Decides certain records, and keeps the first two: where much is in doubt, the two ends are asked for again."""
-    ends: list[tuple[Record, Outcome]] = []
+    """Return a version of `decide_certain` that caches its first two records, which are normally the two extremes."""
+    cache: list[tuple[Record, Outcome]] = []
 
-    def certain(record: Record) -> Outcome:
-        known = next((outcome for end, outcome in ends if end == record), None)
-        outcome = known or decide_certain(terms, record)
-        if known is None and not ends[1:]:
-            ends.append((record, outcome))
+    def decide_cached(record: Record) -> Outcome:
+        cached = next((outcome for cached_record, outcome in cache if cached_record == record), None)
+        outcome = cached or decide_certain(terms, record)
+        if cached is None and not cache[1:]:
+            cache.append((record, outcome))
         return outcome
 
-    return certain
+    return decide_cached

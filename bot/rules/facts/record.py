@@ -1,4 +1,4 @@
-"""The facts of one decision: who sits where, who was present, how they voted, who may not vote."""
+"""The input of the rules engine: who holds each seat, who was present, how they voted and who may not vote."""
 
 from __future__ import annotations
 
@@ -8,14 +8,17 @@ from datetime import datetime
 from enum import StrEnum
 
 EDITION = 3
-"""The rules of counting that hold for what opens today. What opened before keeps those of its day."""
+"""The version of the counting rules for decisions that open now. A decision keeps the edition it opened under."""
 SECOND_EDITION = 2
-"""Up to these a casting vote could make up a larger share or a turnout, and a tie that is carried carried anything."""
-FIRST_EDITION = 1
-"""The rules of counting of the first releases.
+"""Up to this edition, a casting vote could complete a supermajority or a turnout.
 
-There a tie was as many votes for as against in the body, whatever the rule counted; a rule that named no weight counted
-one each; silence was assent in every channel; and findings held against a result what it did not need.
+Also, terms under which a tie is carried let it carry any decision, whatever majority was required.
+"""
+FIRST_EDITION = 1
+"""The counting rules of the first releases.
+
+A tie was an equal vote across the whole body, whatever the rule counted. A rule that named no weight counted one per
+voter. Silence was assent in every channel. Findings included unmet conditions that the result did not need.
 """
 
 
@@ -26,7 +29,7 @@ class Choice(StrEnum):
 
 
 class Channel(StrEnum):
-    """Where a decision is taken. `urgent`: the chair alone, under the terms' urgent clause."""
+    """How a decision is taken. `urgent` means by the chair alone, under the urgent clause of the terms."""
 
     MEETING = "meeting"
     REMOTE = "remote"
@@ -34,16 +37,16 @@ class Channel(StrEnum):
 
 
 class Capacity(StrEnum):
-    """In what right a ballot was handed in for a seat."""
+    """Whether a ballot was cast by the seat's holder or by an alternate."""
 
     SELF = "self"
     ALTERNATE = "alternate"
 
 
 class Ruling(StrEnum):
-    """The chair's ruling on a declared conflict. All but `take-part` recuse: they bar the vote.
+    """The chair's ruling on a declared conflict. Every ruling except `take-part` bars the member's vote.
 
-    `send-alternate`: the member withdraws, and an alternate who is free of the conflict may act in the seat.
+    With `send-alternate`, the member withdraws and an alternate who is free of the conflict may act in the seat.
     """
 
     TAKE_PART = "take-part"
@@ -53,15 +56,16 @@ class Ruling(StrEnum):
 
     @property
     def recuses(self) -> bool:
-        """Whether the member has no vote on the decision."""
+        """Whether the member loses their vote on the decision."""
         return self is not Ruling.TAKE_PART
 
 
 class Weighed(StrEnum):
-    """How missing answers were weighed when a decision closed, so that a replay gives what was announced.
+    """How missing answers were handled when a decision closed, so that a replay gives the announced outcome.
 
-    `all`: however many there were. `few`: where there were many, nothing was claimed. `apart`: nor was it then, but
-    missing rulings were counted apart from members' words on whom they sent.
+    - `all`: they were weighed however many there were.
+    - `few`: if there were many, no result was claimed.
+    - `apart`: like `few`, but missing rulings and unconfirmed alternates were counted separately against the limit.
     """
 
     ALL = "all"
@@ -71,7 +75,7 @@ class Weighed(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ballot:
-    """One ballot handed in for a seat; at most one live ballot a seat stands in a record."""
+    """A ballot cast for a seat. A record holds at most one per seat."""
 
     seat: str
     choice: Choice
@@ -81,114 +85,117 @@ class Ballot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proxy:
-    """A vote lodged beforehand for a seat that nobody attends for; listed in the order in which they were lodged."""
+    """A vote lodged in advance for a seat that no one attends. A record lists them in the order they were lodged."""
 
     grantor: str
     holder: str
     instruction: Choice | None
-    """None: the holder is free; without a choice of the holder's it is no vote."""
+    """None if the holder is free to choose and has not chosen, in which case the proxy is not a vote."""
     unruled: bool = False
-    """Whoever gave it, or chose how it votes, has declared an interest, and nobody ruled on it."""
+    """The person who gave the proxy, or chose its vote, has declared an interest that has no ruling yet."""
     recused: bool = False
-    """Whoever gave it, or chose how it votes, is barred by an interest of their own: the proxy is no vote."""
+    """The person who gave the proxy, or chose its vote, is barred by their own interest, so it does not count."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Alternate:
-    """Somebody who acts in a seat instead of its holder."""
+    """Someone who acts in a seat instead of its holder."""
 
     seat: str
     notified: bool = True
     cleared: bool = False
     """The chair has ruled that this alternate is free of the seat's conflict."""
     unruled: bool = False
-    """The alternate has declared an interest of their own, and nobody ruled on it."""
+    """The alternate has declared an interest of their own that has no ruling yet."""
     recused: bool = False
-    """An interest of the alternate's own bars the alternate, and not the seat."""
+    """The alternate is barred by their own interest. The seat itself is not."""
     unconfirmed: bool = False
-    """Only whoever ran the meeting says that the member sent them."""
+    """Only the person who ran the meeting says that the member sent this alternate."""
     attends: bool = False
-    """The member sent them to attend, and not to vote."""
+    """The member sent the alternate to attend but not to vote."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """Everything that `decide` may know of one decision. Seats are the ids that the terms define.
+    """Everything that `decide` knows about one decision. Seats are identified by the IDs that the terms define.
 
-    A ballot for a name that is no seat of the terms (somebody in attendance) may stand in `ballots`: it is refused.
+    `ballots` may include one from a non-seat, such as an attendee. That ballot is refused.
     """
 
     decision_class: str
     opened_as: str = ""
-    """The class under which it was opened, where a member has said since that it commits money; else ""."""
+    """The original decision class, if a member has since said that the decision commits money. Otherwise empty."""
     channel: Channel = Channel.MEETING
     attempt: int = 1
     decided_by: str | None = None
     vacant: frozenset[str] = frozenset()
     doubled: frozenset[str] = frozenset()
-    """Vacant seats whose holder sits in another seat too, and counts there."""
+    """Seats treated as vacant because their holder also has another seat and counts there."""
     lapsed: Mapping[str, str] = field(default_factory=dict)
-    """Vacant seats that are held, by members who have missed so much that the terms leave them out: by which clause."""
+    """Seats treated as vacant because their holder missed too many meetings or votes, each with its clause."""
     seconds: frozenset[str] = frozenset()
-    """Seats in which an alternate acts, and which would be vacant otherwise: their holder counts in another."""
+    """Seats that would be doubled, and so vacant, if an alternate were not acting in them."""
     present: frozenset[str] = frozenset()
     vouched: frozenset[str] = frozenset()
-    """Present seats of which only somebody else says so: a proxy that they gave gives way to their ballot alone."""
+    """Seats marked present only by someone else. Their ballot overrides their proxy, but their presence does not."""
     unsure: frozenset[str] = frozenset()
-    """Present seats of which only somebody else says so, and which gave a proxy and have not voted: were they there?"""
+    """Seats marked present only by someone else, which gave a proxy and did not vote. Their presence is in doubt."""
     alternates: tuple[Alternate, ...] = ()
     presiding: str | None = None
     stands_in: bool = False
-    """The chair has put whoever presides in the chair."""
+    """The person presiding was named by the chair to stand in."""
     recused: frozenset[str] = frozenset()
     unruled: frozenset[str] = frozenset()
-    """Seats whose holder has declared an interest, and nobody ruled on it: whether they have a vote is not known."""
+    """Seats whose holder has declared an interest that has no ruling yet, so their right to vote is in doubt."""
     proxies: tuple[Proxy, ...] = ()
     positions: Mapping[str, Choice] = field(default_factory=dict)
     lacks_authority: frozenset[str] = frozenset()
     unreasoned: frozenset[str] = frozenset()
-    """Seats that gave no reason for a vote or a block that needs one."""
+    """Seats that gave no reason for a vote against, or a block, that requires one."""
     had_quorum: bool = False
-    """The meeting has had its quorum: what keeps it able to decide may be less."""
+    """The meeting has already been quorate, so a lower quorum to continue may apply."""
     objections: frozenset[str] | None = None
-    """Given, even empty: the consensus stage was held; None: a vote was held."""
+    """The objecting seats (possibly none) if the decision was taken at the consensus stage. None if a vote was held."""
     ballots: tuple[Ballot, ...] = ()
     casting: Choice | None = None
     signed: bool | None = None
-    """True: the signatory signed; False: declined; None: not yet."""
+    """True if the signatory signed, False if they declined, and None if they have not answered."""
     unopposed: bool = False
-    """The days in which it could be vetoed have passed."""
+    """The veto period has passed."""
     ratified: bool | None = None
     opened_at: datetime | None = None
     closes_at: datetime | None = None
     weighed: Weighed = Weighed.ALL
     edition: int = EDITION
-    """By which rules of counting it is judged (see `EDITION`)."""
+    """The version of the counting rules to apply (see `EDITION`)."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingVote:
-    """Who was there when a meeting was asked to ratify, and how it voted: seats. Whoever is not named agreed."""
+    """The seats present when a meeting was asked to ratify, and how they voted.
+
+    A present seat is in favour unless it is listed otherwise.
+    """
 
     present: tuple[str, ...]
     acting: tuple[str, ...] = ()
-    """The present seats in which an alternate was there."""
+    """The present seats that were represented by an alternate."""
     against: tuple[str, ...] = ()
     abstained: tuple[str, ...] = ()
     vacant: tuple[str, ...] = ()
     doubled: tuple[str, ...] = ()
-    """The vacant seats whose holder counts in another."""
+    """The vacant seats whose holder counts in another seat."""
     recused: tuple[str, ...] = ()
-    """Whoever was recused when it was decided stays so."""
+    """Seats recused from the original decision, which stay recused."""
     unruled: tuple[str, ...] = ()
-    """Seats that a ruling could still bar: an interest was declared, and nobody ruled on it."""
+    """Seats with a declared interest that has no ruling yet, and could still bar them."""
     presiding: str = ""
     stands_in: bool = False
-    """The chair has put whoever presides in the chair."""
+    """The person presiding was named by the chair to stand in."""
     terms: str = ""
-    """The terms of the meeting's day (SHA-256), where they are others than the decision's own."""
+    """The SHA-256 of the terms in force at the meeting, if they differ from the decision's own."""
 
     @property
     def counted(self) -> tuple[str, ...]:
-        """The seats that were there and are not recused."""
+        """The seats that were present and are not recused."""
         return tuple(seat for seat in self.present if seat not in self.recused)

@@ -72,7 +72,7 @@ async def test_many_missing_rulings_do_not_hold_up_a_result_that_none_of_them_ch
 async def test_what_was_announced_when_nothing_was_claimed_of_many_stays(either, monkeypatch):
     decision = await gone_but_for_three(either)
     with monkeypatch.context() as before:
-        before.setattr(deciding, "_tries", lambda *_: "none")
+        before.setattr(deciding, "_choose_strategy", lambda *_: "none")
         assert (await close(either, decision)).result == "undetermined"
     assert (await either.brief(decision)).outcome.result == "undetermined"
     assert await sound(either)
