@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.rules.engine import decide as deciding
+from bot.rules.engine import ends
 from bot.rules.facts.record import Choice
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
@@ -27,13 +28,13 @@ async def doubtful(world):
 
 
 async def test_a_close_weighs_no_more_ways_than_answers_in_time(world, monkeypatch):
-    decision, tried, judged = await doubtful(world), [], deciding.decide_certain
-    monkeypatch.setattr(deciding, "decide_certain", lambda *facts: tried.append(1) or judged(*facts))
+    decision, tried, judged = await doubtful(world), [], ends.decide_certain
+    monkeypatch.setattr(ends, "decide_certain", lambda *facts: tried.append(1) or judged(*facts))
     assert (await close(world, decision)).result == "undetermined"
-    assert len(tried) < 20
+    assert 0 < len(tried) < 20
     tried.clear()
     assert (await world.brief(decision)).outcome.waiting_for >= {"member"}
-    assert len(tried) < 20
+    assert 0 < len(tried) < 20
 
 
 async def test_what_was_announced_when_they_were_weighed_apart_stays(either, monkeypatch):
