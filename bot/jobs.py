@@ -13,12 +13,14 @@ from typing import TypeVar
 import structlog
 
 from bot.services.agenda.guests import SettleGuests, settle_guests
-from bot.services.agenda.missed_quorums import close_due
 from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
 from bot.services.bodies.appointments import settle
 from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.practice import EndPractice, end_practice
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force
+from bot.services.deadlines.due_votes import close_due
+from bot.services.deadlines.referring import settle_and_refer
+from bot.services.deadlines.vetoes import EndVeto, end_veto
 from bot.services.decisions.closing import CloseDecision, CloseEarly, close_early
 from bot.services.decisions.discussing import BeginVoting, begin_voting
 from bot.services.decisions.urgent_signature import AskAgain, ask_again
@@ -26,8 +28,6 @@ from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.settled_decisions import SettleDecision
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.meetings.ratification import PromptRatification, prompt_ratification
-from bot.services.other_bodies.referring import settle_and_refer
-from bot.services.other_bodies.vetoes import EndVeto, end_veto
 from bot.services.reminders.next_check import Look, LookAt, Looked, find_due_work, record_check, retry_check
 from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
 from bot.services.reminders.reminders import EnterReminders, enter_reminders

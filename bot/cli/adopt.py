@@ -15,8 +15,7 @@ from bot.cli.adopt_form import BodiesFile, BodyEntry
 from bot.cli.empty_workbook import write_workbooks
 from bot.imports.files import sheets_of, text_of
 from bot.rules.facts.problems import problems_of
-from bot.services.bodies.adoption import AdoptBody, Adopted
-from bot.services.bodies.several import EARLIER, AdoptBodies, NotAllError, adopt_bodies
+from bot.services.bodies.adoption import EARLIER, AdoptBodies, AdoptBody, Adopted, NotAllError, adopt_bodies
 from bot.services.common.fields import FieldErrors
 from bot.services.imports.in_files import PeopleQuery, people_in
 from bot.services.imports.rosters import Roster

@@ -16,8 +16,8 @@ from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.proposals import Propose, propose
 from bot.services.duties.sending_up import SendUp, send_up
 from bot.services.imports.taking_in import TakeEarlier, take_earlier
-from bot.services.meetings.joining import Join, join
-from bot.services.meetings.on_request import AskForMeeting, ask_for_meeting
+from bot.services.petitions.joining import Join, join
+from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
 from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
 from bot.services.reminders.calendars import MakeFeed, make_feed
 from bot.services.setup.drafts import StartDraft, start_draft

@@ -6,7 +6,7 @@ from copy import deepcopy
 from datetime import UTC, datetime
 
 from bot.rules.facts.record import Choice
-from bot.services.agenda.correcting import CorrectDecision, correct_decision
+from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.casting_vote import ConfirmResult, GiveCastingVote, confirm_result, give_casting_vote
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection

@@ -33,10 +33,10 @@ from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.joining import Join, join
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
+from bot.services.petitions.joining import Join, join
 from bot.services.read_models.asking import owed_file
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.setup.activation import AnswerDraft, answer_draft

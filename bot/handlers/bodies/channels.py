@@ -9,8 +9,16 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import body_typed
-from bot.services.bodies.channels import ChannelBack, ChannelTrouble, MoveBody, channel_back, channel_trouble, move_body
-from bot.services.bodies.renamed_channels import ChannelRenamed, channel_renamed
+from bot.services.bodies.channels import (
+    ChannelBack,
+    ChannelRenamed,
+    ChannelTrouble,
+    MoveBody,
+    channel_back,
+    channel_renamed,
+    channel_trouble,
+    move_body,
+)
 from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.text import own
 

@@ -11,7 +11,7 @@ from bot.handlers.core.meeting_answers import page_after
 from bot.handlers.core.naming import no_extension, on_decision
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
-from bot.services.agenda.correcting import CorrectDecision, MistakeCorrected, correct_decision
+from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.opening import WithdrawDecision, check_opening, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision

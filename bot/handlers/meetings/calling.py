@@ -25,9 +25,9 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, CallMeeting, call_meeting, calling
 from bot.services.meetings.dates import DatesQuery, where_to_call
 from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
-from bot.services.meetings.on_request import AskingQuery, where_to_ask
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.petitions.meeting_requests import AskingQuery, where_to_ask
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
 from bot.text import Words

@@ -8,8 +8,8 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import page_after
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.calling import CallingQuery, calling
-from bot.services.meetings.joining import Join, join
-from bot.services.meetings.on_request import (
+from bot.services.petitions.joining import Join, join
+from bot.services.petitions.meeting_requests import (
     AskForMeeting,
     AskingQuery,
     WantedQuery,
@@ -17,7 +17,7 @@ from bot.services.meetings.on_request import (
     wanted,
     where_to_ask,
 )
-from bot.services.meetings.stopping import AskToStop, ask_to_stop
+from bot.services.petitions.stopping import AskToStop, ask_to_stop
 from bot.views.components import pages
 from bot.views.meetings import forms
 from bot.views.votes import petitions

@@ -1,4 +1,4 @@
-"""Who may act for a member at a meeting, and the right to vote that it gives them on what is decided there."""
+"""Decide who may deputise for a member at a meeting, and give them the member's vote on its decisions."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ from bot.rules.conduct.acting import may_send
 from bot.rules.conduct.votes import may_nominate_alternate
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.offers import end_nomination, nominations_for
-from bot.services.alternates.votes_for_members import ask_for_vote, let_act
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_receipt
 from bot.services.common.permissions import not_met
@@ -16,7 +15,7 @@ from bot.services.people.at_meeting import after_votes, lasts, named_for, open_a
 from bot.services.people.came import sent_enough
 from bot.services.people.recusals import recusals_on
 from bot.services.people.unconfirmed_alternates import latest, unsent
-from storage.facts import DecisionState, MandateKind, OfferState, PersonKind
+from storage.facts import DecisionState, MandateKind, Nomination, OfferState, PersonKind
 from storage.facts.around_meetings import Sending
 
 if TYPE_CHECKING:
@@ -208,3 +207,56 @@ def take_seat(tx: Transaction, house: MeetingFacts, seat: str, person: str, now:
     for decision in open_at(tx, house.meeting.id):
         let_act(tx, decision, seat, person, now)
         ask_for_vote(tx, house, decision, seat, person)
+
+
+def let_those_there_act(
+    tx: Transaction, house: MeetingFacts, decision: Decision, now: datetime, *, votes: bool
+) -> None:
+    """Whoever is there for a member votes in the seat on what was just put. `votes`: it was not agreed already."""
+    for seat, person in house.there.items():
+        if seat in house.holders and house.holders[seat] != person:
+            let_act(tx, decision, seat, person, now)
+            if votes:
+                ask_for_vote(tx, house, decision, seat, person)
+
+
+def ask_for_vote(tx: Transaction, house: MeetingFacts, decision: Decision, seat: str, person: str) -> None:
+    """Whoever votes in a member's seat may not be in the body's channel, where the vote is."""
+    if seat in house.terms.voters and _authority(tx, decision, seat, person) is not False:
+        notify(tx, "reminder", decision, person, f"{decision.id}:{seat}", data={"seat": seat, "here": True})
+
+
+def let_act(tx: Transaction, decision: Decision, seat: str, person: str, now: datetime) -> None:
+    """Give somebody who acts at the meeting the right to vote in the seat on this decision."""
+    here = [n for n in tx.nominations(decision=decision.id) if n.seat == seat and n.state is OfferState.ACCEPTED]
+    if any(n.person == person for n in here):
+        return
+    for other in here:
+        tx.answer_nomination(other.id, OfferState.ENDED, now)
+    nomination = Nomination(
+        team=decision.team,
+        id=tx.new_id(),
+        body=decision.body,
+        decision=decision.id,
+        seat=seat,
+        person=person,
+        nominated_by=tx.act.person,
+        nominated_at=now,
+        state=OfferState.ACCEPTED,
+        answered_at=now,
+        authority=_authority(tx, decision, seat, person),
+    )
+    tx.add_nomination(nomination)
+    tx.log(decision.body, "slack:nomination:at-the-meeting", {"of_seat": seat, "person": person}, decision=decision.id)
+
+
+def _authority(tx: Transaction, decision: Decision, seat: str, person: str) -> bool | None:
+    """What the member said of it who named them for this meeting or time; None: nothing."""
+    tabled = tx.tabled(decision.id)
+    given = [
+        one
+        for one in tx.mandates(decision.body, MandateKind.ALTERNATE)
+        if (one.seat, one.person, one.state) == (seat, person, OfferState.ACCEPTED)
+        and lasts(one, decision.opened_at, tabled.meeting if tabled else None)
+    ]
+    return max(given, key=lambda one: one.given_at).authority if given else None

@@ -1,4 +1,7 @@
-"""Appointments: who takes or leaves a seat, a place in attendance or an office, from which day, and who agreed it."""
+"""Appoint people to seats, places in attendance and offices, end appointments, and announce both.
+
+A seat that belongs to the chair of another body passes to that body's next chair.
+"""
 
 from __future__ import annotations
 
@@ -8,8 +11,6 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.bodies.appointments_told import tell_appointed, tell_ended
-from bot.services.bodies.chairs_elsewhere import follow_chair
 from bot.services.bodies.holders import (
     Place,
     SettlePlaces,
@@ -21,12 +22,16 @@ from bot.services.bodies.holders import (
     settle_places,
     today,
 )
+from bot.services.bodies.newcomers import what_waits
 from bot.services.common.fields import FieldErrors, check_words, clean_text
+from bot.services.common.messages import describe_body, notify_about_body, notify_channel
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.signature import ask_anew
 from bot.services.imports.rosters import may_sit
-from bot.services.people.places import places_of, roles_in
+from bot.services.meetings.calling import tell_newcomer
+from bot.services.people.parents import parent_here
+from bot.services.people.places import in_charge, places_of, roles_in
 from bot.services.people.seats import is_signatory
 from bot.services.record.signatories import bar_to_naming
 from storage.facts import Act, AppointmentState, PlaceKind
@@ -242,3 +247,91 @@ def _is_day(text: str) -> bool:
         return bool(_DAY.fullmatch(text)) and date.fromisoformat(text) is not None
     except ValueError:
         return False
+
+
+def _about(body: Body, terms: Terms, one: Appointment) -> dict[str, object]:
+    titles = {seat.id: seat.title for seat in terms.seats} | {place.id: place.title for place in terms.attendees}
+    return {
+        **describe_body(body, terms),
+        "person": one.person,
+        "kind": one.kind.value,
+        "place": one.place,
+        "since": one.since,
+        "until": one.until,
+        "title": titles.get(one.place, ""),
+        "agreed": one.agreed,
+    }
+
+
+def tell_appointed(tx: Transaction, body: Body, terms: Terms, one: Appointment, *, began: bool = False) -> None:
+    """Whoever is appointed hears of it, and the channel; whoever sits down now, of what is being decided too."""
+    data = {**_about(body, terms, one), "by": one.entered_by, "coming": one.state is AppointmentState.COMING}
+    data["coming"] = data["coming"] and not began
+    about = f"{one.id}:{'begun' if began else 'made'}"
+    seated = one.kind is PlaceKind.SEAT and not data["coming"]
+    waits = what_waits(tx, body, one.person) if seated else {}
+    notify_about_body(tx, "appointed", body, one.person, about, data={**data, **waits})
+    notify_channel(tx, "members-changed", body, about, {**data, "ended": False})
+    if seated:
+        tell_newcomer(tx, body, one.person)
+
+
+def tell_ended(tx: Transaction, body: Body, terms: Terms, one: Appointment, since: str) -> None:
+    """Whoever leaves a place hears of it, and the channel."""
+    data = {**_about(body, terms, one), "by": tx.act.person, "since": since}
+    notify_about_body(tx, "appointment-over", body, one.person, one.id, data=data)
+    notify_channel(tx, "members-changed", body, f"{one.id}:ended", {**data, "ended": True})
+
+
+def follow_chair(tx: Transaction, body: Body, made: Appointment) -> None:
+    """Give the new chair of a body the seat that the chair has in the body above; its chair and secretariat hear it."""
+    terms = tx.terms(body.terms)
+    chairs = (made.kind, made.place, made.state) == (PlaceKind.SEAT, terms.chair, AppointmentState.CURRENT)
+    found = parent_here(tx, body) if chairs else None
+    above = tx.lock_body(found.id) if found is not None and found.id != body.id else None
+    if above is None:
+        return
+    own = tx.terms(above.terms)
+    seat = _seat_of(tx, above, body, made)
+    if seat is None:
+        return
+
+    place, day = Place(body=above.id, kind=PlaceKind.SEAT, name=seat), today(tx.now(), own)
+    since = first_day(tx, above, own, PlaceKind.SEAT, "")
+    before = current(tx, place)
+    if since == day:
+        for one in before:
+            leave(tx, one, "succeeded")
+            tell_ended(tx, above, own, one, day)
+    follows = enrol(tx, place, made.person, Term(since=since, agreed=made.agreed), coming=since > day)
+    data = {"appointment": follows.id, "kind": "seat", "place": seat, "person": made.person, "follows": body.id}
+    tx.log(above.id, "slack:appointment:made", data)
+    tell_appointed(tx, above, own, follows)
+    told = {**describe_body(above, own), "person": made.person, "title": own.seat(seat).title, "since": since}
+    told |= {"of": body.name, "before": before[0].person if before else ""}
+    for person in sorted(frozenset().union(*in_charge(tx, above.id, own)) - {made.person}):
+        notify_about_body(tx, "seat-follows", above, person, follows.id, data=told)
+
+
+def _seat_of(tx: Transaction, above: Body, body: Body, made: Appointment) -> str | None:
+    """The seat above that is this body's: where its former chair sits, else a vacant one that is called after it."""
+    seats = [seat for seat in tx.terms(above.terms).seats if seat.chair_of == tx.terms(body.terms).id]
+    holders = tx.holders(above.id)
+    if any(holders.get(seat.id) == made.person for seat in seats):
+        return None
+    ended = [
+        one
+        for one in tx.appointments(body.id)
+        if (one.kind, one.place, one.state) == (PlaceKind.SEAT, made.place, AppointmentState.ENDED)
+    ]
+    former = ended[-1].person if ended else None
+    theirs = (seat.id for seat in seats if former is not None and holders.get(seat.id) == former)
+    called = (
+        seat.id for seat in seats if holders.get(seat.id) is None and seat.named and _name_of(seat.title) in body.name
+    )
+    return next(theirs, None) or next(called, None)
+
+
+def _name_of(title: str) -> str:
+    """What the body has called one of several seats: Rhydfelin, of "Cluster Lead (Rhydfelin)"."""
+    return title.rpartition("(")[2].rstrip(")")

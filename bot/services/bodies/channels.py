@@ -1,4 +1,7 @@
-"""A body's channel is lost, shared, back or another one: decisions go on, members are told directly, officers learn."""
+"""Handle a body's channel being lost, shared, restored, replaced or given a new ID by Slack.
+
+While the channel is unavailable, decisions continue, members get direct messages and officers are alerted.
+"""
 
 from __future__ import annotations
 
@@ -250,3 +253,23 @@ def _card_directly(tx: Transaction, decision: Decision) -> None:
     for _, person in owing(tx.terms_on(decision), load_facts(tx, decision)):
         if person is not None:
             notify(tx, "card-direct", decision, person, decision.id)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChannelRenamed:
+    """`before`: the id that leads nowhere any more; `channel`: the one that it has from now on."""
+
+    act: Act
+    before: str
+    channel: str
+
+
+def channel_renamed(tx: Transaction, command: ChannelRenamed) -> ChannelHeard:
+    """Cards there go on being drawn. What could not be posted meanwhile is, and officers hear that it can be again."""
+    bodies = [body for body in tx.bodies() if body.channel == command.before]
+    missed = tx.rename_channel(command.before, command.channel)
+    for body in bodies:
+        tx.log(body.id, "slack:channel:renamed", {"before": command.before, "channel": command.channel})
+    if missed:
+        channel_back(tx, ChannelBack(act=command.act, channel=command.channel))
+    return ChannelHeard(bodies=len(bodies))

@@ -1,4 +1,4 @@
-"""Who holds which place of a body from which day on: written down with every appointment, and kept true day by day."""
+"""Record who holds each place in a body from which day, and apply each change when its day comes."""
 
 from __future__ import annotations
 
@@ -11,13 +11,22 @@ from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import end_choices_of, end_nomination, nominations_for
-from bot.services.bodies.messages_of_office import redraw_for
 from bot.services.common.messages import refresh_card
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.seats import BY_TERMS
-from storage.facts import Act, Appointment, AppointmentState, DecisionState, PlaceKind, PresenceState
+from bot.services.record.signatories import to_be_signed
+from storage.facts import (
+    Act,
+    Appointment,
+    AppointmentState,
+    DecisionState,
+    MinutesState,
+    PlaceKind,
+    PresenceState,
+    SittingState,
+)
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -237,3 +246,19 @@ def _sit(tx: Transaction, appointment: Appointment) -> None:
             tx.attend(appointment.body, appointment.place, appointment.person)
         case PlaceKind.OFFICE:
             tx.name_officer(appointment.body, appointment.place, appointment.person)
+
+
+def redraw_for(tx: Transaction, of: str, person: str) -> None:
+    """Have drawn anew what asks this person for a signature, or to see to minutes; `of`: the body."""
+    body = tx.body(of)
+    if body is None:
+        return
+    for decision in to_be_signed(tx, body):
+        tx.redraw(key=f"signature-request:{decision.id}:{person}")
+    for meeting in tx.meetings(body.id):
+        sitting = tx.sitting(meeting.id)
+        if sitting is None or sitting.state is not SittingState.CLOSED or sitting.minutes is MinutesState.APPROVED:
+            continue
+        tx.redraw(key=f"minutes-ready:{meeting.id}:{person}")
+        for asked in tx.corrections(meeting.id):
+            tx.redraw(key=f"minutes-correction:{asked.id}:{person}")

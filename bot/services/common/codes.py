@@ -1,17 +1,183 @@
-"""Every refusal and field error that services add to those of the rules, each with its meaning and its facts."""
+"""Every refusal code and field error that services add to those of the rules, with its meaning.
+
+The sentences that people read are in the message catalogues. Tests check that every code here has one.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.body_codes import FOUNDING, STANDING_IN
-from bot.services.common.matter_codes import AROUND_MATTERS
-from bot.services.common.meeting_codes import AT_MEETINGS
-from bot.services.common.record_codes import OUT_OF_THE_RECORD
-from bot.services.common.running_codes import WHILE_OPEN
-
 if TYPE_CHECKING:
     from collections.abc import Mapping
+
+WHILE_OPEN: Mapping[str, str] = {
+    "vote-lost": "They missed too much, and vote again once they come to a meeting. Facts: number, what.",
+    "not-reminding": "Only whoever presides, opened the decision or is the secretariat has others reminded.",
+    "reminded-already": "Everybody was reminded a short while ago. Facts: ref, reminded_at, again_at (ISO instants).",
+    "nobody-to-remind": "Nobody but whoever asks still owes an answer. Facts: ref.",
+    "answers-are-in": "Somebody has voted, answered or declared something on it, so its words stay. Facts: ref.",
+    "mistake-at-meeting": "It was put to a meeting, where its words are put right by putting it again. Facts: ref.",
+    "sum-not-in-both": "The other language names a sum that the first does not. Facts: named.",
+    # --- a practice vote -----------------------------------------------------------------------------
+    "practice-elsewhere": "It was asked for where no body meets.",
+    "practice-held": "A practice vote is being held there already.",
+    "practice-over": "The practice vote is over.",
+    "not-your-practice": "Only whoever began it ends it before its time. Facts: by (person), ends_at (ISO instant).",
+}
+
+OUT_OF_THE_RECORD: Mapping[str, str] = {
+    "file-not-closed": "A document was asked for that there is only once its meeting has been closed.",
+    "file-not-for-you": "A document was asked for by somebody who may not read it, or not yet.",
+    "file-kept-from-you": "The evidence of a record holds something confidential that whoever asked may not read.",
+    "erase-nothing": "The words to be erased stand nowhere in the body's record.",
+    "erase-too-short": "So few letters stand in other words too.",
+    "erase-repeated": "The reason for erasing words repeats them.",
+    "erase-still-here": "Only of somebody who belongs to no body any more the data are erased.",
+}
+
+AT_MEETINGS: Mapping[str, str] = {
+    "supporter-not-there": "Whoever proposes or seconds it is not there, or takes no part in the item.",
+    "not-to-preside": "The terms let only others take the chair in the chair's absence. Facts: seat.",
+    "partner-absent": "Nobody commits a partner that is not there and wrote nothing beforehand. Facts: organisation.",
+    "nobody-to-abstain": "A member with a vote is to be chosen.",
+    "abstains-already": "A ruling keeps the member from voting already. Facts: seat.",
+    "agenda-still-empty": "Nobody agrees to an agenda on which nothing stands.",
+    "not-your-papers": "Papers are added by whoever brought the item, or the secretariat. Facts: title.",
+    "link-unreadable": "A paper has a link that begins with https://.",
+    "papers-too-many": "The item has no room for more papers.",
+    "agenda-not-agreed": "Those who set the agenda have not agreed to it, so it cannot go out.",
+    "papers-sent-already": "Somebody has said that agenda and papers are out.",
+    "partner-wrote": "A commitment of an absent partner keeps to what it wrote. Facts: organisation.",
+}
+
+AROUND_MATTERS: Mapping[str, str] = {
+    # --- money ---------------------------------------------------------------------------------------
+    "budget-unnamed": "There are several budgets, or none of that name: the form must name one.",
+    "not-your-word": "Only whoever said that it commits money takes that back, or whoever presides.",
+    "no-money-said": "Nobody says that it commits money.",
+    "money-taken-back": "Somebody there took back that it commits money; nobody else was asked. Facts: by, planned.",
+    "money-just-taken-back": "Whoever acts took that back a moment ago, and others can still say it. Facts: minutes.",
+    "money-said-before": "Whoever acts has said so before, and it was taken back. Somebody else can.",
+    "money-by-members": "Only those who vote on it say that it commits money.",
+    "money-stands": "Whoever presides cannot rule that it commits none: see `may_rule`.",
+    "money-unsaid": "Whether it commits money must be said. Facts: named (a sum, or '' where one person decides).",
+    "budget-ends-first": "A budget ends before it begins.",
+    # --- an organisation must still agree ---------------------------------------------------------------
+    "no-approval-wanted": "The terms do not say that an organisation has to agree to what its member agreed to.",
+    "approval-too-late": "The minutes are approved, or it was taken outside a meeting and has closed. Facts: ref.",
+    # --- a decision that a member proposes -------------------------------------------------------------
+    "nobody-to-open": "Whoever may open a decision outside a meeting has left, so nobody could take it up.",
+    "proposal-answered": "It was taken up or declined already.",
+    # --- what members ask for together --------------------------------------------------------------------
+    "no-meeting-on-request": "The terms do not let members have a meeting called.",
+    "petition-over": "What was asked for was done, or is not wanted any more.",
+    "joined-already": "Whoever acts has asked for it already.",
+    # --- times before and after a vote ---------------------------------------------------------------------
+    "still-discussed": "The time for discussion has not ended. Facts: ref, earliest.",
+    "veto-too-late": "The time in which it could be vetoed has passed. Facts: ref.",
+    # --- kept among the members ----------------------------------------------------------------------
+    "not-your-item": "Only whoever brought the item, or runs the meeting, keeps it confidential.",
+}
+
+FOUNDING: Mapping[str, str] = {
+    # --- setting a body up ---------------------------------------------------------------------------
+    "key-unreadable": "A key is 2 to 20 small letters, digits and hyphens, and starts with a letter.",
+    "key-taken": "Another body has that key. Facts: key, free (one that is not taken).",
+    "channel-taken": "Another body meets in that channel.",
+    "name-empty": "The body needs a name.",
+    "name-too-long": "Facts: length, limit, over.",
+    "terms-unreadable": "The terms cannot be read. Facts: path, problem, problems (how many).",
+    "blank-open-asked": "A blank of the terms is not filled in. Facts: blank, question.",
+    "seat-unknown": "The terms define no such seat. Facts: name, names.",
+    "attendee-unknown": "The terms define no such place in attendance. Facts: name, names.",
+    "office-unknown": "There is no such office. Facts: name, names.",
+    "meeting-kind-unknown": "The terms have no such kind of meeting. Facts: name, names.",
+    "meeting-unreadable": "The date of a meeting cannot be read. Facts: number (in the list).",
+    # --- bodies in the making, appointments, channels -------------------------------------------------
+    "not-in-charge": "Only the chair, the vice-chair or the secretariat does this for the body.",
+    "signatory-named-elsewhere": "Another body names the signatories. Facts: body (its name), people (who may now).",
+    "not-the-seconder": "Only the second persons who were asked agree to it. Facts: people.",
+    "own-signatory": "Nobody names themselves a signatory. Facts: body (its name), people (who may now).",
+    "opener-names-signatory": "Who opened what is to be signed names no signatory. Facts: body (its name), people.",
+    "no-letterhead": "The body has no Word file of its own.",
+    "no-such-draft": "There is no such draft of a body in this workspace.",
+    "not-your-draft": "Only whoever started a draft goes on with it. Facts: person.",
+    "draft-submitted": "The draft waits for the second person. Facts: person (who submitted it).",
+    "draft-ended": "The draft was activated, sent back or given up.",
+    "not-chair-or-secretariat": "Only the chair or the secretariat of the body to be submits it.",
+    "not-the-second-person": "Only the other of the two, chair or secretariat, activates it.",
+    "terms-missing": "No terms are chosen.",
+    "asked-members-missing": "Fewer than two members have a vote.",
+    "asked-members-too-long": "More members than are written from answers. Facts: most.",
+    "asked-answer-too-long": "Facts: most.",
+    "asked-answer-unreadable": "None of the answers that the question has. Facts: answer, answers.",
+    "asked-chair-unknown": "Whoever is to preside is no member. Facts: name, near.",
+    "asked-chair-unreadable": "More than one who takes the chair and one who stands in.",
+    "asked-quorum-unreadable": "Larger than the body, or nobody. Facts: members (with a vote).",
+    "terms-text-unreadable": "The pasted terms cannot be read. Facts: problems (how many).",
+    "terms-line-unreadable": "One thing that is wrong with them. Facts: line, where, message, value, near, problem.",
+    "terms-faults-unreadable": "A look through the terms found errors. Facts: count.",
+    "chair-missing": "Nobody is named who may take the chair. Facts: seats.",
+    "secretariat-missing": "Nobody is named as the secretariat.",
+    "day-ahead": "A first day in post that is still to come. Facts: day.",
+    "contact-missing": "The entry of somebody outside that was meant is there no more.",
+    "parent-missing": "No body is named that could stand above this one.",
+    "no-parent": "Nobody has said which body stands above this one.",
+    "calls-missing": "It is not said whether it is a risk or for somebody's attention.",
+    "no-such-matter": "Nothing of the kind is marked here.",
+    "matter-closed": "It is closed already.",
+    "no-such-sub-group": "There is no such sub-group here.",
+    "sub-group-ended": "The sub-group has ended already.",
+    "asks-missing": "It is not said what the body above is to do with it.",
+    "office-missing": "No office of the terms is named.",
+    "contact-taken": "Somebody with this address holds the office already. Facts: email.",
+    "second-person-missing": "Chair and secretariat are one person, and nothing goes live on one person's word.",
+    "blank-unfit": "The value does not fit the blank. Facts: problem.",
+    "holder-unknown": "The person is no active member of this workspace. Facts: person.",
+    "row-place-unknown": "A row names a place that the terms do not have. Facts: row, name, near.",
+    "row-place-missing": "A row names somebody and no place. Facts: row.",
+    "row-place-several": "A row names a place by a title that several have. Facts: row, name.",
+    "row-places-full": "A row names one of several places, and earlier rows fill all. Facts: row, name, count.",
+    "row-place-taken": "An earlier row gives the place to somebody else. Facts: row, name (who that is).",
+    "row-person-unknown": "A row names nobody whom we know. Facts: row, name, near (names).",
+    "row-person-several": "A row's name is that of several people. Facts: row, name, count.",
+    "row-person-outside": "A row gives a seat to somebody outside the workspace. Facts: row, name, near (names).",
+    "row-two-people": "A row gives one seat to two people. Facts: row, name (both).",
+    "row-day-unreadable": "A row's first day in post cannot be read. Facts: row, name (what stands there).",
+    "row-day-ahead": "A row's first day in post is still to come. Facts: row, day.",
+    "earlier-no-sheet": "A workbook has none of the sheets for what there was before.",
+    "earlier-sheet-long": "A sheet of it has more rows than are taken in at once. Facts: most.",
+    "earlier-column-missing": "A sheet of it lacks a column that it needs. Facts: column.",
+    "earlier-cell-missing": "A row of it lacks what it needs. Facts: column.",
+    "earlier-overspent": "A row has more decided of a budget than was given.",
+    "earlier-day-unreadable": "A day in it cannot be read. Facts: name (what stands there).",
+    "earlier-day-ahead": "A day in it is still to come. Facts: day.",
+    "earlier-person-unknown": "A row names nobody whom we know. Facts: name, near (names).",
+    "earlier-person-several": "A row's name is that of several people. Facts: name, near (names).",
+    "earlier-kind-unknown": "A row's kind of interest is none of ours. Facts: name.",
+    "email-unreadable": "A line has no e-mail address that can be read. Facts: line.",
+    "channel-missing": "The body needs a channel.",
+    "channel-not-joined": "Quorate is not a member of the channel.",
+    "channel-archived": "The channel is archived.",
+    "channel-same": "The body meets in that channel already.",
+    "day-missing": "A day is needed.",
+    "day-past": "The day has passed. Facts: day.",
+    "day-order": "The last day comes before the first.",
+    "agreed-empty": "It must be said who agreed it.",
+    "agreed-too-long": "Facts: length, limit, over.",
+    "place-unknown": "The body has no such place. Facts: name.",
+    "place-empty": "Nobody holds the place.",
+    "place-taken": "The person holds the place already. Facts: person.",
+}
+
+STANDING_IN: Mapping[str, str] = {
+    "not-naming-a-stand-in": "Only the chair names the member who takes the chair instead.",
+    "no-stand-in": "The terms do not let a member stand in for the chair.",
+    "stand-in-is-a-member": "Only another member of the body takes the chair at a meeting. Facts: person.",
+    "stand-in-is-away": "The member has sent apologies for the meeting. Facts: person.",
+    "not-named-before": "The member had not named them when the meeting began, as the terms want. Facts: seat, person.",
+    "stand-in-for-a-meeting": "A member takes the chair for one meeting at a time.",
+}
 
 MEETING_TIMES: Mapping[str, str] = {
     "meeting-over": "The meeting has been closed, or was stood down. Facts: held_at, state (closed, stood-down).",
@@ -247,4 +413,4 @@ CODES: Mapping[str, str] = {
     **WHILE_OPEN,
     **OUT_OF_THE_RECORD,
 }
-"""code -> what it means, in plain English; the catalogue of sentences holds the words for people."""
+"""All codes with their meanings, including the groups above. Add a new code here, under its heading."""

@@ -1,4 +1,4 @@
-"""Checks a new decision's form against the terms: every problem at its field, so that nothing typed is lost."""
+"""Validate the form for a new decision against the terms, and report each problem at its field."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
+from bot.rules.terms.titles import Title
 from bot.services.common.fields import (
     REASON_LIMIT,
     TEXT_LIMIT,
@@ -20,10 +21,9 @@ from bot.services.common.fields import (
     clean_text,
     parse_deadline,
 )
-from bot.services.decisions.amounts import Before, class_and_amount
+from bot.services.decisions.amounts import Before, class_and_amount, garbled, pounds_named
 from bot.services.decisions.funding import budget_named, sum_written
 from bot.services.decisions.proposal import Draft
-from bot.services.decisions.translation import in_both
 from bot.services.decisions.urgent import same_matter
 from bot.services.people.clocks import clocks_of
 from bot.services.people.on_decision import actor_without_seat
@@ -233,3 +233,27 @@ def _past(zone: str, now: datetime) -> Finding:
 def zone_of(tx: Transaction, terms: Terms, person: str) -> str:
     """The zone in which somebody reads a clock."""
     return clocks_of(tx.person(person), terms).key
+
+
+def in_both(form: OpenDecision, title: str, text: str, errors: dict[str, Finding]) -> tuple[str, str]:
+    """Title and text, which know what they are in the other language; each may be left out.
+
+    A sum that only the translation names would have some vote on other money than the rest.
+    """
+    if not form.elsewhere:
+        return title, text
+    there = {"title": clean_text(form.title_there), "text": clean_text(form.text_there, lines=True)}
+    sums = set(pounds_named(f"{title}\n{text}").values())
+    for name, limit in (("title", TITLE_LIMIT), ("text", TEXT_LIMIT)):
+        said = there[name]
+        others = [written for written, pence in pounds_named(said).items() if pence not in sums]
+        wrong = check_words(said, name=name, limit=limit, required=False)
+        if wrong is None and (other := next(iter(others), "") or garbled(said)):
+            wrong = Finding(code="sum-not-in-both", met=False, facts={"named": other}, reading="entry")
+        if wrong is not None:
+            errors[f"{name}_{form.elsewhere}"] = wrong
+    return _with(title, form.elsewhere, there["title"]), _with(text, form.elsewhere, there["text"])
+
+
+def _with(words: str, language: str, said: str) -> str:
+    return Title(words, {language: said}) if said else words

@@ -1,17 +1,20 @@
-"""What is owed once a decision is closed: a ruling, signature, casting vote, the chair's confirmation, ratification."""
+"""Duties on closed decisions: rulings, signatures, casting votes, confirmation, ratification, approvals, disputes."""
 
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.services.decisions.casting_vote import confirmation_of, wants_confirmation
 from bot.services.decisions.signature import signatories
-from bot.services.duties.body_that_day import at_meeting, on_decision
+from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
 from bot.services.people.presiding import presider, presiding_over
+from bot.services.record.approvals import APPROVAL, approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
+from bot.services.record.dispute_stage import END, NOTICE, goes_to_dispute
 from bot.services.record.disputes import waits_for
 from bot.services.record.ratification_meetings import recorders
 from bot.services.record.rules_input import apply_denials, load_facts
@@ -144,3 +147,31 @@ def _asked(here: BodyThatDay, facts: DecisionFacts) -> Meeting | None:
     if any(one.held_at <= here.now for one in since):
         return unanswered(here.tx, facts, here.now)
     return since[0] if since else None
+
+
+def on_approvals(here: BodyThatDay) -> Iterator[Duty]:
+    """For what was deferred because a member lacked the authority, and for what may not be carried out yet."""
+    for decision in here.tx.unsettled(here.body.id):
+        for one in approvals_missing(here.tx, decision):
+            terms = here.tx.terms_on(decision)
+            rule = terms.deferral or terms.approval
+            since = max(one.at, decision.closed_at or one.at)
+            said = {**on_decision(decision), "subject": decision.id, "clause": rule.clause if rule else ""}
+            owner = here.holders.get(one.seat) or one.person
+            about = f"{decision.id}:{one.seat}"
+            yield here.owed(APPROVAL, about, here.within(since), (owner,), DUTY_DONE, **said, since=since)
+
+
+def on_disputes(here: BodyThatDay) -> Iterator[Duty]:
+    """For each matter that was not agreed on its last occasion, the next of the two."""
+    for decision in here.tx.unsettled(here.body.id):
+        failure = here.tx.terms_on(decision).failure
+        if failure is None or decision.state is not DecisionState.CLOSED or not goes_to_dispute(here.tx, decision):
+            continue
+        since = decision.closed_at or here.now
+        said = {**on_decision(decision), "subject": decision.id, "clause": failure.clause, "since": since}
+        owners = here.who(failure.notice_by)
+        if f"{NOTICE}:{decision.id}" not in here.done:
+            yield here.owed(NOTICE, decision.id, here.within(since), owners, DUTY_DONE, **said)
+        elif f"{END}:{decision.id}" not in here.done:
+            yield here.owed(END, decision.id, date.max, owners, DUTY_DONE, **said)

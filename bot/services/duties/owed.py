@@ -5,11 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.duties.approvals import on_approvals
 from bot.services.duties.body_that_day import DUTY_DONE, body_that_day
 from bot.services.duties.calendar import by_calendar
-from bot.services.duties.closed_decisions import on_closed
-from bot.services.duties.dispute_stage import on_disputes
+from bot.services.duties.closed_decisions import on_approvals, on_closed, on_disputes
 from bot.services.duties.duty import Duty
 from bot.services.duties.meetings import by_meetings
 from bot.services.duties.offers import on_offers

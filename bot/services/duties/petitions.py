@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.services.meetings.on_request import callers, last_day, meetings_wanted
+from bot.services.petitions.meeting_requests import callers, last_day, meetings_wanted
 from bot.services.votes.petitions import asking
 
 if TYPE_CHECKING:

@@ -24,11 +24,11 @@ from bot.services.common.fields import (
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.form import actors
 from bot.services.meetings.missing_reports import MissingReport, missing_reports
-from bot.services.meetings.on_request import answer_with, asked_for
 from bot.services.people.at_meeting import announce_at, change, days_off, first_met, load_meeting, tell_at
 from bot.services.people.in_body import bodies_for
 from bot.services.people.meeting_notices import noticed
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
+from bot.services.petitions.meeting_requests import answer_with, asked_for
 from bot.services.record.ratification_meetings import name_next_meeting
 from storage.facts import Act, Meeting
 from storage.queries.inbox import answerable

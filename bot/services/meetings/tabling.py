@@ -1,19 +1,22 @@
-"""Decisions at a meeting: put under an agenda item after consensus was sought, for those there to vote on."""
+"""Put a motion to a meeting under an agenda item, after checking that it is in order."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.rules.calendar.notice import short_notice
+from bot.rules.conduct.putting import wrong_meeting
+from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.declarations import note_asked, unasked
-from bot.services.agenda.items import not_in_notice
+from bot.services.agenda.items import matters_of, not_in_notice
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.alternates.applied_mandates import carry_over
-from bot.services.alternates.votes_for_members import let_those_there_act
+from bot.services.alternates.at_meetings import let_those_there_act
 from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
@@ -24,16 +27,8 @@ from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.meetings.closing_checks import proxy_against
 from bot.services.meetings.ending_votes import close_now
-from bot.services.meetings.motions import out_of_order
-from bot.services.meetings.quorum import inquorate
-from bot.services.people.at_meeting import (
-    actors_at,
-    first_met,
-    load_meeting,
-    open_at,
-    refuse_at,
-    unfit_at,
-)
+from bot.services.meetings.quorum import inquorate, recused_on
+from bot.services.people.at_meeting import actors_at, days_off, first_met, load_meeting, open_at, refuse_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import not_the_hour
 from bot.services.record.dispute_stage import led_to_dispute, still_in_dispute
@@ -42,6 +37,8 @@ from storage.facts import Act, ItemKind, ItemState, Tabled
 from storage.queries.inbox import answerable
 
 if TYPE_CHECKING:
+    from datetime import datetime
+
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
 
@@ -201,3 +198,39 @@ def _put(
     refresh_card(tx, decision)
     result = close_now(tx, house, decision, item, tx.now()).result.value if agreed else ""
     return DecisionPut(decision=decision.id, ref=decision.ref, title=decision.title, result=result)
+
+
+def out_of_order(
+    tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str, people: tuple[str, ...]
+) -> FieldErrors | None:
+    """What stands in its way, at its field. `people`: who proposes it ("": nobody said), and who seconds it."""
+    terms, held = house.terms, house.meeting.held_at
+    kind = terms.decision_class(decision_class)
+    wrong = wrong_meeting(kind, house.meeting.kind)
+    if wrong is None and kind.notice is not None:
+        wrong = short_notice(terms, kind.notice, _told_at(house, item), held, days_off(terms, held))
+    errors = {"class": wrong} if wrong else _unsupported(tx, house, item, decision_class, people)
+    return FieldErrors(errors=errors) if errors else None
+
+
+def _told_at(house: MeetingFacts, item: AgendaItem) -> datetime | None:
+    """When members first had it: in the notice of the meeting, or on the agenda as that was set."""
+    return house.sitting.called_at if item.title in matters_of(house.sitting.matters) else item.notified_at
+
+
+def _unsupported(
+    tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str, people: tuple[str, ...]
+) -> dict[str, Finding]:
+    """Whoever supports it is there for a seat that takes part, and counts once."""
+    terms = as_for(house.terms, decision_class)
+    rule = seconders(terms, decision_class, Channel.MEETING)
+    if rule is None and not any(people):
+        return {}
+    taking_part = (house.there.keys() & terms.seat_ids) - recused_on(tx, house, item.id)
+    seat_of = {house.there[seat]: seat for seat in sorted(taking_part, key=lambda one: (one in terms.voters, one))}
+    for field, named in (("proposed_by", people[:1]), ("seconded_by", people[1:])):
+        if not seat_of.keys() >= set(named):
+            return {field: Finding(code="supporter-not-there", met=False, reading="entry")}
+    vacant = [seat for seat in terms.seat_ids if house.holders.get(seat) is None]
+    found = None if rule is None else enough_ask(terms, rule, [seat_of[one] for one in people], vacant)
+    return {} if found is None or found.met else {"seconded_by": found}

@@ -1,4 +1,4 @@
-"""What somebody is to a meeting and may do there; how an act at a meeting is refused, and who is told."""
+"""A person's role and permissions at a meeting, with helpers to refuse an act there and to notify people."""
 
 from __future__ import annotations
 
@@ -17,7 +17,6 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.missed import lapsed_by
 from bot.services.people.on_decision import ROLE_NOBODY, ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.seats import held_on, judged_as_of, terms_on
-from bot.services.people.standing_in import put_there
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import DecisionState, ItemState, MandateKind, OfferState, Sitting, SittingState
 
@@ -243,3 +242,17 @@ def lasts(mandate: Mandate, at: datetime, meeting: str | None) -> bool:
         return mandate.meeting == meeting
     begun = mandate.begins_at is None or mandate.begins_at <= at
     return begun and (mandate.ends_at is None or at < mandate.ends_at)
+
+
+def put_there(
+    tx: Transaction, terms: Terms, meeting: str, holders: Mapping[str, str | None], until: datetime | None = None
+) -> frozenset[str]:
+    """The seats that the chair has said should preside at a meeting; none where the terms know no such thing.
+
+    `holders`: who sits in each seat; `until`: as it was at a moment (None: now).
+    """
+    chair = holders.get(terms.chair or "")
+    if terms.stand_in is None or chair is None:
+        return frozenset()
+    said = (one for one in tx.chairings(meeting) if one.said_by == chair and one.seat != terms.chair)
+    return frozenset(one.seat for one in said if until is None or one.at <= until)

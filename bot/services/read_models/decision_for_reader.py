@@ -1,4 +1,4 @@
-"""Puts together what may be shown of a decision to one reader, and nothing more."""
+"""Build the read model of a decision and its seats, limited to what one reader may see."""
 
 from __future__ import annotations
 
@@ -7,16 +7,16 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.rules.facts.record import Channel
+from bot.rules.facts.record import Capacity, Channel
 from bot.rules.forecast.standing import outlook
 from bot.services.common.messages import get_body
 from bot.services.decisions.money import money_brief
 from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
 from bot.services.people.presiding import presider, presiding_over
-from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced
+from bot.services.people.unconfirmed_alternates import not_sent
+from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief, Via
 from bot.services.read_models.readers import reader_on
-from bot.services.read_models.seats import seat_briefs
 from bot.services.read_models.withheld import decision_shown
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited
@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.record import Choice
     from bot.rules.forecast.standing import Outlook
     from bot.rules.terms.parts import Terms
-    from storage.facts import Conflict, Decision, LodgedProxy, RecordedVote
+    from storage.facts import CastBallotFact, Conflict, Decision, LodgedProxy, RecordedVote
     from storage.transaction import Transaction
 
 _MOMENT = timedelta(microseconds=1)
@@ -223,3 +223,73 @@ def _recorded(tx: Transaction, facts: DecisionFacts, reader: str | None) -> tupl
 def _hidden(proxy: LodgedProxy, reader: str | None) -> LodgedProxy:
     """A proxy without its instruction, except for whoever gave it."""
     return proxy if proxy.lodged_by == reader else replace(proxy, instruction=None)
+
+
+def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> tuple[SeatBrief, ...]:
+    """Every seat of the electorate; how each voted only when and where the terms show it."""
+    alternates, barred, responded = facts.alternates, facts.recused, facts.responded
+    people, answered = facts.holders, facts.answered
+    plain = [
+        SeatBrief(
+            seat=seat.id,
+            title=seat.title,
+            person=people[seat.id],
+            alternate=alternates.get(seat.id),
+            answered=seat.id in responded,
+            recused=seat.id in barred,
+            awaits_alternate=seat.id in facts.ruled.for_alternates - responded,
+            doubled=seat.id in facts.doubled,
+            organisations=tuple(seat.organisations),
+        )
+        for seat in terms.seats
+        if seat.id in people
+    ]
+    shown = terms.ballots.shown
+    if outcome is not None:
+        chosen_by = {vote.proxy: vote.cast_by for vote in facts.proxy_votes}
+        proxies = {
+            proxy.grantor: replace(proxy, lodged_by=chosen_by.get(proxy.id, proxy.lodged_by))
+            for proxy in reversed(facts.proxies_in_force)
+        }
+        strangers = {
+            seat for seat, person in not_sent(facts.sendings) if seat in answered and answered[seat].cast_by == person
+        }
+        counted = (
+            _counted(b, answered.get(b.seat), proxies.get(b.seat), outcome, disavowed=b.seat in strangers)
+            for b in plain
+        )
+        opened = {elector.seat: elector.person for elector in facts.electorate}
+        told = (replace(b, since=b.via is Via.SELF and b.cast_by != opened.get(b.seat)) for b in counted)
+        return tuple(replace(brief, voted=None, cast_by="", reason="") if shown == "never" else brief for brief in told)
+    if shown == "as-cast" and facts.decision.state is DecisionState.OPEN:
+        return tuple(_cast(brief, answered.get(brief.seat)) for brief in plain)
+    return tuple(plain)
+
+
+def _cast(brief: SeatBrief, ballot: CastBallotFact | None) -> SeatBrief:
+    """The seat with the vote that was handed in for it so far."""
+    if ballot is None or brief.recused:
+        return brief
+    return _by_ballot(brief, ballot)
+
+
+def _by_ballot(brief: SeatBrief, ballot: CastBallotFact) -> SeatBrief:
+    via = Via.SELF if ballot.capacity is Capacity.SELF else Via.ALTERNATE
+    return replace(brief, voted=ballot.choice, via=via, cast_by=ballot.cast_by, reason=ballot.reason or "")
+
+
+def _counted(
+    brief: SeatBrief, ballot: CastBallotFact | None, proxy: LodgedProxy | None, outcome: Outcome, *, disavowed: bool
+) -> SeatBrief:
+    """The seat with its vote, or with why what was handed in for it was not counted.
+
+    `disavowed`: by somebody whom the member did not send.
+    """
+    refused = outcome.refused.get(brief.seat, "")
+    if refused:
+        return replace(brief, not_counted="not-sent" if disavowed else refused)
+    if ballot is not None:
+        return _by_ballot(brief, ballot)
+    if proxy is None or proxy.instruction is None:
+        return brief
+    return replace(brief, voted=proxy.instruction, via=Via.PROXY, cast_by=proxy.lodged_by)

@@ -1,4 +1,4 @@
-"""Puts together what is shown of a meeting: notice, agenda, attendance, quorum, votes, minutes and actions."""
+"""Build the read model of a meeting: notice, agenda, attendance, quorum, votes, minutes and actions."""
 
 from __future__ import annotations
 
@@ -23,14 +23,13 @@ from bot.services.read_models.around_meeting import Around, around
 from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
 from bot.services.read_models.minuted import Minuted, minuted
-from bot.services.read_models.named_there import named_after, named_there
 from bot.services.read_models.readers import MeetingReader, reader_of
 from bot.services.read_models.withheld import actions_shown, items_shown
 from bot.services.record.budgets import budgets_now, budgets_of
 from storage.facts import ItemKind, SittingState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Iterator, Mapping
     from datetime import datetime
 
     from bot.rules.decision.quorum import Quorum
@@ -245,3 +244,20 @@ def meeting_known_to(tx: Transaction, meeting: str, person: str, channel: str = 
     if house is None or not person:
         return house
     return house if can_see(Shown.MEETING, seen_at(tx, house, person, channel)) else None
+
+
+def named_there(
+    house: MeetingFacts, presences: Iterable[Presence], items: Iterable[ItemBrief], beside: Around
+) -> Iterator[str]:
+    """In the seats, in the room, and on the agenda."""
+    yield from (one for one in (*house.holders.values(), house.sitting.called_by) if one)
+    yield from [*(one.person for one in presences), *(one.person for one in beside.sendings)]
+    yield from [*(one.person for one in beside.marks if one.person), *(one.person for one in beside.views)]
+    yield from (who for one in items for who in (*one.invited, one.item.proposed_by, one.item.left_off_by) if who)
+    yield from (one.declared_by for item in items for one in item.declared)
+
+
+def named_after(corrections: Iterable[Correction], actions: Iterable[ActionPoint]) -> Iterator[str]:
+    """Who asked for a correction or answered one, and who is to do something."""
+    yield from (one.person for one in corrections)
+    yield from (one.owner for one in actions)

@@ -69,18 +69,15 @@ def _listed(tx: Transaction, body: Body) -> tuple[Meeting, ...]:
     return (*past[-2:], *ahead[:LISTED])
 
 
-def current_meeting(tx: Transaction, query: MeetingsQuery) -> MeetingBrief | None:
-    """The meeting that somebody most likely means: the one being held, else the next one, else the last."""
-    return _likeliest(meetings_listed(tx, query))
-
-
 def meetings_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief, ...]:
     """The meetings that somebody may mean who names none: of each of their bodies the likeliest.
 
     Where one of them alone is being held, that is meant; one that is over, only where none is ahead.
     """
     listed = meetings_listed(tx, query)
-    each = [_likeliest([one for one in listed if one.body.id == body]) for body in {one.body.id: 0 for one in listed}]
+    each = [
+        pick_likeliest([one for one in listed if one.body.id == body]) for body in {one.body.id: 0 for one in listed}
+    ]
     found = sorted((one for one in each if one is not None), key=lambda one: one.meeting.held_at)
     held = [one for one in found if one.sitting.state is SittingState.SITTING]
     ahead = [one for one in found if one.sitting.state is SittingState.CALLED and _is_ahead(one)]
@@ -89,7 +86,7 @@ def meetings_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief,
     return tuple([*held, *ahead] or found)
 
 
-def _likeliest(found: Sequence[MeetingBrief]) -> MeetingBrief | None:
+def pick_likeliest(found: Sequence[MeetingBrief]) -> MeetingBrief | None:
     held = [one for one in found if one.sitting.state is SittingState.SITTING]
     ahead = [one for one in found if one.sitting.state is SittingState.CALLED and _is_ahead(one)]
     ahead.sort(key=lambda one: one.meeting.held_at)

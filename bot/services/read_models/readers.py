@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import stands_down
-from bot.services.agenda.correcting import may_correct
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
+from bot.services.decision_corrections import may_correct
 from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.people.at_meeting import roles_at, unfit_at

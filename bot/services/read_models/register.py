@@ -1,7 +1,8 @@
-"""Looking things up: one decision, the register, what waits for a reader, what a reader may open. Writes nothing."""
+"""Look up and search decisions: one decision, the register, what awaits a reader and what they may open."""
 
 from __future__ import annotations
 
+import unicodedata
 from dataclasses import dataclass
 from datetime import UTC, timedelta
 from typing import TYPE_CHECKING
@@ -18,7 +19,6 @@ from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
-from bot.services.read_models.search import decisions_with
 from bot.services.record.budgets import budgets_now
 from bot.services.record.disputes import dispute_on
 from bot.services.record.outcomes import outcome_now
@@ -224,3 +224,23 @@ def _soonest(terms: Terms, name: str, now: datetime) -> datetime:
     begins = voting_begins(terms, kind, Channel.REMOTE, now, off)
     first = earliest_close(terms, open_for(terms, kind, Channel.REMOTE), begins, off)
     return (first + timedelta(minutes=1)).astimezone(UTC).replace(second=0, microsecond=0)
+
+
+def decisions_with(tx: Transaction, bodies: Iterable[str], words: str, limit: int) -> tuple[Decision, ...]:
+    """The newest decisions of these bodies that have every word in their title, text or reference.
+
+    What is confidential is found by those who read it whole.
+    """
+    wanted = _folded(words).split()
+    found: list[Decision] = []
+    for ident, *said in tx.said_in_decisions(bodies):
+        whole = _folded(" ".join(said))
+        if len(found) < limit and all(word in whole for word in wanted):
+            decision = tx.decision(ident)
+            found += [decision] if decision is not None and decision_told(tx, decision) is decision else []
+    return tuple(found)
+
+
+def _folded(text: str) -> str:
+    """Without accents, and with no capitals."""
+    return "".join(c for c in unicodedata.normalize("NFKD", text) if not unicodedata.combining(c)).casefold()

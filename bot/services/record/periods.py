@@ -1,16 +1,19 @@
-"""What comes before and after a vote by the terms, as far as it has come: discussion, more time, another body's say."""
+"""The periods around a vote: discussion before it, an extension, and another body's say after it."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.periods import discussion
 from bot.rules.decision.outcome import is_referred_to_parent
+from bot.rules.facts.findings import Finding
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
+    from bot.rules.terms.parts import Terms
     from storage.facts import Decision
     from storage.transaction import Transaction
 
@@ -39,3 +42,12 @@ def periods_of(tx: Transaction, decision: Decision, outcome: Outcome | None, now
         unopposed=decision.unopposed_at is not None,
         sent_above=above and any(one.id == decision.id for one in tx.sent_up(decision.body)),
     )
+
+
+def still_discussed(tx: Transaction, terms: Terms, decision: Decision) -> Finding | None:
+    """Why it is too early to vote or to answer; None where it is not."""
+    if decision.votes_from is None or not decision.discussed_at(tx.now()):
+        return None
+    said = discussion(terms, terms.decision_class(decision.decision_class), decision.channel)
+    facts = {"ref": decision.ref, "earliest": decision.votes_from.isoformat()}
+    return Finding(code="still-discussed", clause=said.clause if said else "", met=False, facts=facts, reading="state")

@@ -10,11 +10,11 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import MeetingVote
 from bot.rules.forecast.ratified import RULING_NEEDED, ratified_there
 from bot.services.common.permissions import not_met
+from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_by
 from bot.services.people.on_decision import doubled_seats
 from bot.services.people.recusals import recusals
 from bot.services.people.seats import held_on, judged_as_of, terms_on
-from bot.services.people.standing_in import put_there
 from bot.services.people.unconfirmed_alternates import doubted
 from storage.facts import Conflict, Elector, ItemKind, PresenceState
 

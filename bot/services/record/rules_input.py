@@ -9,11 +9,11 @@ from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.stages import find_objectors
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Choice, Proxy, Record, Weighed
+from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import decides_alone, doubled_seats, sitting_in
 from bot.services.people.recusals import recusals
 from bot.services.people.room import room_of
-from bot.services.people.standing_in import put_there
 from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.facts import CONSENSUS_ANSWERS, DecisionFacts, is_casting_vote_disowned

@@ -15,6 +15,7 @@ from bot.services.agenda.guests import SettleGuests, guests_due
 from bot.services.alternates.applied_mandates import beginnings, begun_since
 from bot.services.bodies.holders import SettlePlaces, next_change
 from bot.services.bodies.terms_versions import changes_due
+from bot.services.deadlines.vetoes import veto_over
 from bot.services.decisions.closing import CloseEarly, may_close_now
 from bot.services.decisions.discussing import voting_due
 from bot.services.decisions.urgent_signature import due_steps, steps_of
@@ -23,7 +24,6 @@ from bot.services.duties.reading_ahead import read_ahead
 from bot.services.duties.settled_decisions import is_settled
 from bot.services.interests.confirmation_rounds import AskYearly, next_yearly, yearly_due
 from bot.services.meetings.ratification import PromptRatification, ratification_due
-from bot.services.other_bodies.vetoes import veto_over
 from bot.services.record.checkpoints import check_daily, next_check
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming

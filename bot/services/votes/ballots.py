@@ -19,7 +19,7 @@ from bot.services.people.on_decision import Right, right_to_vote, without_author
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import not_in_the_room
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.discussion import still_discussed
+from bot.services.record.periods import still_discussed
 from storage.facts import Act, CastBallotFact
 from storage.queries.inbox import answerable
 

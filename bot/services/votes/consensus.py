@@ -20,9 +20,9 @@ from bot.services.people.on_decision import Right, right_to_vote, without_author
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.discussion import still_discussed
 from bot.services.record.facts import CONSENSUS_ANSWERS
 from bot.services.record.owing_votes import owing
+from bot.services.record.periods import still_discussed
 from bot.services.record.rules_input import load_facts
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, Said, Statement, Step, StepKind

@@ -14,7 +14,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
-from bot.services.record.discussion import still_discussed
+from bot.services.record.periods import still_discussed
 from bot.services.votes.proxies import found_proxy
 from storage.facts import Act, OfferState, ProxyVote
 from storage.queries.inbox import answerable

@@ -15,7 +15,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import offices, sitting_in
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.discussion import still_discussed
+from bot.services.record.periods import still_discussed
 from bot.services.votes.ballots import validate_reason
 from storage.facts import Act, CastBallotFact, ReceivedBy, RecordedVote
 from storage.queries.inbox import answerable

@@ -13,7 +13,7 @@ from bot.views.components.form import question
 from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
-    from bot.services.meetings.on_request import AskingBrief
+    from bot.services.petitions.meeting_requests import AskingBrief
     from bot.services.read_models.decision import DecisionBrief
 
 Data = Mapping[str, object]

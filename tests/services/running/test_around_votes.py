@@ -8,8 +8,8 @@ import pytest
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.agenda.correcting import CorrectDecision, correct_decision
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.money import SayMoney, say_money
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Sign, sign

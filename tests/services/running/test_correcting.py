@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Channel
-from bot.services.agenda.correcting import CorrectDecision, MistakeCorrected, correct_decision
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.read_models.register import RegisterQuery, register

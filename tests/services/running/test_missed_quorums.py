@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.findings import Result
-from bot.services.agenda.missed_quorums import close_due
+from bot.services.deadlines.due_votes import close_due
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue
 from bot.text import words
 from bot.views.decisions.card import card

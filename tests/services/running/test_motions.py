@@ -10,12 +10,12 @@ from bot.rules.calendar.notice import check_notice
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.agenda.correcting import CorrectDecision, correct_decision
+from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.meetings.joining import Join, join
-from bot.services.meetings.on_request import AskForMeeting, ask_for_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.people.missed import missed_by
+from bot.services.petitions.joining import Join, join
+from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
 from bot.text import words
 from bot.views.meetings import forms
 from bot.views.papers.decided import put_parts

@@ -7,8 +7,8 @@ from datetime import timedelta
 from bot.services.common.fields import FieldErrors
 from bot.services.duties.owed import to_do
 from bot.services.meetings.calling import CallingQuery, CallMeeting, call_meeting, calling
-from bot.services.meetings.joining import Join, join
-from bot.services.meetings.on_request import (
+from bot.services.petitions.joining import Join, join
+from bot.services.petitions.meeting_requests import (
     AskForMeeting,
     AskingQuery,
     WantedQuery,

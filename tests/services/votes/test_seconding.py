@@ -5,11 +5,11 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.services.agenda.correcting import CorrectDecision, correct_decision
 from bot.services.bodies.erasure import Erase, WordsErased, erase
+from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.meetings.joining import Join, Joined, join
+from bot.services.petitions.joining import Join, Joined, join
 from bot.services.votes.seconding import ToBeSeconded
 from tests.services.alternates.naming import appoint
 from tests.services.residents import CHANNEL, RESIDENTS, residents

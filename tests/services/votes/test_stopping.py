@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.joining import Join, join
-from bot.services.meetings.stopping import AskToStop, StopAsked, ask_to_stop
+from bot.services.petitions.joining import Join, join
+from bot.services.petitions.stopping import AskToStop, StopAsked, ask_to_stop
 from storage.facts import DecisionState
 from tests.services.residents import CHANNEL, RESIDENTS, residents
 from tests.services.votes.test_seconding import opened, proposes, seconds

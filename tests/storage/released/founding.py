@@ -30,8 +30,8 @@ from bot.services.duties.settled import SayDutyDone, say_duty_done
 from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from bot.services.interests.declarations import ChangeInterest, DeclareInterest, change_interest, declare_interest
-from bot.services.meetings.joining import Join, join
-from bot.services.meetings.on_request import AskForMeeting, ask_for_meeting
+from bot.services.petitions.joining import Join, join
+from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
 from bot.services.reminders.calendars import MakeFeed, make_feed
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks

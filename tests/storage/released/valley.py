@@ -12,7 +12,6 @@ from bot.rules.facts.record import Choice
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.agenda.agenda import LeaveOut, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.correcting import CorrectDecision, correct_decision
 from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
@@ -38,6 +37,7 @@ from bot.services.bodies.handovers import AnswerHandover, answer_handover, chang
 from bot.services.bodies.publishing import SetPublic, set_public
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
+from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.casting_vote import ConfirmResult, GiveCastingVote, confirm_result, give_casting_vote
 from bot.services.decisions.closing import CloseDecision, close_decision
 from bot.services.decisions.disclosure import Disclose, disclose

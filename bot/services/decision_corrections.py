@@ -1,4 +1,4 @@
-"""Putting a mistake in a decision right before anybody has voted: it is withdrawn, and opened again as corrected.
+"""Correct a decision before anyone has voted: withdraw it, and open the corrected version in its place.
 
 Where the terms let a proposal be amended, that can be done later too: its time starts again, and everybody votes again.
 """

@@ -1,8 +1,8 @@
-"""The vote on a decision that members had to support first opens once enough of them do."""
+"""Add a member's support to a petition, and carry the petition out once it has enough."""
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -12,15 +12,25 @@ from bot.rules.days.local_times import moment_at
 from bot.rules.facts.findings import Finding
 from bot.services.common.fields import parse_deadline
 from bot.services.common.messages import notify_about_body
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.form import zone_of
 from bot.services.decisions.opening import Opened, Ready, check_opening, open_ready, ready_to_open
 from bot.services.decisions.proposal import OpenDecision, as_typed
 from bot.services.people.at_meeting import days_off
-from bot.services.votes.petitions import enough, show, told_of
+from bot.services.people.in_body import roles_in
+from bot.services.petitions.meeting_requests import weigh_meeting
+from bot.services.petitions.stopping import weigh_stop
+from bot.services.votes.petitions import back, enough, show, told_of
+from storage.facts import Act, DecisionState
+from storage.facts.petitions import Wanted
+from storage.queries.inbox import answerable
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
     from datetime import datetime
 
+    from bot.rules.facts.findings import Refusal
     from storage.facts import Body
     from storage.facts.petitions import Petition
     from storage.transaction import Transaction
@@ -69,3 +79,44 @@ def _later(tx: Transaction, body: Body, form: OpenDecision, since: datetime) -> 
     closes = put_off(terms, open_for(terms, kind, form.channel), closes, begins, zone=zone, holidays=off)
     local = closes.astimezone(clock)
     return replace(form, date=local.date().isoformat(), time=f"{local:%H:%M}", zone=zone)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Join:
+    act: Act
+    petition: str
+
+
+@answerable
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Joined:
+    petition: str
+
+
+_WEIGHED: Mapping[Wanted, Callable[[Transaction, Body, Petition], None]] = {
+    Wanted.MEETING: weigh_meeting,
+    Wanted.VOTE: weigh_vote,
+    Wanted.STOP: weigh_stop,
+}
+"""What is done once one more member asks for it."""
+
+
+def join(tx: Transaction, command: Join) -> Joined | Refusal:
+    """One tap: whoever holds a seat asks for it too."""
+    found = tx.petition(command.petition)
+    about = tx.lock_decision(found.decision, exclusive=True) if found and found.decision else None
+    body = tx.lock_body(found.body) if found else None
+    found = tx.petition(command.petition)
+    if found is None or body is None:
+        return refuse_unknown("no-such-offer")
+    terms = tx.terms(body.terms)
+    finding = check_role("petition-joining", roles_in(tx, body, command.act.person), terms)
+    under = "meeting" if found.wants is Wanted.MEETING else "opening"
+    if finding is None and (found.answered_at or (about and about.state is not DecisionState.OPEN)):
+        finding = not_met(terms, "petition-over", under)
+    if finding is None and not back(tx, body, found):
+        finding = not_met(terms, "joined-already", under)
+    if finding is not None:
+        return refuse_in(tx, "petition-joining", finding, body=body.id)
+    _WEIGHED[found.wants](tx, body, found)
+    return Joined(petition=found.id)

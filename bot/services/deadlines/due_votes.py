@@ -1,4 +1,4 @@
-"""A vote between meetings that misses its quorum stays open for longer, or is held again, where the terms say so."""
+"""Close votes whose deadline has passed. An inquorate vote is extended or held again if the terms say so."""
 
 from __future__ import annotations
 
