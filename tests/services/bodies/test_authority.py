@@ -230,11 +230,11 @@ def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other
 
 
 def _codes(node):
-    """The codes written out in a call of `not_met` (or `found`, as some import it) or `unknown`, in `code=...`, and in a variable called `code`."""
+    """The codes written out in a call of `not_met` (or `found`, as some import it) or `refuse_unknown`, in `code=...`, and in a variable called `code`."""
     written = []
     if isinstance(node, ast.Call):
         place = (
-            {"not_met": 1, "found": 1, "unknown": 0, "_at": 0}.get(node.func.id)
+            {"not_met": 1, "found": 1, "refuse_unknown": 0, "_at": 0}.get(node.func.id)
             if isinstance(node.func, ast.Name)
             else None
         )
