@@ -1,35 +1,45 @@
-# The commands of the pages, and nothing clever.
+# The commands that the documentation refers to. The test targets are described in docs/testing.md.
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
-# More workers than cores: much of what the tests do is wait. Who has nothing left to do takes from another.
-SHARED = -n 8 --dist worksteal
-# The long ones are busy, and measure how long others take.
-BUSY = -n 6 --dist worksteal
-# Also where Python is told to write no bytecode: each worker compiles the tests for ten seconds, and need do so but once.
-PYTEST = PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest
+# Cache bytecode even if the environment turns that off. Packages are compiled on first import, not when installed.
+export PYTHONDONTWRITEBYTECODE :=
+PYTEST = $(BIN)/python -m pytest --dist worksteal
+# Each worker collects every test, so more workers pay off only in the slower tiers, where tests mostly wait.
+QUICK_WORKERS = 3
+WORKERS = 5
+# `make test-sample` runs one in SAMPLE of the long tests, chosen by SEED.
+SAMPLE = 12
+SEED = $(shell git rev-parse HEAD 2>/dev/null)
+INSTALL = $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-compile
 LOCK = $(BIN)/uv pip compile pyproject.toml --quiet --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --extra build
 
-.PHONY: demo test test-long test-all coverage check bench lock clean
+.PHONY: demo test test-e2e test-long test-sample test-all coverage check bench lock clean
 .NOTPARALLEL:
 
 demo: $(VENV)/.run $(VENV)/.bytecode
 	@exec $(BIN)/quorate demo $(DEMO)
 
 test: $(VENV)/.dev $(VENV)/.bytecode
-	$(PYTEST) $(SHARED) -m "not long and not bench" $(TEST)
+	$(PYTEST) -n $(QUICK_WORKERS) --tier quick $(TEST)
 
-# What `make test` leaves out, and then no test is left but the bench.
+test-e2e: $(VENV)/.dev $(VENV)/.bytecode
+	$(PYTEST) -n $(WORKERS) --tier e2e $(TEST)
+
 test-long: $(VENV)/.dev $(VENV)/.bytecode
-	$(PYTEST) $(BUSY) -m "long and not bench" $(TEST)
+	$(PYTEST) -n $(WORKERS) --tier long $(TEST)
+
+test-sample: $(VENV)/.dev $(VENV)/.bytecode
+	@echo "To repeat this sample: make test-sample SAMPLE=$(SAMPLE) SEED=$(SEED)"
+	$(PYTEST) -n $(QUICK_WORKERS) --tier long --sample $(SAMPLE) --seed="$(SEED)" $(TEST)
 
 test-all: $(VENV)/.dev $(VENV)/.bytecode
-	QUORATE_LIVES=200 $(PYTEST) $(BUSY) -m "not bench" $(TEST)
+	QUORATE_LIVES=$${QUORATE_LIVES:-200} $(PYTEST) -n $(WORKERS) $(TEST)
 
-# Every line and branch of the rules is run by some test of theirs.
+# The tests of the rules must run every line and branch of the rules.
 coverage: $(VENV)/.dev
-	$(BIN)/python -m pytest $(SHARED) -m "not long and not bench" tests/rules --cov=bot/rules --cov-branch \
+	$(PYTEST) -n $(QUICK_WORKERS) -m "not long" tests/rules --cov=bot/rules --cov-branch \
 		--cov-report=term-missing:skip-covered --cov-fail-under=100
 
 check: $(VENV)/.dev
@@ -46,24 +56,33 @@ lock: $(VENV)/.dev
 	$(LOCK) -o requirements.lock
 	$(LOCK) --extra dev -c requirements.lock -o requirements-dev.lock
 
-# A stamp holds the digest of what was installed: a second start installs nothing. The lock is whole, so pip resolves
-# nothing: older ones would refuse it as soon as a package that is asked for with an extra has a newer release.
-$(VENV)/.run: requirements.lock pyproject.toml
-	@test -x $(BIN)/python || $(PYTHON) -m venv $(VENV)
-	@if test -f $(VENV)/.dev && test ! $(VENV)/.dev -ot requirements.lock && test ! $(VENV)/.dev -ot pyproject.toml; then touch $@; else \
-	$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements.lock && \
-	$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation -e . && touch $@; fi
+$(BIN)/python:
+	@echo "Creating a virtual environment in $(VENV) ..."
+	@$(PYTHON) -m venv $(VENV)
 
-$(VENV)/.dev: requirements-dev.lock pyproject.toml
-	@test -x $(BIN)/python || $(PYTHON) -m venv $(VENV)
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements-dev.lock
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation -e .
+# A lock file lists every package, so pip has nothing to resolve (--no-deps). Without that flag, older versions of pip
+# reject the lock as soon as a package that is required with an extra has a newer release.
+define install_from
+echo "Installing the packages in $(1) ..." && \
+$(INSTALL) --require-hashes -r $(1) && \
+echo "Installing Quorate ..." && \
+$(INSTALL) --no-build-isolation -e .
+endef
+
+# The stamp files record what is installed, so that a second run installs nothing. The dev lock includes the other.
+$(VENV)/.run: requirements.lock pyproject.toml | $(BIN)/python
+	@if test ! -f $(VENV)/.dev || test $(VENV)/.dev -ot requirements.lock || test $(VENV)/.dev -ot pyproject.toml; then \
+	$(call install_from,requirements.lock); fi
+	@touch $@
+
+$(VENV)/.dev: requirements-dev.lock pyproject.toml | $(BIN)/python
+	@$(call install_from,requirements-dev.lock)
 	@touch $@ $(VENV)/.run
 
-# Ours is compiled as pip compiles what it installs: also where Python is told to write nothing (it halves a start).
-# Python itself compares each file with its source, so that an old one is never believed.
+# Compiling halves the start-up time. Python checks each cached file against its source, so none can be stale.
 $(VENV)/.bytecode: $(shell find bot storage -name '*.py')
-	@$(BIN)/python -m compileall -q bot storage && touch $@
+	@echo "Compiling Quorate ..."
+	@$(BIN)/python -m compileall -q -j 0 bot storage && touch $@
 
 clean:
 	rm -rf $(VENV) build *.egg-info

@@ -15,6 +15,7 @@ import pytest
 from bot.cli.command import main
 from tests.bench.servers import stand_in
 from tests.faults.bot_process import CONTEXT, free_port
+from tests.log_guard import check_output, watch_logs
 from tests.waiting import TIMEOUT_SECONDS
 
 ROOT = Path(__file__).parent.parent
@@ -33,8 +34,17 @@ def environment_of(tmp_path, **settings):
     return clean | GOOD | {"DATABASE_URL": f"sqlite:///{tmp_path}/q.db", "QUORATE_PORT": str(free_port())} | settings
 
 
+class WatchedProcess(subprocess.Popen):
+    """A process whose log is checked for faults when the test collects its output."""
+
+    def communicate(self, *args, **kwargs):
+        out, err = super().communicate(*args, **kwargs)
+        check_output(err)
+        return out, err
+
+
 def start(tmp_path, *words, **settings):
-    return subprocess.Popen(
+    return WatchedProcess(
         [sys.executable, "-m", "bot", *words], cwd=ROOT, env=environment_of(tmp_path, **settings),
         stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
     )  # fmt: skip
@@ -53,6 +63,7 @@ def run(tmp_path, *words, **settings):
 
 
 def _command(words, environment, said):
+    watch_logs()
     for stream, file in zip((sys.stdout, sys.stderr), said, strict=True):
         os.dup2(os.open(file, os.O_WRONLY | os.O_CREAT | os.O_TRUNC), stream.fileno())
     os.chdir(ROOT)

@@ -1,6 +1,42 @@
-"""For every test: a busy machine is no fault, so nothing is held to a time; and what is drawn is the same each time."""
+"""Settings and plugins for every test."""
 
+import gc
+import sys
+
+import pytest
+import structlog
 from hypothesis import settings
 
-settings.register_profile("patient", deadline=None, derandomize=True)
-settings.load_profile("patient")
+pytest_plugins = ["tests.tiers"]
+
+# No deadline, because a busy machine is not a bug, and the same examples on every run.
+settings.register_profile("repeatable", deadline=None, derandomize=True)
+settings.load_profile("repeatable")
+
+# By default structlog prints each traceback with all its local variables, which takes up to a second.
+structlog.configure(
+    processors=[
+        *structlog.get_config()["processors"][:-1],
+        structlog.dev.ConsoleRenderer(colors=False, exception_formatter=structlog.dev.plain_traceback),
+    ]
+)
+SWITCH_INTERVAL = sys.getswitchinterval()
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection():
+    """Keep the garbage collector away from the imported modules and collected tests, which last for the whole run."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.set_threshold(20_000, 20, 50)
+        gc.enable()
+
+
+@pytest.fixture(autouse=True)
+def restore_switch_interval():
+    """A bot that starts makes Python switch threads far more often, which would slow down all later tests."""
+    yield
+    sys.setswitchinterval(SWITCH_INTERVAL)

@@ -15,6 +15,7 @@ import psycopg
 
 from storage.store import open_store
 from tests.postgres import PostgresServer
+from tests.tiers import forbid_in_quick_tier
 
 _numbers = count()
 _SETTINGS = ("autovacuum = off", "full_page_writes = off", "checkpoint_timeout = '1h'")
@@ -90,6 +91,7 @@ def _postgres_template() -> str:
 
 
 def _create(name: str, template: str) -> str:
+    forbid_in_quick_tier("postgres")
     with psycopg.connect(_server().url(), autocommit=True) as connection:
         connection.execute(f'CREATE DATABASE "{name}" TEMPLATE "{template}"')
     return _server().url(name)

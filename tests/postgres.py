@@ -12,6 +12,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.tiers import forbid_in_quick_tier
+
 PLACES = ("/usr/lib/postgresql/*/bin", "/usr/pgsql-*/bin", "/opt/homebrew/opt/postgresql*/bin")
 """Where packages put what belongs to a server; the newest version counts."""
 
@@ -51,6 +53,7 @@ class PostgresServer:
     """A folder with its data; its socket lies beside them, and no port is open."""
 
     def __init__(self, folder: Path | None = None) -> None:
+        forbid_in_quick_tier("postgres")
         programs()  # before a folder is made for nothing
         self.folder = folder or Path(tempfile.mkdtemp(prefix="quorate-pg-"))
         self.folder.mkdir(exist_ok=True)

@@ -103,6 +103,7 @@ async def test_a_host_that_is_not_this_machine_is_named(tmp_path, slack):
     assert len(err.splitlines()) == 1
 
 
+@pytest.mark.postgres
 def test_a_shared_database_without_tables_asks_for_the_migration_and_is_not_touched(tmp_path):
     url = postgres_url(migrated=False)
     status, _, err = run(tmp_path, "serve", DATABASE_URL=url)

@@ -20,6 +20,8 @@ from tests.databases import postgres_url
 from tests.faults.bot_process import free_port
 from tests.waiting import TIMEOUT_SECONDS, until
 
+pytestmark = pytest.mark.e2e
+
 __all__ = ["slack"]
 
 
@@ -46,6 +48,7 @@ async def test_serve_is_alive_and_ready_and_ends_with_0_when_told(tmp_path, slac
     assert "c4nary" not in out + err
 
 
+@pytest.mark.postgres
 async def test_while_the_database_is_away_it_is_alive_and_not_ready_and_comes_back_with_it(slack):
     url = postgres_url()
     name = url.partition("?")[0].rpartition("/")[2]
@@ -82,7 +85,7 @@ async def test_while_the_database_is_away_it_is_alive_and_not_ready_and_comes_ba
             await bot.stop()
 
 
-@pytest.mark.parametrize("more", [(), pytest.param(("--socket",), marks=pytest.mark.long)], ids=["http", "socket"])
+@pytest.mark.parametrize("more", [(), ("--socket",)], ids=["http", "socket"])
 def test_the_demo_prints_its_address_and_how_to_read_its_record_and_ends_cleanly_on_ctrl_c(tmp_path, more):
     process = start(tmp_path, "demo", "--port", "0", "--bot-port", "0", *more)
     try:

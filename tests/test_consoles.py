@@ -7,6 +7,10 @@ import os
 import subprocess
 import sys
 
+import pytest
+
+pytestmark = pytest.mark.e2e
+
 CASES = """terms: pmg
 cases:
   - name: Mae’r ddau bartner yn y Grŵp o blaid 👍

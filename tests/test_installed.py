@@ -13,8 +13,10 @@ from urllib.request import urlopen
 
 import pytest
 
-from tests.commands import ROOT
+from tests.commands import ROOT, WatchedProcess
 from tests.waiting import TIMEOUT_SECONDS
+
+pytestmark = pytest.mark.e2e
 
 SOURCE = ("pyproject.toml", "README.md", "bot", "storage")
 
@@ -63,7 +65,7 @@ def works(quorate, folder):
     python = [quorate.with_name("python"), "-c", FILES]
     done = subprocess.run(python, cwd=folder, env=clean, capture_output=True, text=True, check=False)
     assert done.stdout == "['word', 'pdf', 'page']\n", done.stderr
-    demo = subprocess.Popen(
+    demo = WatchedProcess(
         [quorate, "demo", "--port", "0", "--bot-port", "0"], cwd=folder, env=clean | {"PYTHONUNBUFFERED": "1"},
         stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
     )  # fmt: skip

@@ -10,6 +10,7 @@ from tests.commands import PASSWORD, ROOT, run
 from tests.databases import postgres_url, sqlite_url
 
 
+@pytest.mark.postgres
 def test_a_role_that_is_none_is_said_plainly(tmp_path):
     for url, said in (
         (postgres_url(), '"nobody" does not exist'),

@@ -91,6 +91,7 @@ def compare(data, fill, seed, times):
     return results
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("name", BODIES)
 def test_it_comes_to_what_the_product_came_to(name):
     results = compare(*BODIES[name], seed=name, times=400)
@@ -118,6 +119,7 @@ def test_all_votes_of_six_with_all_that_another_body_can_say(veto):
     assert ("vetoed" in results) is bool(veto)
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("kept", [{"only_in": ["meeting"]}, {"at_meetings": ["annual"]}])
 def test_all_votes_of_six_on_a_class_kept_to_meetings_whose_tie_goes_above(kept):
     more = {"meetings": {"kinds": {"annual": {"called_by": ["chair"]}}}}

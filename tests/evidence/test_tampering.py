@@ -52,6 +52,7 @@ def found(evidence, kind, seed, times):
     return {"tried": times, "found": times}
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("kind", tampering.KINDS)
 def test_tampering_with_what_was_witnessed_is_found(evidence, kind):
     found(evidence, kind, "quick", 4)

@@ -24,6 +24,7 @@ from bot.shutdown import LAST_SECONDS, ShutdownSignal
 from storage import store
 from storage.database import sqlite
 from tests.bench import SECRET
+from tests.log_guard import watch_logs
 
 CONTEXT = multiprocessing.get_context("forkserver")
 CONTEXT.set_forkserver_preload(["tests.faults.fork_server", "tests.faults.bot_process"])
@@ -61,6 +62,7 @@ def _live(
     hurried: bool,
     skew: timedelta,
 ) -> None:
+    watch_logs()
     set_up_logs()
     set_wrong(skew)
     delivery.LEASE_SECONDS = 2  # a crashed bot's parcels come up again soon enough for a test

@@ -14,6 +14,8 @@ from tests.databases import sqlite_url
 from tests.handlers.test_private_answers import RECORDS
 from tests.stories.workspace import open_workspace
 
+pytestmark = pytest.mark.e2e
+
 ZEBRA = "Zebra"
 """Stands in every word that is not for everybody."""
 WHY = "It names members of staff."

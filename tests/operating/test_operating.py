@@ -66,6 +66,7 @@ def test_a_backup_has_all_that_was_committed_while_somebody_goes_on_writing(tmp_
     assert "never written over" in capsys.readouterr().err
 
 
+@pytest.mark.postgres
 def test_what_cannot_be_backed_up_is_one_plain_line(tmp_path, capsys):
     url = sqlite_url(tmp_path)
     torn = tmp_path / "torn.db"

@@ -126,6 +126,7 @@ def test_a_module_can_be_imported_first_from_a_package_that_used_to_be_one_file(
     assert run_python("import bot.cases.reading") == (0, "")
 
 
+@pytest.mark.e2e
 def test_an_old_module_does_not_hide_a_function_of_the_same_name():
     code = (
         "import warnings; warnings.simplefilter('ignore', DeprecationWarning)\n"

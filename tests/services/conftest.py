@@ -43,6 +43,6 @@ async def world(tmp_path):
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.long)])
 async def either(request, tmp_path):
-    """The same on both databases. What they do differently has quick tests of its own, in `tests/storage`."""
+    """The same on both databases. PostgreSQL is in the long tier, because `tests/storage` tests what differs."""
     async with settled(request.param, tmp_path) as made:
         yield made

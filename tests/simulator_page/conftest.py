@@ -1,7 +1,6 @@
 """The page in a real browser, on the real rehearsal workspace, with a small app behind it."""
 
 import asyncio
-import os
 
 import pytest
 from aiohttp import web
@@ -44,13 +43,6 @@ WORKSPACE = {
         {"id": "C0PRIVATE", "name": "private", "private": True, "members": ["U0LEAD", "bot"]},
     ],
 }
-
-
-def pytest_collection_modifyitems(items):
-    here = os.path.dirname(__file__)  # noqa: PTH120  # compared with a path of pytest's
-    for item in items:
-        if str(item.path).startswith(here):
-            item.add_marker(pytest.mark.browser)
 
 
 @pytest.fixture

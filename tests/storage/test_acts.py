@@ -136,6 +136,7 @@ async def test_a_stopped_store_finishes_what_it_has_and_takes_no_more(voting, ur
         await voting.run(cast, Cast(act=act("U1"), seat="m1"))
 
 
+@pytest.mark.postgres
 async def test_a_store_does_not_start_on_tables_that_are_not_its_own(tmp_path):
     for url in (sqlite_url(tmp_path, migrated=False), postgres_url(migrated=False)):
         store = open_store(url)

@@ -12,6 +12,8 @@ from storage.store import open_store
 from tests.storage.raw import REFUSED, execute
 from tests.storage.test_migrations import empty, load_first, revisions
 
+pytestmark = pytest.mark.e2e
+
 __all__ = ["empty"]
 
 TWICE = (

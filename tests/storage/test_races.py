@@ -15,6 +15,8 @@ from storage.store import open_store
 from tests.storage.acting import BODY, DECISION, SEATS, BallotIn, Cast, Do, act, cast, close
 from tests.storage.raw import execute
 
+pytestmark = pytest.mark.e2e
+
 VOTERS = 20
 
 

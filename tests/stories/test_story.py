@@ -13,7 +13,11 @@ from tests.stories.workspace import CHANNEL, open_workspace, shown
 from tests.stories.years import YEAR
 
 REMINDER = "ou have not answered yet"
-WAYS = ["sqlite-http", *(pytest.param(way, marks=pytest.mark.long) for way in ("sqlite-socket", "postgres-http"))]
+WAYS = [
+    "sqlite-http",
+    pytest.param("sqlite-socket", marks=pytest.mark.e2e),
+    pytest.param("postgres-http", marks=pytest.mark.postgres),
+]
 
 
 @pytest.fixture(params=WAYS)

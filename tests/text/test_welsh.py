@@ -29,6 +29,8 @@ BRACED = {"date-token", "problem-name-or-blank", "problem-true-or-blank", "probl
 def test_each_sentence_can_be_said_of_any_number(language, number):
     say = words(language)
     for key, found in sentences(language).items():
+        if number and not found.facts:
+            continue  # the same for every number
         chosen = {fact: next(iter(sorted(keys - PLURALS)), "x") for fact, keys in found.choices.items()}
         of_words = {fact for fact, keys in found.choices.items() if any(not key.isdigit() for key in keys - PLURALS)}
         facts = {fact: chosen[fact] if fact in of_words else number for fact in found.facts}

@@ -76,6 +76,7 @@ def _holds(own):
         assert not any(unicodedata.category(c) in {"Cc", "Cf", "Co"} for c in said)
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("own", HOSTILE, ids=lambda own: ascii(own[:20]))
 def test_hostile_words_do_no_harm(own):
     _holds(own)

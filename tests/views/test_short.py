@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import cache
 
 import pytest
 
@@ -26,9 +27,11 @@ def _before_the_first_button(blocks) -> list[str]:
     return [word for word in _WORD.findall(plain) if THEIRS not in word]
 
 
+@cache
 def _drawn():
-    for place in (every, test_bodies, test_meetings, test_around_meetings):
-        yield from ((name, drawn) for name, drawn in place.messages(THEIRS) if name.partition(" (")[0] in KINDS)
+    """Render every message once for all the tests."""
+    places = (every, test_bodies, test_meetings, test_around_meetings)
+    return [message for place in places for message in place.messages(THEIRS)]
 
 
 @pytest.mark.parametrize("kind", sorted(KINDS.keys() - {"digest"}))

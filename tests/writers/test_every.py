@@ -47,6 +47,7 @@ def book(words):
     return Book(title=words, body=words, lang="en-GB", at=AT, sheets=(filled, none))
 
 
+@pytest.mark.e2e
 @pytest.mark.filterwarnings("error")
 @pytest.mark.parametrize("words", NASTY, ids=range(len(NASTY)))
 def test_no_words_refuse_a_file(words):

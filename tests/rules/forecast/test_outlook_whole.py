@@ -30,6 +30,8 @@ from tests.rules.small_body import (
     stands,
 )
 
+pytestmark = pytest.mark.e2e
+
 QUICK = 5
 """Every fifth of the ways: no common factor with four, so every seat's choices come up in every mixture of two."""
 

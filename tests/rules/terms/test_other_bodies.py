@@ -51,6 +51,7 @@ def test_lint_says_in_one_line_that_it_reads_one_file_of_terms():
     assert "one file of terms at a time" in line
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("path", PUBLISHED, ids=lambda path: path.stem)
 def test_published_rules_are_no_errors(path):
     said = StringIO()

@@ -33,6 +33,7 @@ def decided(name, fill, **facts):
     return outcome.result.value
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize(("name", "blank", "answer"), ANSWERS)
 def test_every_answer_gives_sound_terms_that_name_it_and_none_of_the_others(name, blank, answer):
     terms = terms_of(name, **{blank: answer})

@@ -124,6 +124,7 @@ def test_an_act_is_explained_with_its_clause(capsys, own):
     assert "by the secretariat" in run(capsys, "explain", own, "6")[1]
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("body", ["cluster", "pcpg", "pmg"])
 def test_every_case_of_every_kind_can_be_explained(body):
     path = CASES / f"{body}.yaml"

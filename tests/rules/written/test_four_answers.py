@@ -23,6 +23,8 @@ from bot.terms.bank_holidays import bank_holidays
 from bot.text import words
 from tests.rules.live import on_record
 
+pytestmark = pytest.mark.e2e
+
 RULES = Path(__file__).parents[1]
 FILES = sorted(path for path in RULES.rglob("*.yaml") if "\ncases:" in path.read_text("utf-8"))
 NUMBERS = ("result", "waiting_for", "quorate", "present", "quorum", "for", "against", "abstain", "needed", "base")

@@ -17,6 +17,8 @@ from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import LARGEST, ReadingError
 from tests.proofs import tries
 
+pytestmark = pytest.mark.e2e
+
 ROOT = Path(__file__).parents[3]
 TERMS = [
     path.read_text("utf-8")

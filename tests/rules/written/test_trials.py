@@ -15,6 +15,8 @@ from bot.terms.reading import load_terms, parse_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.bodies import cluster, pcpg, pmg
 
+pytestmark = pytest.mark.e2e
+
 EXAMPLE = (Path(__file__).parents[1] / "example" / "allotments.yaml").read_text("utf-8")
 MAJORITY = "rule: {count: for, more_than: 1/2, of: votes_cast}"
 

@@ -133,6 +133,7 @@ async def matter(world, state):
     }
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("state", ["open", "closed", "withdrawn"])
 async def test_each_act_is_for_those_whom_the_table_names_and_for_nobody_else(world, state):
     acts = await matter(world, state)
@@ -157,6 +158,7 @@ async def test_each_act_is_for_those_whom_the_table_names_and_for_nobody_else(wo
     assert wrong == []
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("state", ["open", "closed", "withdrawn"])
 async def test_the_same_person_of_another_workspace_may_do_nothing_here_in_any_state(world, state):
     acts = await matter(world, state)
@@ -170,6 +172,7 @@ async def test_the_same_person_of_another_workspace_may_do_nothing_here_in_any_s
     assert (await world.rows(), await world.events()) == (rows, events)
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("state", ["open", "closed", "withdrawn"])
 async def test_a_member_of_another_body_may_do_nothing_in_this_one_in_any_state(world, state):
     seats, officers = {"lead": "U81", "gp": "U82"}, {"signatory": ("U83",), "secretariat": ("U84",)}

@@ -133,6 +133,7 @@ async def test_those_who_hear_of_what_others_owe_hear_that_it_is_settled(world):
     assert await sends(world, SECRETARY, 21) == ["drawn anew"]
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("days", [-2, -1, 0, 1])
 async def test_what_it_tells_as_owed_it_follows_for_a_year(world, days):
     key = await told(world)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import fields, replace
 
+import pytest
+
 import bot.jobs
 from bot.jobs import sweep
 from bot.services.reminders.next_check import Look, find_due_work
@@ -14,6 +16,7 @@ NOTED = frozenset({"Looked", "LookAt"})
 """That a look was done, or is to be done again."""
 
 
+@pytest.mark.provokes("sweep")
 async def test_whichever_step_fails_all_are_taken_and_the_body_is_looked_at_again_soon(world, monkeypatch):
     await sweep(world.store)
     taken, failing, run = [], [], Store.run

@@ -6,6 +6,7 @@ import asyncio
 from copy import deepcopy
 from datetime import date, timedelta
 
+import pytest
 from sqlalchemy import select
 
 from bot.jobs import sweep
@@ -99,6 +100,7 @@ async def test_an_absence_of_a_week_past_the_day_drops_reminders_and_keeps_who_h
     assert list(await digests(either, LEADING)).count("2026-12-21") == 1
 
 
+@pytest.mark.postgres
 async def test_two_replicas_enter_each_rung_once(patient):
     first = await World.start(postgres_url())
     await first.people()
@@ -119,6 +121,7 @@ async def test_two_replicas_enter_each_rung_once(patient):
         await store.stop()
 
 
+@pytest.mark.provokes("sweep")
 async def test_a_crash_before_the_look_is_noted_enters_nothing_twice(tmp_path, monkeypatch):
     world = await World.start(sqlite_url(tmp_path))
     await world.people()
@@ -171,6 +174,7 @@ async def test_where_the_channel_says_nothing_a_vote_goes_up_the_ladder(world):
     assert {kind for _, _, kind, _ in found} == {RungKind.OWNER}
 
 
+@pytest.mark.e2e
 async def test_whoever_presides_hears_once_of_confirmations_that_are_missing(world):
     await sweep(world.store)
     await jumps_to(world, london(2, 12, 12, year=2027))

@@ -29,6 +29,8 @@ from tests.services.votes.test_proxies import give
 from tests.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, START
 from tests.services.years import double_bodies, double_years
 
+pytestmark = pytest.mark.e2e
+
 MAX_STATEMENTS = 60
 """Statements, whatever there is on record."""
 

@@ -135,6 +135,7 @@ async def acts(world, meeting):
     }
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("state", TIMES)
 async def test_each_act_is_for_those_whom_the_table_names_at_its_time_and_for_nobody_else(world, state):
     meeting = await meeting_in(world, state)

@@ -20,6 +20,8 @@ from tests.storage.database.proxy import DatabaseProxy
 from tests.storage.database.test_postgres import KILL_OTHERS
 from tests.storage.raw import count, execute
 
+pytestmark = pytest.mark.postgres
+
 VOTERS = 12
 SOON_SECONDS = 12.0
 """A healthy server is taken within five seconds; the rest is for a busy machine."""

@@ -15,6 +15,8 @@ from tests.databases import postgres_url
 from tests.storage.acting import SEATS, BallotIn, Cast, Do, act, ballot, cast, found_body, open_decision
 from tests.storage.raw import count, execute
 
+pytestmark = pytest.mark.postgres
+
 
 @pytest.fixture
 def url():

@@ -18,6 +18,8 @@ from tests.storage.acting import DECISION, BallotIn, Cast, Do, act, cast, found_
 from tests.storage.raw import count, execute
 from tests.waiting import TIMEOUT_SECONDS
 
+pytestmark = pytest.mark.postgres
+
 KILL_OTHERS = (
     "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
     " WHERE datname = current_database() AND pid <> pg_backend_pid()"

@@ -104,6 +104,7 @@ def messages(own):
     yield "no members", members.members([], SAY)
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("own", [*SOME, "Blaenau"], ids=lambda own: ascii(own[:20]))
 def test_slack_takes_every_form_and_message_whatever_people_write(own):
     for name, view in views(own):

@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from datetime import date
 
+import pytest
+
 from tests.databases import sqlite_url
 from tests.services.reminded import done, entered, give, goes_to, london, told
 from tests.services.world import PEOPLE, World, terms_data
+
+pytestmark = pytest.mark.e2e
 
 GP, LEADING = PEOPLE["gp"], PEOPLE["lead"]
 

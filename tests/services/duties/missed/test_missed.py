@@ -92,6 +92,7 @@ async def test_a_body_that_was_here_before_is_asked_only_about_what_it_missed_si
     assert await reports(partners) == [date(2027, 4, 30)]
 
 
+@pytest.mark.e2e
 async def test_every_two_weeks_people_hear_of_all_of_them_in_one_line(partners):
     """Due on 30 November, all had heard by 3 December: said again from the 21st on, on every second Monday."""
     await goes_to(partners, datetime(2027, 3, 1, 9, tzinfo=UTC))
@@ -112,6 +113,7 @@ async def test_every_two_weeks_people_hear_of_all_of_them_in_one_line(partners):
     assert (line.owed.on, len(line.earlier), line.late) == (ENDS[3], 3, True)
 
 
+@pytest.mark.e2e
 async def test_a_message_from_before_its_day_tells_of_that_one_alone(partners):
     await goes_to(partners, datetime(2027, 3, 1, 9, tzinfo=UTC))
     (line,) = [one for one in await told(partners, FUNDS, date(2026, 12, 30)) if one.owed.name == REPORT]

@@ -36,6 +36,7 @@ async def test_after_its_day_only_one_thing_is_owed_the_answer_whether_it_was_he
     assert (held.name, held.act, held.owners) == ("held", "meeting-held", (LEAD,))
 
 
+@pytest.mark.e2e
 async def test_whoever_presides_is_asked_once_and_nobody_else(world):
     meeting = await called(world)
     await goes_to(world, london(3, 1, year=2027))
@@ -103,6 +104,7 @@ async def test_where_the_terms_set_no_rhythm_three_months_without_a_meeting_are_
     assert [(one.owners, one.act) for one in found] == [((LEAD,), "call-meeting")] * asked
 
 
+@pytest.mark.e2e
 async def test_that_is_said_once_and_not_while_another_is_planned(world):
     await goes_to(world, london(12, 1, year=2027))
     heard = await entered(world, f"no-meeting:{MEETING.date().isoformat()}")
@@ -111,6 +113,7 @@ async def test_that_is_said_once_and_not_while_another_is_planned(world):
     assert named(await owed(world), "no-meeting") == []
 
 
+@pytest.mark.e2e
 async def test_a_gap_that_the_terms_do_not_allow_is_said_to_whoever_presides_once(planning):
     await goes_to(planning, london(12, 1, year=2027))
     (key,) = [one.key for one in named(await owed(planning), "meeting-gap")]
