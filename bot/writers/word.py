@@ -133,7 +133,7 @@ def sections(parts: tuple[Part, ...]) -> dict[str, tuple[Part, ...]]:
 
 
 def _foot(doc: Document, paper: Paper, parts: Parts) -> None:
-    foot = doc.sections[0].footer.paragraphs[0]._p  # noqa: SLF001 - python-docx has no fields
+    foot = doc.sections[0].footer.paragraphs[0].part.element.find(qn("w:p"))  # no API for page fields
     fields = {"{page}": "PAGE", "{pages}": "NUMPAGES"}
     pages = (
         f'<w:fldSimple w:instr="{fields[one]}">{words("1")}</w:fldSimple>' if one in fields else words(one)

@@ -14,17 +14,18 @@ from functools import cache
 from typing import Any, TypeVar
 
 from sqlalchemy import (
+    BinaryExpression,
     BindParameter,
+    BooleanClauseList,
     Column,
     ColumnElement,
     Dialect,
+    FunctionElement,
     Select,
     Text,
     bindparam,
 )
 from sqlalchemy.ext.compiler import compiles
-from sqlalchemy.sql.elements import BinaryExpression, BooleanClauseList
-from sqlalchemy.sql.functions import FunctionElement
 from sqlalchemy.sql.operators import eq
 from sqlalchemy.sql.visitors import replacement_traverse
 

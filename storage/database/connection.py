@@ -10,10 +10,10 @@ from dataclasses import dataclass
 from operator import itemgetter
 from typing import Any, Protocol, TypeVar
 
-from sqlalchemy import ClauseElement, Dialect, Table, UpdateBase
+from sqlalchemy import ClauseElement, ColumnClause, Dialect, Table, UpdateBase
 from sqlalchemy.dialects import postgresql, sqlite
 from sqlalchemy.sql.compiler import SQLCompiler
-from sqlalchemy.sql.util import find_tables
+from sqlalchemy.sql.visitors import iterate
 from sqlalchemy.types import TypeEngine
 
 from storage.columns import Instant, Words
@@ -86,7 +86,7 @@ class Prepared:
         statement = self.build if isinstance(self.build, ClauseElement) else self.build(insert)
         compiled = statement.compile(dialect=dialect)
         assert isinstance(compiled, SQLCompiler)  # noqa: S101 - narrows for mypy; DML and SELECT compile to this
-        params = compiled.construct_params(_check=False)
+        params = compiled.params
         names = tuple(compiled.positiontup or ()) if compiled.positional else tuple(params)
         bound = [compiled.binds[name] for name in names]
         columns = getattr(statement, "exported_columns", ())
@@ -112,7 +112,8 @@ def _result_converter(column_type: TypeEngine[Any], dialect: Dialect) -> Convert
 
 
 def _table_names(statement: ClauseElement) -> tuple[str, ...]:
-    tables = find_tables(statement, include_crud=True, check_columns=True)
+    """Return the names of all tables that a statement mentions, including those in subqueries."""
+    tables = (part.table if isinstance(part, ColumnClause | UpdateBase) else part for part in iterate(statement))
     return tuple(sorted({table.name for table in tables if isinstance(table, Table)}))
 
 
