@@ -74,7 +74,7 @@ class Installations:
         installations: tuple[Installed, ...] = await self._read(lambda link: INSTALLED.all(link, _ALL))
         return installations
 
-    async def keep(self, installed: Installed) -> None:
+    async def save(self, installed: Installed) -> None:
         """Save an installation, replacing any earlier one, and release the outbox messages that waited for it."""
 
         def work(link: DbConnection) -> None:
@@ -100,7 +100,7 @@ class Installations:
         )
         return bool(changed)
 
-    async def renewed(self, team: str, sealed: str, expires_at: datetime | None) -> None:
+    async def save_tokens(self, team: str, sealed: str, expires_at: datetime | None) -> None:
         """Save refreshed tokens and release the lease. From now on Slack may reject the old ones."""
         values = {"by_team": team, "sealed": sealed, "expires_at": expires_at}
         await self._write(lambda link: link.change(_SAVE_TOKENS, **values), repeatable=True)
@@ -117,3 +117,7 @@ class Installations:
     async def consume(self, state: str, now: datetime) -> bool:
         """Use up an OAuth state. False if it is unknown, expired or already used."""
         return bool(await self._write(lambda link: link.change(_CONSUME, by_state=state, now=now), repeatable=False))
+
+    # Names from earlier releases.
+    keep = save
+    renewed = save_tokens

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 
-MANY = 1000
+MAX_TRACKED = 1000
 """Stale entries are dropped once more than this many people are tracked."""
 
 
@@ -20,6 +20,6 @@ class RecentActivity:
     def within(self, person: str, seconds: float) -> bool:
         """Return whether the person acted in the last `seconds`."""
         since = time.monotonic() - seconds
-        if len(self._last_active) > MANY:
+        if len(self._last_active) > MAX_TRACKED:
             self._last_active = {user: at for user, at in self._last_active.items() if at > since}
         return self._last_active.get(person, since) > since

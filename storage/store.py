@@ -21,7 +21,7 @@ from storage.installed import Installations
 from storage.migrations import migrate, schema_is_current
 from storage.queries import everywhere, inbox, next_check, outbox
 from storage.queries.channels import PRACTICES_OVER
-from storage.queries.claiming import backlog, claim, coming
+from storage.queries.claiming import backlog, claim, next_message_at
 from storage.queries.decisions import DECISIONS
 from storage.queries.feeds import feed_of
 from storage.queries.people import BODIES
@@ -145,13 +145,13 @@ class Store:
         row = await self._read(lambda link: link.row(everywhere.OVERDUE, now=now))
         return (0, None) if row is None else (row[0], row[1])
 
-    async def to_look_at(self, now: datetime, *, rest: timedelta, most: int) -> list[tuple[str, str]]:
+    async def bodies_to_check(self, now: datetime, *, rest: timedelta, most: int) -> list[tuple[str, str]]:
         """Return `(team, body)` for each body that is due a periodic check. See `storage.queries.next_check`."""
-        return await self._read(lambda link: next_check.to_look_at(link, now, rest=rest, most=most))
+        return await self._read(lambda link: next_check.bodies_to_check(link, now, rest=rest, most=most))
 
-    async def next_look(self, now: datetime) -> datetime | None:
+    async def next_check_at(self, now: datetime) -> datetime | None:
         """Return the time of the next scheduled check of any body."""
-        return await self._read(lambda link: next_check.next_look(link, now))
+        return await self._read(lambda link: next_check.next_check_at(link, now))
 
     async def open_decisions(self) -> tuple[Decision, ...]:
         """Return the open decisions of all tenants, ordered by deadline."""
@@ -185,11 +185,13 @@ class Store:
         work = partial(outbox.renew, parcel=parcel, until=now + timedelta(seconds=lease_seconds))
         return await self._write(work, repeatable=True)
 
-    async def settle(
+    async def mark_sent(
         self, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
     ) -> bool:
         """Mark a message as sent, and hold back the recipient's other messages until `rest_until`."""
-        work = partial(outbox.settle, parcel=parcel, sent_channel=sent_channel, sent_ts=sent_ts, rest_until=rest_until)
+        work = partial(
+            outbox.mark_sent, parcel=parcel, sent_channel=sent_channel, sent_ts=sent_ts, rest_until=rest_until
+        )
         return await self._write(work, repeatable=True)
 
     async def postpone(
@@ -209,19 +211,19 @@ class Store:
         work = partial(outbox.postpone, parcel=parcel, until=until, why=why, rest_until=rest_until, unsent=unsent)
         return await self._write(work, repeatable=True)
 
-    async def bury(self, parcel: OutboxMessage, why: str) -> bool:
+    async def dead_letter(self, parcel: OutboxMessage, why: str) -> bool:
         """Mark a message as permanently undeliverable."""
-        return await self._write(lambda link: outbox.bury(link, parcel, why), repeatable=True)
+        return await self._write(lambda link: outbox.dead_letter(link, parcel, why), repeatable=True)
 
     async def backlog(self, now: datetime) -> tuple[int, datetime | None]:
         """Return the number of pending messages that are due, and when the oldest became due."""
         return await self._read(lambda link: backlog(link, now))
 
-    async def next_parcel(self, now: datetime) -> datetime | None:
+    async def next_message_at(self, now: datetime) -> datetime | None:
         """Return when the next delayed message becomes due."""
-        return await self._read(lambda link: coming(link, now))
+        return await self._read(lambda link: next_message_at(link, now))
 
-    async def wait_for_post(self, timeout: float) -> None:  # noqa: ASYNC109 - a timeout is not an error here
+    async def wait_for_messages(self, timeout: float) -> None:  # noqa: ASYNC109 - a timeout is not an error here
         """Wait until a transaction in this process queues a message, or for `timeout` seconds."""
         try:
             await asyncio.wait_for(self._messages_queued.wait(), timeout)
@@ -234,12 +236,12 @@ class Store:
         self._messages_queued.set()
 
     def _run_idempotently(self, service: Callable[[Transaction, C], R], command: C, link: DbConnection) -> R:
-        previous = None if link.hopeful else inbox.recall(link, command.act)
+        previous = None if link.hopeful else inbox.find_result(link, command.act)
         if previous is not None:
             first_answer: R = previous.value
             if previous.recorded or command.act.via != "form":
                 return first_answer
-            inbox.forget(link, command.act)  # a refused form was resubmitted, and may be acceptable now
+            inbox.delete_result(link, command.act)  # a refused form was resubmitted, and may be acceptable now
         tx = self._transaction(link, command.act, writing=True)
         answer = service(tx, command)
         tx.finish(answer)
@@ -271,3 +273,11 @@ class Store:
     def _require_running(self) -> None:
         if not self._running:
             raise NotStoredError("the store is not running")
+
+    # Names from earlier releases.
+    bury = dead_letter
+    settle = mark_sent
+    to_look_at = bodies_to_check
+    next_look = next_check_at
+    next_parcel = next_message_at
+    wait_for_post = wait_for_messages

@@ -75,7 +75,7 @@ class Transaction(
         `place` is that request's `(channel, ts)`. If no request about the decision was sent to the user there, the
         message is posted normally.
         """
-        if place[1] and outbox.give_up_place(self._link, self.team, decision, self.act.person, place[1]):
+        if place[1] and outbox.detach_request(self._link, self.team, decision, self.act.person, place[1]):
             self._replacements[key] = place
 
     def put_in_place(self, key: str, earlier: str) -> bool:
@@ -83,7 +83,7 @@ class Transaction(
 
         Returns False if the earlier message was never sent.
         """
-        place = outbox.leave_place(self._link, self.team, earlier)
+        place = outbox.detach_message(self._link, self.team, earlier)
         if place is not None:
             self._replacements[key] = place
         return place is not None
@@ -97,10 +97,10 @@ class Transaction(
 
     def finish(self, answer: Any) -> None:
         """Write the result to the inbox, then the outbox messages and audit events. Only the store calls this."""
-        inbox.keep(self._link, self.act, answer)
+        inbox.store_result(self._link, self.act, answer)
         for message, share in sorted(self._messages, key=lambda entry: str(entry[0]["key"])):
             place = self._replacements.get(str(message["key"]))
             not_before = message["ready_at"] if place is None else None  # an edit notifies no one, so need not wait
             row = {**message, "ready_at": not_before or self._asked or self.now()}
-            outbox.put(self._link, {**row, "team": self.team, "id": self.new_id()}, share=share, place=place)
+            outbox.enqueue(self._link, {**row, "team": self.team, "id": self.new_id()}, share=share, place=place)
         self._write_log()

@@ -24,7 +24,7 @@ About = DecisionBrief | MeetingBrief | Seated
 """The subjects that a message can have, apart from a daily digest."""
 
 
-async def facts_of(store: Store, parcel: OutboxMessage) -> tuple[About | DigestBrief | None, str]:
+async def load_message_data(store: Store, parcel: OutboxMessage) -> tuple[About | DigestBrief | None, str]:
     """Return the current state of the message's subject, and the language to render it in."""
     person = parcel.to if parcel.to[0] not in "CG" else ""
     act = Act(team=parcel.team, person=person, request="", via="delivery")

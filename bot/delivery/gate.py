@@ -19,7 +19,7 @@ class Hold:
     _until: dict[str, float] = field(default_factory=dict)
     _all_until: float = 0.0
 
-    def asked(self, to: str, seconds: float) -> None:
+    def record_rate_limit(self, to: str, seconds: float) -> None:
         """Record a rate limit on one recipient.
 
         If another is still limited, assume it applies to the whole workspace.
@@ -27,10 +27,10 @@ class Hold:
         now = asyncio.get_running_loop().time()
         self._until = {recipient: until for recipient, until in self._until.items() if until > now}
         if self._until.keys() - {to}:
-            self.all(seconds)
+            self.pause(seconds)
         self._until[to] = now + seconds
 
-    def all(self, seconds: float) -> None:
+    def pause(self, seconds: float) -> None:
         """Pause all delivery to the workspace."""
         self._all_until = max(self._all_until, asyncio.get_running_loop().time() + seconds)
 
@@ -38,6 +38,10 @@ class Hold:
     def seconds(self) -> float:
         """The time left in the workspace's pause, or 0 if there is none."""
         return max(0.0, self._all_until - asyncio.get_running_loop().time())
+
+    # Names from earlier releases.
+    asked = record_rate_limit
+    all = pause
 
 
 @dataclass(slots=True)
@@ -56,7 +60,7 @@ class Gate:
         """The time for which the whole delivery loop should pause. Always 0 with several tenants."""
         return self.hold("").seconds if self.accounts is None else 0.0
 
-    async def shut(self, team: str) -> tuple[float, str] | None:
+    async def check_pause(self, team: str) -> tuple[float, str] | None:
         """Return `(seconds, reason)` if this tenant's messages must be postponed, otherwise None."""
         if self.accounts is None:
             return None
@@ -67,3 +71,6 @@ class Gate:
         except AbsentError:
             return ABSENT_SECONDS, ABSENT
         return None
+
+    # Names from earlier releases.
+    shut = check_pause

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery.slack_answers import code_of, may_pass
+from bot.delivery.slack_answers import code_of, is_retryable
 from bot.services.agenda.guests import GUEST_IN, GUEST_OUT, NotePass, PassQuery, note_pass, pass_now
 from storage.facts import Act
 from storage.facts.around_meetings import PassState
@@ -19,13 +19,13 @@ if TYPE_CHECKING:
     from storage.facts.around_meetings import Pass
     from storage.store import Store
 
-DOORS = frozenset({GUEST_IN, GUEST_OUT})
+GUEST_KINDS = frozenset({GUEST_IN, GUEST_OUT})
 """The kinds of outbox message that change a channel's membership instead of posting."""
 PAGE = 1000
 Note = Callable[[PassState], Awaitable[None]]
 
 
-async def carry_guest(store: Store, client: AsyncWebClient, parcel: OutboxMessage) -> None:
+async def invite_or_remove_guest(store: Store, client: AsyncWebClient, parcel: OutboxMessage) -> None:
     """Invite or remove the guest, idempotently. Raises SlackApiError if the call should be retried."""
     act = Act(team=parcel.team, person="", request="", via="delivery")
     guest_pass = await store.read(pass_now, PassQuery(act=act, ident=str(parcel.data["pass"])))
@@ -38,7 +38,7 @@ async def carry_guest(store: Store, client: AsyncWebClient, parcel: OutboxMessag
     try:
         state = await (_invite(client, guest_pass, note) if parcel.kind == GUEST_IN else _remove(client, guest_pass))
     except SlackApiError as error:
-        if may_pass(error):
+        if is_retryable(error):
             raise
         await note(PassState.BARRED if parcel.kind == GUEST_IN else PassState.STUCK, code_of(error))
         return

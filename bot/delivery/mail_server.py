@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 WAIT_SECONDS = 20.0
 """The timeout for each reply from the server."""
-FOR_GOOD = 500
+PERMANENT_FAILURE = 500
 NO_ADDRESS, FULL, REFUSED = "no-address", "full", "refused"
 PORTS = {"smtps": 465, "smtp+starttls": 587, "smtp": 25}
 
@@ -68,15 +68,15 @@ class MailServer:
             smtp.send_message(letter, from_addr=self.sender)
         except smtplib.SMTPRecipientsRefused as error:
             code, reply = next(iter(error.recipients.values()))
-            if code >= FOR_GOOD:
+            if code >= PERMANENT_FAILURE:
                 raise RefusedError(code, reply) from error
             raise
         except smtplib.SMTPDataError as error:
-            if error.smtp_code >= FOR_GOOD:
+            if error.smtp_code >= PERMANENT_FAILURE:
                 raise RefusedError(error.smtp_code, error.smtp_error) from error
             raise
         except smtplib.SMTPNotSupportedError as error:
-            raise RefusedError(FOR_GOOD, str(error)) from error
+            raise RefusedError(PERMANENT_FAILURE, str(error)) from error
         finally:
             with suppress(smtplib.SMTPException, OSError):  # a failed QUIT does not undo an accepted email
                 smtp.quit()

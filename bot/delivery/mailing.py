@@ -12,7 +12,7 @@ import structlog
 
 from bot.delivery.files import issue, make_file
 from bot.delivery.mail_server import RefusedError
-from bot.delivery.retries import FAULTY_TRIES
+from bot.delivery.retries import MAX_RENDER_ATTEMPTS
 from bot.delivery.trouble import in_plain_words
 from bot.delivery.uploading import NotDrawnError
 from bot.services.minutes.letters import LetterRefused, LetterTaken, letter_refused, letter_taken
@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 log = structlog.get_logger(__name__)
 
 FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 20.0, 900.0
-GIVE_UP = timedelta(hours=4)
+GIVE_UP_AFTER = timedelta(hours=4)
 """How long to retry an email before giving up and telling the secretariat."""
 
 
@@ -49,21 +49,23 @@ class Mail:
     clock: Clock
     server: MailServer | None = None
 
-    async def carry(self, parcel: OutboxMessage, lease: Lease) -> None:
+    async def deliver(self, parcel: OutboxMessage, lease: Lease) -> None:
         """Send one email, then mark it as sent, schedule a retry, or dead-letter it and report the failure."""
         act = Act(team=parcel.team, person="", request="", via="mail")
         about = {"meeting": str(parcel.data["meeting"]), "contact": str(parcel.data["contact"])}
         by = str(parcel.data["by"])
         brief = await self.store.read(letter_owed, LetterQuery(act=act, **about))
         if brief is None:  # the contact already has a copy, or should no longer get one
-            await self.store.settle(parcel, "", "")
+            await self.store.mark_sent(parcel, "", "")
             return
         try:
             files = await self._send(parcel, brief, act, lease)
         except NotDrawnError as error:
             log.exception("letter not drawn", parcel=parcel.id, exc_info=error.__cause__)
             await (
-                self._retry_later(parcel, error) if parcel.attempts < FAULTY_TRIES else self._give_up(parcel, "faulty")
+                self._retry_later(parcel, error)
+                if parcel.attempts < MAX_RENDER_ATTEMPTS
+                else self._give_up(parcel, "faulty")
             )
         except RefusedError as error:
             await self._give_up(parcel, error.why, error.said)
@@ -73,7 +75,7 @@ class Mail:
             for file in files:
                 await issue(self.store, act, brief.enclosed, file, about["contact"])
             await self.store.run(letter_taken, LetterTaken(act=act, by=by, **about))
-            await self.store.settle(parcel, "", "")
+            await self.store.mark_sent(parcel, "", "")
 
     async def _send(self, parcel: OutboxMessage, brief: LetterBrief, act: Act, lease: Lease) -> tuple[MadeFile, ...]:
         """Render and send the email, renewing the lease while it is in flight. Returns its attachments."""
@@ -87,7 +89,7 @@ class Mail:
             if in_plain_words(error) is not None:
                 raise
             raise NotDrawnError from error
-        await lease.hold()
+        await lease.ensure_held()
         sending = asyncio.create_task(self.server.send(letter))
         while not (await asyncio.wait({sending}, timeout=lease.seconds / 2))[0]:
             await lease.renew()
@@ -101,7 +103,7 @@ class Mail:
         """
         now = self.clock.now()
         log.warning("letter not taken", parcel=parcel.id, trouble=type(error).__name__)
-        if parcel.tried_at is not None and now - parcel.tried_at >= GIVE_UP:
+        if parcel.tried_at is not None and now - parcel.tried_at >= GIVE_UP_AFTER:
             await self._give_up(parcel, "late")
             return
         pause = min(FIRST_PAUSE_SECONDS * 2.0 ** min(parcel.attempts - 1, 10), MAX_PAUSE_SECONDS)
@@ -112,7 +114,10 @@ class Mail:
         data = {name: str(parcel.data[name]) for name in ("meeting", "contact", "by", "together")}
         act = Act(team=parcel.team, person="", request="", via="mail")
         await self.store.run(letter_refused, LetterRefused(act=act, why=why, said=reply, **data))
-        await self.store.bury(parcel, why)
+        await self.store.dead_letter(parcel, why)
+
+    # Names from earlier releases.
+    carry = deliver
 
 
 def _build_email(

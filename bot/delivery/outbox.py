@@ -12,11 +12,11 @@ from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.clock import Clock
-from bot.delivery.facts import facts_of
+from bot.delivery.facts import load_message_data
 from bot.delivery.gate import Gate
-from bot.delivery.guests import DOORS, carry_guest
+from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
 from bot.delivery.mailing import Mail
-from bot.delivery.rate_limit import CARD_SECONDS, JUST_NOW_SECONDS, RateLimiter
+from bot.delivery.rate_limit import CARD_SECONDS, PRIORITY_SECONDS, RateLimiter
 from bot.delivery.retries import RetryPolicy
 from bot.delivery.sending import Lease, Sender, TooLateError
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
@@ -38,7 +38,7 @@ LEASE_SECONDS = 30
 """The length of a lease. A send must start in the first half, which leaves the second half for the call itself."""
 CHANNEL_PACE_SECONDS = 1.0
 """The minimum interval between messages in a channel or DM. 0 turns this off, and the limit on updates too."""
-AGAIN_SECONDS = 1.0
+ERROR_PAUSE_SECONDS = 1.0
 HELD_SECONDS = 0.25
 
 
@@ -92,16 +92,16 @@ class Delivery:
                 await self._round()
             except Exception as error:  # noqa: BLE001  the messages stay in the outbox for the next iteration
                 log.warning("outbox out of reach", trouble=type(error).__name__)
-                await asyncio.sleep(AGAIN_SECONDS)
+                await asyncio.sleep(ERROR_PAUSE_SECONDS)
 
     async def _round(self) -> None:
         if held := self.gate.seconds:
             await asyncio.sleep(min(held, HELD_SECONDS))
             return
-        capacity = await self._limiter.room(len(self._tasks))
+        capacity = await self._limiter.capacity(len(self._tasks))
         until = asyncio.get_running_loop().time() + LEASE_SECONDS / 2  # leave half for the last call
         claimed = await self._claim(capacity) if capacity else []
-        self._limiter.took(len(claimed))
+        self._limiter.spend_tokens(len(claimed))
         for parcel in claimed:
             self.carried += 1
             task = self._last_attempt[parcel.id] = asyncio.create_task(
@@ -110,11 +110,11 @@ class Delivery:
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
         if not capacity:
-            await self._limiter.refill()
+            await self._limiter.wait_for_token()
         elif not claimed and self._tasks:
             await asyncio.wait(self._tasks, timeout=0.25, return_when=asyncio.FIRST_COMPLETED)
         elif not claimed:
-            await self.store.wait_for_post(self._limiter.idle_seconds())
+            await self.store.wait_for_messages(self._limiter.idle_seconds())
 
     async def _claim(self, limit: int) -> list[OutboxMessage]:
         self._claiming = True
@@ -147,8 +147,8 @@ class Delivery:
             await asyncio.wait({earlier})
         try:
             if parcel.kind == LETTER:
-                await self.mail.carry(parcel, self._make_lease(parcel, until))
-            elif (pause := await self.gate.shut(parcel.team)) is not None:
+                await self.mail.deliver(parcel, self._make_lease(parcel, until))
+            elif (pause := await self.gate.check_pause(parcel.team)) is not None:
                 later = self.clock.now() + timedelta(seconds=pause[0])
                 await self.store.postpone(parcel, later, pause[1], unsent=True)
             elif not await self._throttle_update(parcel) and not await self._suppress_by_preference(parcel):
@@ -163,19 +163,19 @@ class Delivery:
         """
         if not parcel.sent_ts or not CHANNEL_PACE_SECONDS:
             return False
-        has_priority = parcel.to[0] in "CG" or self.store.lately.within(parcel.to, JUST_NOW_SECONDS)
-        wait = self._limiter.redraw_in(parcel.id, parcel.team, first=has_priority)
+        has_priority = parcel.to[0] in "CG" or self.store.lately.within(parcel.to, PRIORITY_SECONDS)
+        wait = self._limiter.reserve_update(parcel.id, parcel.team, first=has_priority)
         if wait:
             await self.store.postpone(parcel, self.clock.now() + timedelta(seconds=wait), "makes way", unsent=True)
         return wait > 0
 
     async def _render_and_send(self, parcel: OutboxMessage, until: float) -> None:
         pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and parcel.sent_ts else CHANNEL_PACE_SECONDS
-        if parcel.kind in DOORS or parcel.kind == FILE:
+        if parcel.kind in GUEST_KINDS or parcel.kind == FILE:
             await self._deliver_file_or_guest(parcel, pace, self._make_lease(parcel, until))
             return
         try:
-            about, language = await facts_of(self.store, parcel)
+            about, language = await load_message_data(self.store, parcel)
             if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
                 about = await self._carry_over_digest(parcel, about)
             message = render(parcel.kind, about, parcel.data, tongues(language), again=bool(parcel.sent_ts))
@@ -184,10 +184,10 @@ class Delivery:
 
             if in_plain_words(error) is not None:
                 raise
-            await self._retries.faulty(parcel, error)
+            await self._retries.handle_render_error(parcel, error)
             return
         if message is None:
-            await self.store.settle(parcel, parcel.sent_channel, parcel.sent_ts)
+            await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
             return
         why = occasion(parcel, about) if self.reasons else {}
         try:
@@ -195,12 +195,12 @@ class Delivery:
         except TooLateError:
             log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
         except SlackApiError as error:
-            await self._retries.refused(parcel, error, pace)
+            await self._retries.handle_error_response(parcel, error, pace)
         except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
-            await self._retries.no_answer(parcel, error, pace)
+            await self._retries.handle_no_response(parcel, error, pace)
         else:
-            self._retries.taken()
-            await self.store.settle(parcel, channel, ts, self._hold_channel(pace))
+            self._retries.record_success()
+            await self.store.mark_sent(parcel, channel, ts, self._hold_channel(pace))
 
     def _make_lease(self, parcel: OutboxMessage, until: float) -> Lease:
         async def renew() -> bool:
@@ -220,28 +220,28 @@ class Delivery:
         location = ("", "")
         try:
             if parcel.kind == FILE:
-                location = await self.uploads.carry(parcel, lease)
+                location = await self.uploads.deliver(parcel, lease)
             else:
-                await carry_guest(self.store, self.client, parcel)
+                await invite_or_remove_guest(self.store, self.client, parcel)
         except TooLateError:
             log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
         except SeenLaterError:
             later = self.clock.now() + timedelta(seconds=SEEN_SECONDS)
             await self.store.postpone(parcel, later, "to be seen", self._hold_channel(pace))
         except NotDrawnError as error:
-            await self._retries.faulty(parcel, error)
+            await self._retries.handle_render_error(parcel, error)
         except SlackApiError as error:
-            await self._retries.refused(parcel, error, pace)
+            await self._retries.handle_error_response(parcel, error, pace)
         except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
-            await self._retries.no_answer(parcel, error, pace)
+            await self._retries.handle_no_response(parcel, error, pace)
         else:
-            await self.store.settle(parcel, *location, self._hold_channel(pace))
+            await self.store.mark_sent(parcel, *location, self._hold_channel(pace))
 
     def _hold_channel(self, pace: float) -> datetime | None:
         """Return the time until which no process may send to the same conversation, and plan to wake then."""
         if not pace:
             return None
-        self._limiter.rest(pace)
+        self._limiter.wake_after(pace)
         return self.clock.now() + timedelta(seconds=pace)
 
     async def _suppress_by_preference(self, parcel: OutboxMessage) -> bool:
@@ -258,5 +258,5 @@ class Delivery:
         way = await self.store.read(way_of, query)
         if way is Way.SENT or (way is Way.IN_THE_MORNING and not await self.store.run(put_off, query)):
             return False
-        await self.store.settle(parcel, "", "")
+        await self.store.mark_sent(parcel, "", "")
         return True

@@ -9,23 +9,23 @@ from dataclasses import dataclass, field
 
 from storage.store import Store
 
-AT_ONCE = 8
+MAX_IN_FLIGHT = 8
 """The maximum number of messages in flight."""
 MESSAGES_PER_SECOND, MAX_BURST = 8.0, 60.0
 """The token bucket's rate and size. Slack allows several hundred messages a minute, with bursts."""
-MANY_TIMES = 8
+MULTI_TENANT_FACTOR = 8
 """Multiplies the limits above when there are several tenants, because Slack limits each workspace separately."""
-REDRAWN, WITHIN_SECONDS = 40, 60.0
+MAX_UPDATES, UPDATE_WINDOW_SECONDS = 40, 60.0
 """The limit on message updates per workspace, and its window.
 
 Slack allows about fifty a minute. The rest are kept for updates with priority: cards in channels, and messages to
 someone who has just acted.
 """
-JUST_NOW_SECONDS = 10.0
+PRIORITY_SECONDS = 10.0
 """How long after someone acts their messages have priority."""
 CARD_SECONDS = 1.25
 """The minimum interval between updates of one card, which gives just under fifty a minute."""
-MANY_ACTS_A_SECOND, MANY_AT_ONCE = 150, 8
+BUSY_COMMANDS_PER_SECOND, BUSY_IN_FLIGHT = 150, 8
 """The app counts as busy above this rate of commands, or with this many in flight."""
 LULL_SECONDS = 0.5
 """While the app is busy, delivery waits this long for a lull and then sends one message at a time."""
@@ -53,26 +53,26 @@ class RateLimiter:
 
     @property
     def _multiplier(self) -> int:
-        return MANY_TIMES if self.many else 1
+        return MULTI_TENANT_FACTOR if self.many else 1
 
-    async def room(self, under_way: int) -> int:
+    async def capacity(self, under_way: int) -> int:
         """Return how many messages may be claimed now, given that `under_way` are already in flight."""
-        at_once = 1 if await self._wait_for_lull() else AT_ONCE * self._multiplier
+        at_once = 1 if await self._wait_for_lull() else MAX_IN_FLIGHT * self._multiplier
         return max(0, min(at_once - under_way, self._refill_tokens()))
 
-    def took(self, count: int) -> None:
+    def spend_tokens(self, count: int) -> None:
         """Spend a token for each message claimed."""
         self._tokens -= count
 
-    async def refill(self) -> None:
+    async def wait_for_token(self) -> None:
         """Wait for as long as one token takes to refill."""
         await asyncio.sleep(max(MIN_IDLE_SECONDS, 1 / (MESSAGES_PER_SECOND * self._multiplier)))
 
-    def rest(self, seconds: float) -> None:
+    def wake_after(self, seconds: float) -> None:
         """Note that a channel is held back for `seconds`, so that the delivery loop wakes when it is free."""
         self._channel_ready_at.append(asyncio.get_running_loop().time() + seconds)
 
-    def redraw_in(self, ident: str, team: str, *, first: bool) -> float:
+    def reserve_update(self, ident: str, team: str, *, first: bool) -> float:
         """Reserve a slot for a message update, and return the seconds until it.
 
         A message is delayed at most once, and never if it has priority (`first`).
@@ -81,9 +81,11 @@ class RateLimiter:
             self._reserved.discard(ident)
             return 0.0
         now = asyncio.get_running_loop().time()
-        times = self._update_times[team] = [at for at in self._update_times.get(team, ()) if at > now - WITHIN_SECONDS]
-        full = len(times) >= REDRAWN and not first
-        at = max(now, times[-REDRAWN] + WITHIN_SECONDS) if full else now
+        times = self._update_times[team] = [
+            at for at in self._update_times.get(team, ()) if at > now - UPDATE_WINDOW_SECONDS
+        ]
+        full = len(times) >= MAX_UPDATES and not first
+        at = max(now, times[-MAX_UPDATES] + UPDATE_WINDOW_SECONDS) if full else now
         insort(times, at)
         if at > now:
             self._reserved.add(ident)
@@ -109,9 +111,9 @@ class RateLimiter:
         """Return whether the app is busy. The rate is sampled over an interval, as any one instant may be quiet."""
         since, before = self._last_sample
         if now - since >= LULL_SECONDS / 2:
-            self._high_rate = self.store.acts - before > MANY_ACTS_A_SECOND * min(now - since, LULL_SECONDS)
+            self._high_rate = self.store.acts - before > BUSY_COMMANDS_PER_SECOND * min(now - since, LULL_SECONDS)
             self._last_sample = (now, self.store.acts)
-        return self._high_rate or self.store.under_way >= MANY_AT_ONCE
+        return self._high_rate or self.store.under_way >= BUSY_IN_FLIGHT
 
     def _refill_tokens(self) -> int:
         """Top up the token bucket, and return the number of whole tokens in it."""
@@ -122,3 +124,10 @@ class RateLimiter:
         )
         self._refilled_at = now
         return int(self._tokens)
+
+    # Names from earlier releases.
+    room = capacity
+    took = spend_tokens
+    refill = wait_for_token
+    rest = wake_after
+    redraw_in = reserve_update

@@ -13,7 +13,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.clock import Clock
 from bot.delivery.gate import Gate
-from bot.delivery.slack_answers import Meaning, code_of, meaning_of, never_left, seconds_to_wait, status_of
+from bot.delivery.slack_answers import Meaning, code_of, failed_before_sending, meaning_of, seconds_to_wait, status_of
 from bot.services.bodies.channels import LATE, NOT_DRAWN, Undelivered, undelivered
 from storage.facts import Act, OutboxMessage
 from storage.store import Store
@@ -24,9 +24,9 @@ MAX_PAUSE_SECONDS, MAX_LATE_PAUSE_SECONDS = 60.0, 600.0
 """The cap on backoff, before and after `LATE_AFTER` attempts."""
 LATE_AFTER = 20
 """Officers are told of a delay after this many attempts (about 15 minutes), if other messages are getting through."""
-TAKES_OTHERS_SECONDS = 120.0
+RECENT_SUCCESS_SECONDS = 120.0
 """Other messages count as getting through if one was sent this recently."""
-FAULTY_TRIES = 3
+MAX_RENDER_ATTEMPTS = 3
 """Attempts at rendering before a message is dead-lettered. Its data may have been changing at the first attempt."""
 SHUT_SECONDS = 60.0
 """How long to pause a workspace when Slack rejects every call from the app."""
@@ -46,21 +46,21 @@ class RetryPolicy:
     gate: Gate = field(default_factory=Gate)
     _last_success_at: float | None = None
 
-    def taken(self) -> None:
+    def record_success(self) -> None:
         """Record a successful send, which shows that Slack is up and accepts this app's messages."""
         self._last_success_at = _now()
 
-    async def refused(self, parcel: OutboxMessage, error: SlackApiError, pace: float) -> None:
+    async def handle_error_response(self, parcel: OutboxMessage, error: SlackApiError, pace: float) -> None:
         """Handle an error response from Slack. `pace` is the seconds until the next message to the same recipient."""
         code = code_of(error)
         match meaning_of(error):
             case Meaning.PATIENCE:
                 seconds = seconds_to_wait(error)
-                self.gate.hold(parcel.team).asked(parcel.to, seconds)
+                self.gate.hold(parcel.team).record_rate_limit(parcel.to, seconds)
                 await self._postpone(parcel, seconds, "ratelimited", rest=max(seconds, pace), unsent=True)
             case Meaning.SHUT_OUT:
                 log.error("Slack takes nothing from this app", error=code)
-                self.gate.hold(parcel.team).all(SHUT_SECONDS)
+                self.gate.hold(parcel.team).pause(SHUT_SECONDS)
                 await self._postpone(parcel, SHUT_SECONDS, code, unsent=True)
             case Meaning.PASSING:
                 await self._back_off(parcel, code, pace, unsent=True)
@@ -72,9 +72,9 @@ class RetryPolicy:
             case _:
                 await self._dead_letter(parcel, code, secrets.token_hex(4))
 
-    async def no_answer(self, parcel: OutboxMessage, error: Exception, pace: float) -> None:
+    async def handle_no_response(self, parcel: OutboxMessage, error: Exception, pace: float) -> None:
         """Handle a connection failure, a timeout or an unreadable response."""
-        if never_left(error):
+        if failed_before_sending(error):
             await self._back_off(parcel, type(error).__name__, pace, unsent=True)
         else:
             await self._handle_uncertain(parcel, type(error).__name__, pace)
@@ -87,7 +87,7 @@ class RetryPolicy:
         """
         if parcel.reminder and not parcel.sent_ts:
             log.warning("reminder perhaps not sent", kind=parcel.kind, parcel=parcel.id, trouble=why)
-            await self.store.bury(parcel, f"uncertain: {why}")
+            await self.store.dead_letter(parcel, f"uncertain: {why}")
         else:
             await self._back_off(
                 parcel, f"uncertain: {why}", pace, min_seconds=LINGER_SECONDS if why == "TimeoutError" else 0.0
@@ -98,14 +98,14 @@ class RetryPolicy:
     ) -> None:
         """Retry with exponential backoff. Notify officers of a long delay if other messages are getting through."""
         late = parcel.attempts >= LATE_AFTER
-        if late and self._last_success_at is not None and _now() - self._last_success_at < TAKES_OTHERS_SECONDS:
+        if late and self._last_success_at is not None and _now() - self._last_success_at < RECENT_SUCCESS_SECONDS:
             await self._notify_officers(parcel, LATE, secrets.token_hex(4))
         pause = min(2.0 ** min(parcel.attempts, 10), MAX_LATE_PAUSE_SECONDS if late else MAX_PAUSE_SECONDS)
         await self._postpone(parcel, max(pause, min_seconds), why, rest=pace, unsent=unsent)
 
-    async def faulty(self, parcel: OutboxMessage, error: Exception) -> None:
+    async def handle_render_error(self, parcel: OutboxMessage, error: Exception) -> None:
         """Handle a rendering bug: retry a few times, then dead-letter the message with an incident number."""
-        if parcel.attempts < FAULTY_TRIES:
+        if parcel.attempts < MAX_RENDER_ATTEMPTS:
             log.warning("parcel not drawn", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
             await self._postpone(parcel, 2.0**parcel.attempts, f"not drawn: {type(error).__name__}")
         else:
@@ -117,7 +117,7 @@ class RetryPolicy:
         """Notify, then dead-letter. After a crash between the two, the repeated notification is deduplicated."""
         log.error("undeliverable", incident=incident, kind=parcel.kind, parcel=parcel.id, error=code, exc_info=error)
         await self._notify_officers(parcel, code, incident)
-        await self.store.bury(parcel, f"{code}: incident {incident}")
+        await self.store.dead_letter(parcel, f"{code}: incident {incident}")
 
     async def _notify_officers(self, parcel: OutboxMessage, code: str, incident: str) -> None:
         """Notify the officers, and members directly if needed. An error here must not keep the message retrying."""
@@ -137,6 +137,12 @@ class RetryPolicy:
         jitter = 1 + random.random() / 4  # noqa: S311  jitter, not cryptography
         until = now + timedelta(seconds=seconds * jitter)
         await self.store.postpone(parcel, until, why, now + timedelta(seconds=rest) if rest else None, unsent=unsent)
+
+    # Names from earlier releases.
+    taken = record_success
+    refused = handle_error_response
+    no_answer = handle_no_response
+    faulty = handle_render_error
 
 
 def _now() -> float:

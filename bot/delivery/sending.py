@@ -13,7 +13,7 @@ import structlog
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.delivery.slack_answers import Meaning, code_of, may_pass, meaning_of
+from bot.delivery.slack_answers import Meaning, code_of, is_retryable, meaning_of
 from bot.tenant import TEAM
 from bot.views.components.blocks import Message
 from bot.views.components.shortened import shorter
@@ -49,7 +49,7 @@ class Lease:
     seconds: float
     renew: Callable[[], Awaitable[bool]]
 
-    async def hold(self) -> None:
+    async def ensure_held(self) -> None:
         """Renew the lease if needed before the next call, as a long search can outlast it.
 
         Raises TooLateError if lost.
@@ -60,6 +60,9 @@ class Lease:
         if not await self.renew():
             raise TooLateError
         self.until = now + self.seconds
+
+    # Names from earlier releases.
+    hold = ensure_held
 
 
 @dataclass(slots=True)
@@ -84,7 +87,7 @@ class Sender:
         if parcel.tried_at is not None and (earlier := await self._find_earlier_send(parcel, lease)):
             await self._update(*earlier, message)  # the earlier attempt's content may be out of date
             return earlier
-        await lease.hold()
+        await lease.ensure_held()
         response = await _call_shortening_if_needed(
             self.client.chat_postMessage,
             message,
@@ -111,22 +114,22 @@ class Sender:
             return None
         try:
             channel = parcel.sent_channel or await self.conversation(parcel.to)
-            ts = await self.among(parcel, channel, lease, partial(_is_from_parcel, parcel))
+            ts = await self.search_history(parcel, channel, lease, partial(_is_from_parcel, parcel))
         except SlackApiError as error:
-            if may_pass(error):
+            if is_retryable(error):
                 raise
             # A possible duplicate is better than a message that never arrives.
             log.warning("history cannot be read", kind=parcel.kind, parcel=parcel.id, error=code_of(error))
             return None
         return (channel, ts) if ts else None
 
-    async def among(
+    async def search_history(
         self, parcel: OutboxMessage, channel: str, lease: Lease, ours: Callable[[Mapping[str, Any]], bool]
     ) -> str:
         """Search the history since the first attempt for a message that satisfies `ours`. Returns its ts, or ""."""
         cursor = ""
         for number in range(1, MAX_PAGES + 1):
-            await lease.hold()
+            await lease.ensure_held()
             page = await self.client.conversations_history(
                 channel=channel, include_all_metadata=True, limit=PAGE, cursor=cursor or None
             )
@@ -149,6 +152,9 @@ class Sender:
             response = await self.client.conversations_open(users=to)
             self._dm_channels[key] = str(response["channel"]["id"])
         return self._dm_channels[key]
+
+    # Names from earlier releases.
+    among = search_history
 
 
 def _is_from_parcel(parcel: OutboxMessage, message: Mapping[str, Any]) -> bool:

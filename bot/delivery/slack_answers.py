@@ -84,19 +84,19 @@ def meaning_of(error: SlackApiError) -> Meaning:
     return MEANINGS.get(code, Meaning.UNKNOWN)
 
 
-def is_too_many(error: SlackApiError) -> bool:
+def is_rate_limited(error: SlackApiError) -> bool:
     """Return whether the call was rate limited."""
     return meaning_of(error) is Meaning.PATIENCE
 
 
-def may_pass(error: SlackApiError) -> bool:
+def is_retryable(error: SlackApiError) -> bool:
     """Return whether a retry could succeed. It cannot if the app is barred from this method."""
     meaning = meaning_of(error)
     retryable = {Meaning.PATIENCE, Meaning.PASSING, Meaning.OPEN, Meaning.SHUT_OUT}
     return meaning in retryable and code_of(error) not in _METHOD_ERRORS
 
 
-def never_left(error: Exception) -> bool:
+def failed_before_sending(error: Exception) -> bool:
     """Return whether the connection failed before the request was sent, as with a DNS, TCP or TLS error."""
     return isinstance(error, aiohttp.ClientConnectorError | aiohttp.ConnectionTimeoutError)
 

@@ -11,7 +11,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.delivery.files import command_for, issue, make_file
 from bot.delivery.sending import TooLateError
-from bot.delivery.slack_answers import code_of, may_pass
+from bot.delivery.slack_answers import code_of, is_retryable
 from bot.handlers.personal.feed_addresses import digest_of, new_secret
 from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
@@ -47,7 +47,7 @@ BARRED = frozenset(
         *("file_upload_size_restricted", "file_type_not_allowed", "storage_limit_reached", "user_is_external_guest"),
     }
 )
-OF_ONE = frozenset({"file_upload_size_restricted", "file_type_not_allowed"})
+SINGLE_FILE_ERRORS = frozenset({"file_upload_size_restricted", "file_type_not_allowed"})
 """The errors in `BARRED` that concern only one file. Other files may still upload."""
 PATH = "/file/{team}/{person}/{about}/{secret}/{which}"
 
@@ -61,7 +61,7 @@ class NotDrawnError(Exception):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Errand:
+class UploadAttempt:
     """One attempt to deliver files.
 
     `before` is the progress saved by earlier attempts; `language` is the recipient's.
@@ -88,13 +88,13 @@ class Uploads:
     _render_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     _barred_until: float = 0.0
 
-    async def carry(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str]:
+    async def deliver(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str]:
         """Deliver the files and return their message's `(channel, ts)`. The ts is "" if history cannot be read.
 
         Raises SeenLaterError, NotDrawnError, TooLateError, SlackApiError or a network error.
         """
         act, progress = Act(team=parcel.team, person=parcel.to, via="delivery"), parcel.data.get("under_way")
-        errand = Errand(
+        errand = UploadAttempt(
             parcel=parcel, lease=lease, act=act, channel=await self.sender.conversation(parcel.to),
             language=await self.store.read(language_of, LanguageQuery(act=act)),
             before=progress if isinstance(progress, dict) else {},
@@ -114,7 +114,7 @@ class Uploads:
                 await self._pause_uploads(errand, code_of(error))
         return await self._send_fallback(errand, brief, files)
 
-    async def _make_files(self, errand: Errand, brief: DocumentBrief) -> tuple[MadeFile, ...]:
+    async def _make_files(self, errand: UploadAttempt, brief: DocumentBrief) -> tuple[MadeFile, ...]:
         """Render one file at a time across all messages, so that incoming votes are not slowed down."""
         languages, forms = languages_of(errand.parcel.data, errand.language), forms_of(errand.parcel.data)
         try:
@@ -133,7 +133,7 @@ class Uploads:
                 raise
             raise NotDrawnError from error
 
-    async def _find_earlier_upload(self, errand: Errand) -> str | None:
+    async def _find_earlier_upload(self, errand: UploadAttempt) -> str | None:
         """Return the ts of the message that an earlier attempt posted: None if there is none, "" if unknown."""
         file_ids = {file["id"] for file in errand.before["files"]}
 
@@ -142,9 +142,11 @@ class Uploads:
 
         if self.sender.history:
             try:
-                return await self.sender.among(errand.parcel, errand.channel, errand.lease, has_our_files) or None
+                return (
+                    await self.sender.search_history(errand.parcel, errand.channel, errand.lease, has_our_files) or None
+                )
             except SlackApiError as error:
-                if may_pass(error):
+                if is_retryable(error):
                     raise
                 log.warning("history cannot be read", parcel=errand.parcel.id, error=code_of(error))
         try:  # complete the same upload again, as Slack does not share a file twice
@@ -155,11 +157,11 @@ class Uploads:
         return ""
 
     async def _upload_and_share(
-        self, errand: Errand, brief: DocumentBrief, made: tuple[MadeFile, ...]
+        self, errand: UploadAttempt, brief: DocumentBrief, made: tuple[MadeFile, ...]
     ) -> tuple[str, str]:
         """Upload and share the files. Before sharing, log their issue and save their IDs on the outbox message."""
         files = [{"id": await self._upload(file), "title": views.title_of(file.document)} for file in made]
-        await errand.lease.hold()
+        await errand.lease.ensure_held()
         for file in made:
             act = replace(errand.act, request=f"{errand.parcel.id}:{file.sha256}")
             await issue(self.store, act, brief, file, errand.parcel.to)
@@ -189,21 +191,21 @@ class Uploads:
             files=progress["files"], channel_id=channel, initial_comment=progress["said"]
         )
 
-    async def _save_progress(self, errand: Errand, **changes: Mapping[str, Any]) -> None:
+    async def _save_progress(self, errand: UploadAttempt, **changes: Mapping[str, Any]) -> None:
         data = {**errand.parcel.data, **changes}
         if not await self.store.run(keep_with, KeepWith(act=errand.act, parcel=errand.parcel, data=data)):
             raise TooLateError
 
-    async def _pause_uploads(self, errand: Errand, why: str) -> None:
+    async def _pause_uploads(self, errand: UploadAttempt, why: str) -> None:
         """Pause uploads and tell the secretariat once, unless the error concerns only this file."""
-        if why in OF_ONE:
+        if why in SINGLE_FILE_ERRORS:
             return
         self._barred_until = asyncio.get_running_loop().time() + BARRED_SECONDS
         log.warning("Slack takes no files", error=why)
         await self.store.run(files_barred, FilesBarred(act=errand.act, body=errand.parcel.body, why=why))
 
     async def _send_fallback(
-        self, errand: Errand, brief: DocumentBrief, files: tuple[MadeFile, ...]
+        self, errand: UploadAttempt, brief: DocumentBrief, files: tuple[MadeFile, ...]
     ) -> tuple[str, str]:
         """Send private download links if there is a site.
 
@@ -221,9 +223,12 @@ class Uploads:
             data["command"] = "\n".join(command_for(brief, file.language, file.form) for file in files)
         return await self._send_message(errand, data)
 
-    async def _send_message(self, errand: Errand, data: Mapping[str, Any]) -> tuple[str, str]:
+    async def _send_message(self, errand: UploadAttempt, data: Mapping[str, Any]) -> tuple[str, str]:
         message = views.elsewhere(None, data, words(errand.language))
         return await self.sender.send(errand.parcel, message, {}, errand.lease)
+
+    # Names from earlier releases.
+    carry = deliver
 
 
 def address(parcel: OutboxMessage, secret: str, file: MadeFile) -> str:

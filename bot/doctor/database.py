@@ -12,7 +12,7 @@ from sqlalchemy import make_url
 from bot.clock import Clock
 from bot.delivery.trouble import in_plain_words
 from bot.doctor.remark import Remark, note, trouble, well
-from storage.database.care import State, state_at
+from storage.database.care import DatabaseHealth, inspect_database
 from storage.database.sqlite_file import may_lose_pages
 
 APART = timedelta(seconds=30)
@@ -25,14 +25,14 @@ def look_at_database(url: str) -> list[Remark]:
     if sqlite and not Path(str(make_url(url).database)).exists():
         return [note("There is no database yet.", "`quorate serve` makes it at its first start.")]
     try:
-        state = state_at(url)
+        state = inspect_database(url)
     except Exception as error:  # noqa: BLE001  whatever it is, it is what they want to know
         said = in_plain_words(error) or f"The database cannot be read: {type(error).__name__}."
         return [trouble(said, "Check DATABASE_URL, and that the server runs.")]
     return list(_of_sqlite(state) if sqlite else _of_server(state))
 
 
-def _of_sqlite(state: State) -> Iterator[Remark]:
+def _of_sqlite(state: DatabaseHealth) -> Iterator[Remark]:
     if not state.current:
         yield note(
             "The database is of another version.", "`quorate serve` brings an older one up to date; back it up first."
@@ -46,7 +46,7 @@ def _of_sqlite(state: State) -> Iterator[Remark]:
     yield well("The database is reached: SQLite.")
 
 
-def _of_server(state: State) -> Iterator[Remark]:
+def _of_server(state: DatabaseHealth) -> Iterator[Remark]:
     if not state.current:
         yield trouble("The database is of another version than the program.", "Back it up, then run `quorate migrate`.")
     if not state.fsync:

@@ -74,7 +74,7 @@ class Accounts:
 
     async def begin(self, installed: Installed, tokens: Tokens) -> None:
         """The app was installed, or installed again: its messages go on."""
-        await self.store.installations.keep(self._sealed(installed, tokens))
+        await self.store.installations.save(self._sealed(installed, tokens))
         self.began(installed.team)
         self._known.clear()  # an organisation's goes for workspaces of which nobody here knows that they are its
 
@@ -90,7 +90,7 @@ class Accounts:
             above = await self.store.installations.find(organisation)
             if above is not None and above.ended_at is None:
                 own = replace(above, team=team, organisation=organisation, name="", sealed="", expires_at=None)
-                await self.store.installations.keep(own)
+                await self.store.installations.save(own)
 
     async def _read(self, team: str, now: datetime) -> Account:
         own = await self.store.installations.find(team)
@@ -113,7 +113,7 @@ class Accounts:
             return known
         tokens, life = await self.renew(known.tokens)
         until = None if life is None else now + life
-        await self.store.installations.renewed(installed.team, self.vault.seal(tokens), until)
+        await self.store.installations.save_tokens(installed.team, self.vault.seal(tokens), until)
         return await self._read(team, now)
 
     def _sealed(self, installed: Installed, tokens: Tokens) -> Installed:

@@ -74,7 +74,9 @@ class ClockRoutes:
         acts = [Act(team=team, person="", request="", via="clock") for team in sorted(teams)]
         coming = [one for act in acts for one in await self.store.read(moments, MomentsQuery(act=act))]
         now = self.clock.now()
-        soon = [at for at in (await self.store.next_parcel(now), await self.store.next_look(now)) if at is not None]
+        soon = [
+            at for at in (await self.store.next_message_at(now), await self.store.next_check_at(now)) if at is not None
+        ]
         return {
             "now": self.clock.now().isoformat(),
             "offset_seconds": self.clock.offset.total_seconds(),

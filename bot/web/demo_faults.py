@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from aiohttp import web
 
-from storage.database.faults import Breaking
+from storage.database.faults import FaultSwitch
 from storage.store import Store
 
 PATH = "/rehearsal/faults"
@@ -27,7 +27,7 @@ WORDS = {
 class FaultRoutes:
     """`GET`: what can be broken, and what is. `POST` {fault}: break this, and nothing else; "": nothing."""
 
-    breaking: Breaking
+    breaking: FaultSwitch
     _turn: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     def routes(self) -> list[web.RouteDef]:
@@ -48,4 +48,4 @@ class FaultRoutes:
 
 def create_fault_routes(store: Store) -> FaultRoutes:
     """The door to the store's own database."""
-    return FaultRoutes(Breaking(store._engine))  # noqa: SLF001 - a rehearsal breaks what nobody else may touch
+    return FaultRoutes(FaultSwitch(store._engine))  # noqa: SLF001 - a rehearsal breaks what nobody else may touch

@@ -23,7 +23,7 @@ from slack_sdk.socket_mode.aiohttp import SocketModeClient
 from slack_sdk.socket_mode.request import SocketModeRequest
 from slack_sdk.socket_mode.response import SocketModeResponse
 
-from bot.delivery.slack_answers import is_too_many, seconds_to_wait
+from bot.delivery.slack_answers import is_rate_limited, seconds_to_wait
 from bot.web.slack_http import WRONG, Answered, unheard
 from bot.web.socket_frames import Payload, beginning, bring, fits, payload_of
 
@@ -131,7 +131,7 @@ class SocketConnection:
             try:
                 self._now = await self._fresh()
             except SlackApiError as error:
-                if not is_too_many(error):
+                if not is_rate_limited(error):
                     raise
                 await _wait_as_asked(error)
         self._watch = asyncio.create_task(self._keep())
@@ -162,7 +162,7 @@ class SocketConnection:
                 self._now = await self._fresh()
             except Exception as error:  # noqa: BLE001  whatever it was, the next round tries again, with a new ticket
                 log.warning("no line to Slack", trouble=type(error).__name__)
-                if isinstance(error, SlackApiError) and is_too_many(error):
+                if isinstance(error, SlackApiError) and is_rate_limited(error):
                     await _wait_as_asked(error)
                 continue
             self.replaced += 1

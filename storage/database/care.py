@@ -18,7 +18,7 @@ _MOUNTS = Path("/proc/self/mounts")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class State:
+class DatabaseHealth:
     """A database's health. `remote` is the network filesystem type that holds a SQLite file, if any."""
 
     current: bool
@@ -31,7 +31,7 @@ class State:
     """Whether a connection pooler sits between the app and the server."""
 
 
-def state_at(url: str) -> State:
+def inspect_database(url: str) -> DatabaseHealth:
     """Inspect the database at `url`. SQLAlchemy's errors propagate if it is unreachable."""
     from storage.database import server_connection, sqlite_file  # noqa: PLC0415  load drivers only when needed
 
@@ -43,14 +43,16 @@ def state_at(url: str) -> State:
         database.dispose()
 
 
-def _inspect(database: Engine) -> State:
+def _inspect(database: Engine) -> DatabaseHealth:
     current = schema_is_current(database)
     if database.dialect.name == "sqlite":
-        return State(current=current, clock=datetime.now(UTC), remote=network_drive(Path(str(database.url.database))))
+        return DatabaseHealth(
+            current=current, clock=datetime.now(UTC), remote=network_drive(Path(str(database.url.database)))
+        )
     with database.connect() as connection:
         driver: Any = connection.connection.driver_connection
         clock = _scalar(connection, "SELECT clock_timestamp()")
-        return State(
+        return DatabaseHealth(
             current=current,
             clock=clock.astimezone(UTC),
             fsync=_scalar(connection, "SELECT current_setting('fsync')") == "on",

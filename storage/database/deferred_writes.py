@@ -28,7 +28,7 @@ class _QueuedCursor:
         return []
 
 
-class Wire:
+class WritePipeline:
     """Wraps a connection to queue statements, and pipelines them with the next one whose result is needed.
 
     A plain INSERT is always queued, so any error from it is raised by a later statement. While `holding` is set, every
@@ -70,7 +70,7 @@ class DeferredWriteConnection(DbConnection):
     __slots__ = ("_deferred", "_pipeline")
 
     def __init__(self, connection: psycopg.Connection[Any], dialect: Dialect, known: dict[str, Any]) -> None:
-        self._pipeline = Wire(connection)
+        self._pipeline = WritePipeline(connection)
         super().__init__(self._pipeline, dialect, known)
         self._deferred: dict[Place, tuple[Prepared, dict[str, Any]]] = {}
 

@@ -13,7 +13,7 @@ from storage.database.connection import DbConnection
 
 R = TypeVar("R")
 Work = Callable[[DbConnection], R]
-STOP_WITHIN = 10
+STOP_TIMEOUT_SECONDS = 10
 """Seconds to wait at shutdown for transactions in flight."""
 
 

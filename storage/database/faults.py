@@ -109,7 +109,7 @@ FAULTS: dict[str, Fault] = {
 }
 
 
-class Breaking:
+class FaultSwitch:
     """Keeps at most one fault active."""
 
     def __init__(self, engine: Engine) -> None:

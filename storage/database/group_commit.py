@@ -12,11 +12,11 @@ from storage.database.connection import DbConnection, Driver, Place, Prepared
 F = TypeVar("F")
 _DeferredWrite = tuple[Prepared, dict[str, Any]]
 _CacheKey = tuple[Prepared, object, tuple[tuple[str, Any], ...]]
-MAX_SEEN = 4_096
+MAX_CACHED = 4_096
 """The maximum number of cached results per table."""
 
 
-class Seen:
+class QueryCache:
     """A cache of query results by table, shared by successive transactions on the writer's connection.
 
     A write on this connection drops the table's entries. A write on any other changes SQLite's `data_version`, which
@@ -29,18 +29,22 @@ class Seen:
         self.by_table: dict[str | None, dict[_CacheKey, Any]] = {}
         self.version: int | None = None
 
-    def hold(self, version: int) -> None:
+    def check_version(self, version: int) -> None:
         """Clear the cache if `data_version` has changed."""
         if version != self.version:
             self.by_table.clear()
             self.version = version
 
-    def of(self, table: str) -> dict[_CacheKey, Any]:
+    def for_table(self, table: str) -> dict[_CacheKey, Any]:
         """Return the cache for a table, emptying it first if it is full."""
         results = self.by_table.setdefault(table, {})
-        if len(results) >= MAX_SEEN:
+        if len(results) >= MAX_CACHED:
             results.clear()
         return results
+
+    # Names from earlier releases.
+    hold = check_version
+    of = for_table
 
 
 class GroupCommitConnection(DbConnection):
@@ -51,7 +55,7 @@ class GroupCommitConnection(DbConnection):
 
     __slots__ = ("_cache", "_deferred", "_savepoint")
 
-    def __init__(self, driver: Driver, dialect: Dialect, known: dict[str, Any], seen: Seen) -> None:
+    def __init__(self, driver: Driver, dialect: Dialect, known: dict[str, Any], seen: QueryCache) -> None:
         super().__init__(driver, dialect, known)
         self._cache = seen
         self.found = seen.by_table
@@ -79,7 +83,7 @@ class GroupCommitConnection(DbConnection):
         ready = statement.ready(self.dialect)
         if ready.reads is None:
             return super().rows(statement, **values)
-        cache = self._cache.of(ready.reads)
+        cache = self._cache.for_table(ready.reads)
         key = (statement, None, tuple(values.items()))
         rows: list[tuple[Any, ...]] | None = cache.get(key)
         if rows is None:
@@ -90,7 +94,7 @@ class GroupCommitConnection(DbConnection):
         ready = statement.ready(self.dialect)
         if ready.reads is None:
             return super().facts(statement, make, **values)
-        cache = self._cache.of(ready.reads)
+        cache = self._cache.for_table(ready.reads)
         key = (statement, make, tuple(values.items()))
         facts: tuple[F, ...] | None = cache.get(key)
         if facts is None:

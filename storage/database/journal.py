@@ -8,14 +8,14 @@ from concurrent.futures import Executor
 
 from sqlalchemy import Engine as Database
 
-CARRY_OVER_AFTER, CARRY_OVER_AT_REST, REST_SECONDS = 1024, 64, 1.0
+CHECKPOINT_AFTER, CHECKPOINT_WHEN_IDLE, IDLE_SECONDS = 1024, 64, 1.0
 """Commits between checkpoints under load, the lower threshold when idle, and the seconds that count as idle.
 
 A checkpoint keeps the disk busy, so a concurrent commit takes several times as long.
 """
 
 
-class Journal:
+class WalCheckpointer:
     """Counts the commits since the last WAL checkpoint, and starts the next one."""
 
     def __init__(self, database: Database) -> None:
@@ -37,14 +37,14 @@ class Journal:
     def committed(self) -> None:
         """Count a commit, and start a checkpoint if enough have built up."""
         self._commits += 1
-        self._checkpoint_if_over(CARRY_OVER_AFTER)
+        self._checkpoint_if_over(CHECKPOINT_AFTER)
 
-    def rest(self) -> None:
+    def restart_idle_timer(self) -> None:
         """Restart the idle timer. Call this when the write queue is empty."""
         if self._idle_timer is not None:
             self._idle_timer.cancel()
         self._idle_timer = asyncio.get_running_loop().call_later(
-            REST_SECONDS, self._checkpoint_if_over, CARRY_OVER_AT_REST
+            IDLE_SECONDS, self._checkpoint_if_over, CHECKPOINT_WHEN_IDLE
         )
 
     def _checkpoint_if_over(self, commits: int) -> None:
@@ -61,3 +61,6 @@ class Journal:
             pooled.invalidate()
         finally:
             pooled.close()
+
+    # Names from earlier releases.
+    rest = restart_idle_timer

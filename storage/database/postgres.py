@@ -18,7 +18,7 @@ from sqlalchemy import PoolProxiedConnection, String, func, select
 from storage.columns import Instant
 from storage.database.connection import DbConnection, Prepared
 from storage.database.deferred_writes import DeferredWriteConnection
-from storage.database.engine import STOP_WITHIN, R, Work
+from storage.database.engine import STOP_TIMEOUT_SECONDS, R, Work
 from storage.database.failures import ForgetfulError, NotStoredError
 from storage.database.pipelined_reads import PipelinedConnection
 from storage.database.server_connection import READERS, THREADS, open_database
@@ -61,7 +61,7 @@ class PostgresEngine:
         pools = [threads for threads in (self._writers, self._readers) if threads is not None]
         try:
             with suppress(TimeoutError):
-                async with asyncio.timeout(STOP_WITHIN):
+                async with asyncio.timeout(STOP_TIMEOUT_SECONDS):
                     for threads in pools:
                         await asyncio.to_thread(threads.shutdown, wait=True)
         finally:  # the caller may time out first, and queued work would keep the process alive

@@ -21,13 +21,13 @@ from sqlalchemy import PoolProxiedConnection, bindparam, select, update
 from storage import tables as t
 from storage.database.batch_reads import BatchReadConnection
 from storage.database.connection import DbConnection, Prepared
-from storage.database.engine import STOP_WITHIN, R, Work, resolve
+from storage.database.engine import STOP_TIMEOUT_SECONDS, R, Work, resolve
 from storage.database.failures import NotStoredError
-from storage.database.group_commit import GroupCommitConnection, Seen
-from storage.database.journal import Journal
+from storage.database.group_commit import GroupCommitConnection, QueryCache
+from storage.database.journal import WalCheckpointer
 from storage.database.sqlite_file import BUSY_TIMEOUT_MS, open_database
 
-BATCH = 64
+MAX_BATCH = 64
 """The maximum number of service calls in one group commit."""
 _READERS = 2
 _MAX_ATTEMPTS = 3
@@ -52,7 +52,7 @@ class SqliteEngine:
     def __init__(self, url: str) -> None:
         self.database = open_database(url)
         self.host: Callable[[], datetime] = lambda: datetime.now(UTC)
-        self._journal = Journal(self.database)
+        self._journal = WalCheckpointer(self.database)
         self._queue: list[_Job] = []
         self._writer_task: asyncio.Task[None] | None = None
         self._write_connection: PoolProxiedConnection | None = None
@@ -60,7 +60,7 @@ class SqliteEngine:
         self._readers: ThreadPoolExecutor | None = None
         self._on_messages_queued: Callable[[], None] = lambda: None
         self._known: dict[str, Any] = {}
-        self._cache = Seen()
+        self._cache = QueryCache()
         self._latest = datetime.min.replace(tzinfo=UTC)
         self._last_pace = self._latest, time.monotonic()
         self._clock_lock = threading.Lock()
@@ -74,7 +74,7 @@ class SqliteEngine:
 
     async def stop(self) -> None:
         if self._writer_task is not None:
-            await asyncio.wait({self._writer_task}, timeout=STOP_WITHIN)
+            await asyncio.wait({self._writer_task}, timeout=STOP_TIMEOUT_SECONDS)
         self._journal.stop()
         for threads in (self._disk, self._readers):
             if threads is not None:
@@ -129,7 +129,7 @@ class SqliteEngine:
         while self._queue:
             await self._commit_batch()
             self._journal.committed()
-        self._journal.rest()
+        self._journal.restart_idle_timer()
 
     async def _commit_batch(self) -> None:
         """Run a batch of queued jobs in one transaction, and resolve their futures once it is on disk.
@@ -137,7 +137,7 @@ class SqliteEngine:
         Failures are rare, so the first pass uses no savepoints. If any job raises, the batch is rolled back and run
         again with a savepoint for each job.
         """
-        batch, self._queue, posted = self._queue[:BATCH], self._queue[BATCH:], False
+        batch, self._queue, posted = self._queue[:MAX_BATCH], self._queue[MAX_BATCH:], False
         try:
             self._write_connection = self._write_connection or self._connect()
             connection: Any = self._write_connection.driver_connection
@@ -148,7 +148,7 @@ class SqliteEngine:
             except Exception:  # noqa: BLE001 - the second pass finds the job that failed
                 if connection.in_transaction:
                     connection.execute("ROLLBACK")
-                self._cache = Seen()
+                self._cache = QueryCache()
                 await self._begin(connection)
                 link = self._wrap_connection(connection)
                 outcomes = [self._run_in_savepoint(link, connection, job) for job in batch]
@@ -173,7 +173,7 @@ class SqliteEngine:
 
     def _discard_connection(self) -> None:
         """Drop the write connection and its cache, so that the next batch starts clean after a failure."""
-        self._cache = Seen()
+        self._cache = QueryCache()
         if self._write_connection is not None:
             self._write_connection.invalidate()
             self._write_connection = None
@@ -190,7 +190,7 @@ class SqliteEngine:
                 connection.execute("PRAGMA busy_timeout = 0")
 
     def _wrap_connection(self, connection: Any) -> GroupCommitConnection:
-        self._cache.hold(connection.execute("PRAGMA data_version").fetchone()[0])
+        self._cache.check_version(connection.execute("PRAGMA data_version").fetchone()[0])
         link = GroupCommitConnection(connection, self.database.dialect, self._known, self._cache)
         stored = link.row(_STORED_CLOCK)
         if stored is not None and stored[0] is not None:

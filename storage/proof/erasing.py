@@ -13,7 +13,7 @@ from sqlalchemy import Table, Text, and_, bindparam, delete, func, insert, selec
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.proof.showing import LogExportQueries
-from storage.queries.outbox import AGAIN
+from storage.queries.outbox import REDRAW_VALUES
 from storage.tables.base import METADATA
 
 TYPED = {
@@ -83,7 +83,7 @@ _REDRAWN = Prepared(
     update(_outbox)
     .where(_outbox.c.team == _team, _outbox.c.body == _body, _outbox.c.sent_ts != "")
     .where((_outbox.c.decision == bindparam("about")) | _outbox.c.key.contains(bindparam("about", type_=Text())))
-    .values(AGAIN)
+    .values(REDRAW_VALUES)
 )
 
 

@@ -38,7 +38,7 @@ _END = Prepared(
 )
 
 
-def tapped(action_ts: str) -> tuple[int, int]:
+def parse_action_ts(action_ts: str) -> tuple[int, int]:
     """Parse Slack's `action_ts` as `(seconds, microseconds)`, for comparison."""
     seconds, _, fraction = action_ts.partition(".")
     return int(seconds), int(fraction[:6].ljust(6, "0"))
@@ -60,7 +60,9 @@ class BallotQueries(DecisionQueries):
             self._live[key] = self._one(BALLOTS, _LIVE, decision=decision, seat=seat)
         return self._live[key]
 
-    def ballots_met(self, decision: str, seat: str, person: str) -> tuple[CastBallotFact | None, CastBallotFact | None]:
+    def live_ballots_for(
+        self, decision: str, seat: str, person: str
+    ) -> tuple[CastBallotFact | None, CastBallotFact | None]:
         """Return the seat's live ballot and the person's live ballot for another seat, in one query.
 
         The second result excludes ballots marked `second`. As in `live_ballot`, no lock is needed: a unique index stops
@@ -84,7 +86,7 @@ class BallotQueries(DecisionQueries):
             if previous is None or previous.cast_by != ballot.cast_by
             else (ballot.action_ts, previous.action_ts)
         )
-        if not ballot.live or (all(click_times) and tapped(click_times[0]) < tapped(click_times[1])):
+        if not ballot.live or (all(click_times) and parse_action_ts(click_times[0]) < parse_action_ts(click_times[1])):
             ballot = replace(ballot, live=False, ended=ballot.ended or "superseded")
         elif previous is not None:
             self.void_ballots(ballot.decision, ballot.seat, "superseded")
@@ -109,3 +111,6 @@ class BallotQueries(DecisionQueries):
         self._link.change(_END, by_team=self.team, by_decision=decision, by_id=ballot.id, ended=why)
         self._live[decision, seat] = None
         return (replace(ballot, live=False, ended=why),)
+
+    # Names from earlier releases.
+    ballots_met = live_ballots_for

@@ -15,7 +15,7 @@ _COLUMNS = (
     *("team", "id", "key", "kind", "body", "to", "decision", "data", "reminder", "attempts"),
     *("tried_at", "sent_channel", "sent_ts", "version", "taken"),
 )
-LOOKED_AT = 64
+FRONT_SIZE = 64
 """How many of the oldest messages to try before searching the backlog recipient by recipient.
 
 If a long backlog is for a few recipients, all the oldest messages may be blocked, so the search is needed. If many
@@ -56,7 +56,7 @@ _oldest = (
     select(TABLE.c.number)
     .where(TABLE.c.state == PENDING, TABLE.c.ready_at <= _now)
     .order_by(*_queue_order)
-    .limit(LOOKED_AT)
+    .limit(FRONT_SIZE)
 )
 _FROM_FRONT = _lock_oldest(
     _claimable.where(
@@ -95,7 +95,7 @@ _OF_KEY = Prepared(
 )
 
 
-def parcel_of(link: DbConnection, team: str, key: str) -> OutboxMessage | None:
+def find_message(link: DbConnection, team: str, key: str) -> OutboxMessage | None:
     """Return the message with this key, whatever its state."""
     row = link.row(_OF_KEY, team=team, key=key)
     return None if row is None else OutboxMessage(**{**dict(zip(_COLUMNS, row, strict=True)), "body": row[4] or ""})
@@ -125,7 +125,7 @@ def backlog(link: DbConnection, now: datetime) -> tuple[int, datetime | None]:
     return (0, None) if row is None else (row[0], row[1])
 
 
-def coming(link: DbConnection, now: datetime) -> datetime | None:
+def next_message_at(link: DbConnection, now: datetime) -> datetime | None:
     """Return when the next delayed message becomes due, or None if there is none."""
     row = link.row(_NEXT, now=now)
     return None if row is None else row[0]

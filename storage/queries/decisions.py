@@ -152,7 +152,7 @@ class DecisionQueries(PeopleQueries):
         """List the IDs of all a body's decisions, newest first, for callers that process them one at a time."""
         return [ident for (ident,) in self._link.rows(_IDS, team=self.team, alike=listed([body]))]
 
-    def said_in_decisions(self, bodies: Iterable[str]) -> list[tuple[str, ...]]:
+    def decision_texts(self, bodies: Iterable[str]) -> list[tuple[str, ...]]:
         """Return `(id, ref, title, text, *translations)` for all decisions of these bodies, newest first."""
         rows = self._link.rows(_SEARCH_TEXT, team=self.team, alike=listed(bodies))
         translations = self._translations(ident for *_, translated in rows for ident in _translation_ids(translated))
@@ -237,3 +237,6 @@ class DecisionQueries(PeopleQueries):
             return self._terms_of[decision]
         owner = self.body(body) if body else None
         return owner.terms if owner else ""
+
+    # Names from earlier releases.
+    said_in_decisions = decision_texts

@@ -16,7 +16,7 @@ from storage.facts.issued import Issued, Letterhead
 from storage.facts.outcomes import Meeting
 from storage.queries import outbox
 from storage.queries.around_meetings import MOVINGS, MeetingDetailQueries
-from storage.queries.claiming import parcel_of
+from storage.queries.claiming import find_message
 from storage.queries.meetings import AGREEMENTS
 from storage.queries.outcomes import MEETINGS, OutcomeQueries
 from storage.queries.row_mapper import RowMapper
@@ -101,7 +101,7 @@ class FeedQueries(MeetingDetailQueries):
 
     def keep_with(self, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
         """Keep with a message what its next try has to know. False: it is no longer ours to send."""
-        return outbox.keep(self._link, parcel, data)
+        return outbox.save_data(self._link, parcel, data)
 
     def is_owed(self, key: str) -> bool:
         """Whether the message under this key is still to be sent."""
@@ -109,7 +109,7 @@ class FeedQueries(MeetingDetailQueries):
 
     def parcel(self, key: str) -> OutboxMessage | None:
         """The message that was owed under this key, sent or not."""
-        return parcel_of(self._link, self.team, key)
+        return find_message(self._link, self.team, key)
 
     def meetings_ever(self, body: str, after: datetime | None = None) -> tuple[Meeting, ...]:
         """The body's meetings, those stood down too; or those held after a moment. The earliest first."""

@@ -15,7 +15,7 @@ from storage.database.connection import DbConnection, Prepared
 from storage.facts import Act
 
 C = TypeVar("C")
-IN_THE_WAY = ("Refusal", "FieldErrors")
+REJECTIONS = ("Refusal", "FieldErrors")
 """The result classes which mean that the request was rejected and had no effect."""
 _table = t.table_of(t.Inbox)
 _ADAPTERS: dict[str, tuple[type[Any], TypeAdapter[Any]]] = {}
@@ -32,7 +32,7 @@ _INSERT = Prepared(insert(_table).values({c.name: bindparam(c.name) for c in _ta
 
 
 @dataclass(frozen=True, slots=True)
-class Answered:
+class StoredResult:
     """The stored result of an earlier request. `recorded` is False if that request was rejected."""
 
     value: Any
@@ -58,7 +58,7 @@ def answerable(cls: type[C]) -> type[C]:
 answerable(Refusal)
 
 
-def recall(link: DbConnection, act: Act) -> Answered | None:
+def find_result(link: DbConnection, act: Act) -> StoredResult | None:
     """Return the stored result if this tenant has made the request before."""
     if not act.request:
         return None
@@ -67,15 +67,15 @@ def recall(link: DbConnection, act: Act) -> Answered | None:
         return None
     name, answer = row
     value = None if name == "None" else _ADAPTERS[name][1].validate_json(answer)
-    return Answered(value, recorded=name not in IN_THE_WAY)
+    return StoredResult(value, recorded=name not in REJECTIONS)
 
 
-def forget(link: DbConnection, act: Act) -> None:
+def delete_result(link: DbConnection, act: Act) -> None:
     """Delete the stored result, so that the request is treated as new."""
     link.change(_DELETE, by_team=act.team, by_request=act.request)
 
 
-def keep(link: DbConnection, act: Act, answer: Any) -> None:
+def store_result(link: DbConnection, act: Act, answer: Any) -> None:
     """Store the result of a request. Raises TypeError if its class is not registered."""
     if not act.request:
         return

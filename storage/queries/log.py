@@ -51,7 +51,7 @@ _ADVANCE_HEAD = Prepared(
     .values(size=bindparam("size"), leaf=bindparam("leaf"), at=bindparam("at"))
 )
 _APPEND = Prepared(insert(_events).values({c.name: bindparam(c.name) for c in _events.c}).inline())
-A_PAGE = 1_000
+PAGE_SIZE = 1_000
 """Events or texts per query, so that a log of any length is read in constant memory."""
 _READ = Prepared(
     EVENTS.select()
@@ -72,7 +72,7 @@ _TEXTS = Prepared(
     select(_texts.c.commitment, _texts.c.salt, _texts.c.words)
     .where(_texts.c.team == bindparam("team"), _texts.c.commitment > bindparam("after"))
     .order_by(_texts.c.commitment)
-    .limit(A_PAGE)
+    .limit(PAGE_SIZE)
 )
 _INSTALLATION = Prepared(select(_instance.c.uuid))
 
@@ -157,7 +157,7 @@ class AuditLogQueries(OutcomeQueries):
     def audit(self, body: str) -> Iterator[AuditEvent]:
         """Iterate over a body's log from the start. Events added in this transaction are not included."""
         after = -1
-        while page := self.audit_page(body, after, A_PAGE):
+        while page := self.audit_page(body, after, PAGE_SIZE):
             yield from page
             after = page[-1].seq
 

@@ -10,7 +10,7 @@ from sqlalchemy import bindparam, select, text, update
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.acting import Mandate, MandateKind, ProxyVote
-from storage.queries.ballots import tapped
+from storage.queries.ballots import parse_action_ts
 from storage.queries.offers import OfferQueries
 from storage.queries.row_mapper import RowMapper
 
@@ -91,4 +91,4 @@ def _overtaken(late: ProxyVote, before: ProxyVote) -> bool:
     """Whether Slack says that the tap that comes now was made before the other."""
     if late.cast_by != before.cast_by or not (late.action_ts and before.action_ts):
         return False
-    return tapped(late.action_ts) < tapped(before.action_ts)
+    return parse_action_ts(late.action_ts) < parse_action_ts(before.action_ts)

@@ -46,11 +46,11 @@ _RECORD_CHECK = Prepared(
 _POSTPONE_CHECK = Prepared(
     update(_heads).where(*_this_log).values(seen_size=bindparam("seen_size"), look_at=bindparam("look_at"))
 )
-FARTHEST = timedelta(hours=25)
+MAX_PLAN_AHEAD = timedelta(hours=25)
 """No check is planned further ahead. One that appears to be was planned before the clock went back."""
 
 
-def to_look_at(link: DbConnection, now: datetime, *, rest: timedelta, most: int) -> list[tuple[str, str]]:
+def bodies_to_check(link: DbConnection, now: datetime, *, rest: timedelta, most: int) -> list[tuple[str, str]]:
     """Return `(team, body)` once for each body that is due a check, with planned checks first.
 
     A body whose log has grown is due only once `rest` has passed since its last check. Each of the three queries uses
@@ -59,33 +59,33 @@ def to_look_at(link: DbConnection, now: datetime, *, rest: timedelta, most: int)
     rows = [
         *link.rows(_PLANNED, now=now, most=most),
         *link.rows(_MOVED, rested=now - rest, most=most),
-        *link.rows(_TOO_FAR, far=now + FARTHEST, most=most),
+        *link.rows(_TOO_FAR, far=now + MAX_PLAN_AHEAD, most=most),
     ]
     return list(dict.fromkeys((team, body) for team, body in rows))
 
 
-def next_look(link: DbConnection, now: datetime) -> datetime | None:
+def next_check_at(link: DbConnection, now: datetime) -> datetime | None:
     """Return the time of the next planned check, or None if there is none."""
     row = link.row(_NEXT, now=now)
     return None if row is None else row[0]
 
 
 class NextCheckQueries(AuditLogQueries):
-    def last_look(self, body: str) -> tuple[int, datetime | None] | None:
+    def last_check(self, body: str) -> tuple[int, datetime | None] | None:
         """Return the current size of the body's audit log and the time of its last check. None if it has no log."""
         row = self._link.row(_STATE, by_team=self.team, by_origin=self.origin(body))
         return None if row is None else (row[0], row[1])
 
-    def keep_for(self, body: str, found: object) -> None:
+    def cache_for(self, body: str, found: object) -> None:
         """Cache a value derived from the body's record, in this process, until its audit log grows."""
         self._link.known[f"found/{self.team}/{body}"] = (self.audit_head(body), found)
 
-    def kept_for(self, body: str) -> Any:
+    def cached_for(self, body: str) -> Any:
         """Return the value cached for a body, or None if there is none or the audit log has grown since."""
         head, value = self._link.known.get(f"found/{self.team}/{body}", (None, None))
         return value if head == self.audit_head(body) else None
 
-    def looked(self, body: str, *, size: int, at: datetime, look_at: datetime) -> bool:
+    def record_check(self, body: str, *, size: int, at: datetime, look_at: datetime) -> bool:
         """Record that all work due by `at` is done for a log of `size` events, and plan the next check for `look_at`.
 
         Returns False, and stores nothing, if another check has since covered a longer log.
@@ -93,7 +93,14 @@ class NextCheckQueries(AuditLogQueries):
         key = {"by_team": self.team, "by_origin": self.origin(body)}
         return self._link.change(_RECORD_CHECK, **key, by_size=size, seen_size=size, seen_at=at, look_at=look_at) == 1
 
-    def look_later(self, body: str, *, size: int, look_at: datetime) -> None:
+    def postpone_check(self, body: str, *, size: int, look_at: datetime) -> None:
         """After a failed check, plan a retry for `look_at` without marking its work as done."""
         key = {"by_team": self.team, "by_origin": self.origin(body)}
         self._link.change(_POSTPONE_CHECK, **key, seen_size=size, look_at=look_at)
+
+    # Names from earlier releases.
+    last_look = last_check
+    looked = record_check
+    look_later = postpone_check
+    keep_for = cache_for
+    kept_for = cached_for

@@ -125,7 +125,7 @@ _SAVE_DATA = Prepared(update(TABLE).where(*_holds_lease).values(data=bindparam("
 _RENEW = Prepared(update(TABLE).where(*_holds_lease).values(leased_until=bindparam("until")))
 _was_sent = TABLE.c.sent_ts != _EMPTY
 _waiting: Any = or_(TABLE.c.state == PENDING, TABLE.c.state == _TAKEN)
-AGAIN = {
+REDRAW_VALUES = {
     "state": case((and_(TABLE.c.state == _TAKEN, ~_was_sent), _TAKEN), else_=PENDING),
     "version": TABLE.c.version + 1,
     "attempts": case((_waiting, TABLE.c.attempts), else_=_ZERO),
@@ -138,15 +138,17 @@ A message in flight may already have been rendered. Incrementing its version kee
 """
 _sent_or_waiting = (TABLE.c.team == bindparam("by_team"), or_(_was_sent, _waiting))
 _requests_about_decision = (*_sent_or_waiting, TABLE.c.decision == bindparam("by_decision"), text(ASKING))
-_REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(AGAIN))
-_REDRAW_TO = Prepared(update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(AGAIN))
+_REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(REDRAW_VALUES))
+_REDRAW_TO = Prepared(
+    update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(REDRAW_VALUES)
+)
 _DETACH_REQUEST = Prepared(
     update(TABLE)
     .where(*_requests_about_decision, TABLE.c.to == bindparam("by_to"), TABLE.c.sent_ts == bindparam("by_ts"))
     .values(sent_channel="", sent_ts="", state="sent")
 )
 _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
-_REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(AGAIN))
+_REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
 _FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
 _DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
 
@@ -165,7 +167,7 @@ def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", 
     link.posted = True
 
 
-def give_up_place(link: DbConnection, team: str, decision: str, to: str, ts: str) -> bool:
+def detach_request(link: DbConnection, team: str, decision: str, to: str, ts: str) -> bool:
     """Detach the Slack message at `ts` from its outbox row, so that another row can overwrite it.
 
     Returns False unless it is a request to this person about this decision.
@@ -173,7 +175,7 @@ def give_up_place(link: DbConnection, team: str, decision: str, to: str, ts: str
     return link.change(_DETACH_REQUEST, by_team=team, by_decision=decision, by_to=to, by_ts=ts) == 1
 
 
-def leave_place(link: DbConnection, team: str, key: str) -> tuple[str, str] | None:
+def detach_message(link: DbConnection, team: str, key: str) -> tuple[str, str] | None:
     """Detach the Slack message sent under `key` and return its `(channel, ts)`, or None if none was sent."""
     place = link.row(_FIND_LOCATION, by_team=team, by_key=key)
     if place is not None:
@@ -181,7 +183,9 @@ def leave_place(link: DbConnection, team: str, key: str) -> tuple[str, str] | No
     return None if place is None else (place[0], place[1])
 
 
-def put(link: DbConnection, posted: Mapping[str, Any], *, share: bool, place: tuple[str, str] | None = None) -> None:
+def enqueue(
+    link: DbConnection, posted: Mapping[str, Any], *, share: bool, place: tuple[str, str] | None = None
+) -> None:
     """Queue a message. A duplicate key does nothing, or with `share` makes the existing row pending again.
 
     `place` is the `(channel, ts)` of a Slack message to overwrite instead of posting a new one.
@@ -195,7 +199,7 @@ def put(link: DbConnection, posted: Mapping[str, Any], *, share: bool, place: tu
     link.posted = True
 
 
-def settle(
+def mark_sent(
     link: DbConnection, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
 ) -> bool:
     """Mark a message as sent. It stays pending if it was refreshed in the meantime.
@@ -225,7 +229,7 @@ def postpone(
     return link.change(_POSTPONE, **values) == 1
 
 
-def bury(link: DbConnection, parcel: OutboxMessage, why: str) -> bool:
+def dead_letter(link: DbConnection, parcel: OutboxMessage, why: str) -> bool:
     """Mark a message as permanently undeliverable.
 
     If it was refreshed in the meantime it stays pending, unless it is a reminder that was never sent.
@@ -238,7 +242,7 @@ def renew(link: DbConnection, parcel: OutboxMessage, until: datetime) -> bool:
     return link.change(_RENEW, **_lease_params(parcel), until=until) == 1
 
 
-def keep(link: DbConnection, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
+def save_data(link: DbConnection, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
     """Replace the message's data, to save progress for the next attempt."""
     return link.change(_SAVE_DATA, **_lease_params(parcel), data=data) == 1
 

@@ -47,9 +47,9 @@ def outcomes(body: str, shared: Path) -> dict[str, str]:
     found = {row.name: "its year never began" for row in rows(body)}
     try:
         unpaced = {
-            "A_SECOND": 1e6,
-            "AT_A_STRETCH": 1e6,
-            "REDRAWN": 10**6,
+            "MESSAGES_PER_SECOND": 1e6,
+            "MAX_BURST": 1e6,
+            "MAX_UPDATES": 10**6,
         }  # a year in a minute is more than Slack takes
         with patch.multiple(rate_limit, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
             found |= asyncio.run(_play(body, shared))

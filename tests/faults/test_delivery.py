@@ -31,7 +31,7 @@ def hurried(monkeypatch):
     monkeypatch.setattr(rate_limit, "MESSAGES_PER_SECOND", 5000.0)
     monkeypatch.setattr(rate_limit, "MAX_BURST", 5000.0)
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
-    monkeypatch.setattr(rate_limit, "MANY_ACTS_A_SECOND", 10**6)
+    monkeypatch.setattr(rate_limit, "BUSY_COMMANDS_PER_SECOND", 10**6)
 
 
 def _where(kind, tmp_path):
@@ -103,7 +103,7 @@ async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(tmp_path, m
             return found
 
         monkeypatch.setattr(office.store, "claim", claim)
-        office.store.under_way = rate_limit.MANY_AT_ONCE
+        office.store.under_way = rate_limit.BUSY_IN_FLIGHT
         await office.post(*[(f"k{n}", person) for n, person in enumerate(PEOPLE)])
         await office.idle()
         office.store.under_way = 0
@@ -183,7 +183,7 @@ async def test_a_card_whose_answer_was_lost_is_one_card_and_says_what_holds_now(
 @pytest.mark.parametrize("reminder", [False, True])
 async def test_a_program_that_was_held_up_does_not_post_what_another_has_posted_meanwhile(monkeypatch, reminder):
     monkeypatch.setattr(delivery, "LEASE_SECONDS", 1)
-    real, first = delivery.facts_of, []
+    real, first = delivery.load_message_data, []
     async with post_office(postgres_url(), 2) as office:
 
         async def held_up(store, parcel):
@@ -196,7 +196,7 @@ async def test_a_program_that_was_held_up_does_not_post_what_another_has_posted_
                     await office.until(lambda: office.owed("id", key="n", state="sent"), "the other to send it")
             return found
 
-        monkeypatch.setattr(delivery, "facts_of", held_up)
+        monkeypatch.setattr(delivery, "load_message_data", held_up)
         since = office.slack.world.clock()
         await office.post(("n", PEOPLE[0]), reminder=reminder)
         await office.until(lambda: office.owed("id", key="n", state="sent"), "the message")

@@ -39,7 +39,7 @@ class Owed:
         except Exception:
             assert await self.office.store.postpone(parcel, at + timedelta(seconds=1), "uncertain")
             raise
-        assert await self.office.store.settle(parcel, *found)
+        assert await self.office.store.mark_sent(parcel, *found)
 
     async def others(self, number):
         for other in range(number):

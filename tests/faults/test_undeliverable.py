@@ -46,7 +46,7 @@ async def test_what_slack_will_never_take_is_told_to_an_officer_and_holds_up_nob
 async def test_a_message_that_we_cannot_draw_is_set_aside_and_the_officer_and_the_log_have_the_same_number(
     tmp_path, monkeypatch, capfd
 ):
-    monkeypatch.setattr(retries, "FAULTY_TRIES", 2)
+    monkeypatch.setattr(retries, "MAX_RENDER_ATTEMPTS", 2)
     async with post_office(sqlite_url(tmp_path)) as office:
         await office.post(("poisoned", CHANNEL), kind="no-such-kind")
         await office.post(("after", CHANNEL))
@@ -63,15 +63,15 @@ async def test_a_message_that_we_cannot_draw_is_set_aside_and_the_officer_and_th
 
 
 async def test_a_fault_in_what_a_message_is_about_holds_up_no_other_message_to_the_same_channel(tmp_path, monkeypatch):
-    monkeypatch.setattr(retries, "FAULTY_TRIES", 2)
-    real = delivery.facts_of
+    monkeypatch.setattr(retries, "MAX_RENDER_ATTEMPTS", 2)
+    real = delivery.load_message_data
 
     async def stumble(store, parcel):
         if parcel.key == "poisoned":
             raise KeyError("a fault of ours")
         return await real(store, parcel)
 
-    monkeypatch.setattr(delivery, "facts_of", stumble)
+    monkeypatch.setattr(delivery, "load_message_data", stumble)
     async with post_office(sqlite_url(tmp_path)) as office:
         await office.post(("poisoned", CHANNEL))
         await office.post(("after", CHANNEL))
@@ -101,7 +101,7 @@ async def test_a_message_that_waits_for_long_is_told_to_an_officer_if_slack_take
 ):
     async with post_office(sqlite_url(tmp_path)) as office:
         monkeypatch.setattr(retries, "LATE_AFTER", 1)
-        monkeypatch.setattr(retries, "TAKES_OTHERS_SECONDS", 60.0 if takes_others else 0.0)
+        monkeypatch.setattr(retries, "RECENT_SUCCESS_SECONDS", 60.0 if takes_others else 0.0)
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="server_error", status=503, count=1)
         await office.post(("n", PEOPLE[0]))

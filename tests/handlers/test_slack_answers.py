@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery.slack_answers import Meaning, code_of, may_pass, meaning_of, seconds_to_wait, status_of
+from bot.delivery.slack_answers import Meaning, code_of, is_retryable, meaning_of, seconds_to_wait, status_of
 
 
 class CutOff:
@@ -42,7 +42,7 @@ def test_an_answer_is_believed_only_where_slack_gave_its_own_word(response, stat
     [("internal_error", True), ("token_revoked", True), ("missing_scope", False), ("user_not_found", False)],
 )
 def test_what_the_app_may_not_do_at_all_does_not_pass_by_itself(code, may):
-    assert may_pass(SlackApiError("trouble", Answered(200, {"ok": False, "error": code}))) is may
+    assert is_retryable(SlackApiError("trouble", Answered(200, {"ok": False, "error": code}))) is may
 
 
 @pytest.mark.parametrize(

@@ -153,9 +153,9 @@ def test_a_database_on_a_network_drive_is_known_by_its_mount(tmp_path):
     ],
 )
 def test_a_server_that_may_lose_votes_is_named(changes, words):
-    from storage.database.care import State
+    from storage.database.care import DatabaseHealth
 
-    found = list(database._of_server(State(**{"current": True, "clock": database.Clock().now(), **changes})))
+    found = list(database._of_server(DatabaseHealth(**{"current": True, "clock": database.Clock().now(), **changes})))
     assert words in found[0].said
     assert found[0].mend
     assert len(found) == 2

@@ -79,7 +79,7 @@ class Told:
 async def live(seed: int, database: str, folder: Path) -> Told:
     """The same seed throws the same dice; who is first where two do something at once is not drawn by it."""
     told, dice = Told(), Random(seed)
-    unpaced = patch.multiple(rate_limit, A_SECOND=1e6, AT_A_STRETCH=1e6, REDRAWN=10**6)
+    unpaced = patch.multiple(rate_limit, MESSAGES_PER_SECOND=1e6, MAX_BURST=1e6, MAX_UPDATES=10**6)
     unsaid = patch.object(
         logging.getLogger("bot.text.words"), "handle", lambda one: told.wrong.append(one.getMessage())
     )

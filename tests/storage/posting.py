@@ -18,7 +18,7 @@ async def posting(voting):
 async def drain(store):
     while parcels := await store.claim(50, await store.now(), 30):
         for parcel in parcels:
-            await store.settle(parcel, parcel.to, "1.0")
+            await store.mark_sent(parcel, parcel.to, "1.0")
 
 
 async def post(store, *keys, to="C1", **more):

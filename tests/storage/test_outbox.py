@@ -24,7 +24,7 @@ async def test_one_a_recipient_and_the_oldest_first(posting):
     first = await claim(posting)
     assert [(parcel.to, parcel.key) for parcel in first] == [("C1", "a1"), ("U1", "b1")]
     assert await claim(posting) == []
-    assert await posting.settle(first[0], "C1", "1.5")
+    assert await posting.mark_sent(first[0], "C1", "1.5")
     assert [parcel.key for parcel in await claim(posting)] == ["a2"]
 
 
@@ -46,7 +46,7 @@ async def test_two_programs_never_claim_the_same(posting, url):
         taken = [parcel for each in await asyncio.gather(claim(posting, 3), claim(other, 3)) for parcel in each]
         assert len({parcel.to for parcel in taken}) == len(taken)
         for parcel in taken:
-            assert await posting.settle(parcel, parcel.to, "1.0")
+            assert await posting.mark_sent(parcel, parcel.to, "1.0")
         seen += [parcel.key for parcel in taken]
     assert sorted(seen) == sorted(f"k{number}" for number in range(60))
     assert await claim(posting) == await claim(other) == []
@@ -59,10 +59,10 @@ async def test_what_was_not_settled_comes_again_after_its_lease(posting):
     assert await claim(posting, later=29) == []
     (again,) = await claim(posting, later=31)
     assert (again.key, again.attempts) == ("k", 2)
-    assert not await posting.settle(first, "C1", "1.0")
+    assert not await posting.mark_sent(first, "C1", "1.0")
     assert not await posting.postpone(first, await posting.now(), "late")
-    assert not await posting.bury(first, "late")
-    assert await posting.settle(again, "C1", "2.0")
+    assert not await posting.dead_letter(first, "late")
+    assert await posting.mark_sent(again, "C1", "2.0")
     assert await claim(posting, later=1000) == []
 
 
@@ -78,7 +78,7 @@ async def test_since_when_it_may_have_gone_out_is_known_until_it_is_settled(post
     await post(posting, "k", share=True)
     (third,) = await posting.claim(1, at + timedelta(seconds=100), 30)
     assert third.tried_at == at
-    assert await posting.settle(third, "C1", "1.0")
+    assert await posting.mark_sent(third, "C1", "1.0")
     await post(posting, "k", share=True)
     (fresh,) = await other.claim(1, at + timedelta(seconds=200), 30)
     assert fresh.tried_at is None
@@ -102,7 +102,7 @@ async def test_a_reminder_is_handed_out_at_most_once(posting):
 async def test_a_reminder_that_stands_is_drawn_anew_though_whoever_did_so_was_ended(posting):
     await post(posting, "k", reminder=True)
     (sent,) = await claim(posting)
-    await posting.settle(sent, "C1", "1.0")
+    await posting.mark_sent(sent, "C1", "1.0")
     await posting.run(lambda tx, _: tx.redraw(key="k"), Do(act=act()))
     assert len(await claim(posting)) == 1
     assert [parcel.sent_ts for parcel in await claim(posting, later=1000)] == ["1.0"]
@@ -123,10 +123,10 @@ async def test_a_poisoned_parcel_keeps_nobody_waiting(posting):
     assert await posting.postpone(parcel, await posting.now() + timedelta(seconds=60), "500")
     (good,) = await claim(posting)
     assert good.key == "good"
-    await posting.settle(good, "C1", "1.0")
+    await posting.mark_sent(good, "C1", "1.0")
     (parcel,) = await claim(posting, later=61)
     assert (parcel.key, parcel.attempts) == ("poisoned", 2)
-    assert await posting.bury(parcel, "channel_not_found")
+    assert await posting.dead_letter(parcel, "channel_not_found")
     assert await claim(posting, later=1000) == []
 
 
@@ -147,12 +147,12 @@ async def test_the_backlog_tells_how_long_the_oldest_waits(posting):
 
 
 async def test_a_post_wakes_whoever_waits_for_one(posting):
-    await posting.wait_for_post(0)
-    waiting = asyncio.create_task(posting.wait_for_post(2 * TIMEOUT_SECONDS))
+    await posting.wait_for_messages(0)
+    waiting = asyncio.create_task(posting.wait_for_messages(2 * TIMEOUT_SECONDS))
     await asyncio.sleep(0)
     await post(posting, "k")
     await asyncio.wait_for(waiting, TIMEOUT_SECONDS)
-    await posting.wait_for_post(0.01)
+    await posting.wait_for_messages(0.01)
 
 
 async def test_an_act_that_raises_owes_nothing(posting):
@@ -166,7 +166,7 @@ async def test_an_act_that_raises_owes_nothing(posting):
 
 
 async def test_behind_a_long_queue_to_somebody_who_rests_the_others_get_theirs(posting):
-    await post(posting, *[f"a{number:03}" for number in range(claiming.LOOKED_AT + 5)], to="C1")
+    await post(posting, *[f"a{number:03}" for number in range(claiming.FRONT_SIZE + 5)], to="C1")
     await post(posting, "b1", "b2", to="U1")
     await post(posting, "c1", to="U2")
     assert [parcel.key for parcel in await claim(posting, limit=1)] == ["a000"]

@@ -23,10 +23,10 @@ async def test_a_refresh_asked_for_while_it_is_sent_is_sent_again(posting):
     await post(posting, "card", share=True)
     (parcel,) = await claim(posting)
     await post(posting, "card", share=True, data={"now": "newer"})
-    assert await posting.settle(parcel, "C1", "1.5")
+    assert await posting.mark_sent(parcel, "C1", "1.5")
     (again,) = await claim(posting)
     assert (again.sent_channel, again.sent_ts, again.version, again.data) == ("C1", "1.5", 1, {"now": "newer"})
-    assert await posting.settle(again, "C1", "1.5")
+    assert await posting.mark_sent(again, "C1", "1.5")
     assert await claim(posting, later=1000) == []
 
 
@@ -34,7 +34,7 @@ async def test_a_card_that_moves_to_another_channel_while_it_is_sent_is_a_new_me
     await post(posting, "card", to="C1", share=True)
     (parcel,) = await claim(posting)
     await post(posting, "card", to="C2", share=True)
-    assert await posting.settle(parcel, "C1", "1.5")
+    assert await posting.mark_sent(parcel, "C1", "1.5")
     (again,) = await claim(posting)
     assert (again.to, again.sent_channel, again.sent_ts) == ("C2", "", "")
 
@@ -43,10 +43,10 @@ async def test_what_could_not_be_sent_is_owed_still_if_it_was_asked_for_again_me
     await post(posting, "card", share=True)
     (parcel,) = await claim(posting)
     await post(posting, "card", share=True, data={"now": "newer"})
-    assert await posting.bury(parcel, "is_archived")
+    assert await posting.dead_letter(parcel, "is_archived")
     (again,) = await claim(posting)
     assert again.data == {"now": "newer"}
-    assert await posting.bury(again, "is_archived")
+    assert await posting.dead_letter(again, "is_archived")
     assert await claim(posting, later=1000) == []
 
 
@@ -57,7 +57,7 @@ async def test_a_card_refreshed_without_end_does_not_keep_others_waiting(posting
     for _ in range(3):
         (parcel,) = await claim(posting)
         seen.append(parcel.key)
-        await posting.settle(parcel, "C1", "1.0")
+        await posting.mark_sent(parcel, "C1", "1.0")
         await post(posting, "card", share=True)
     assert seen == ["card", "result", "card"]
 
@@ -67,6 +67,6 @@ async def test_the_same_key_again_is_nothing_new(posting):
     await post(posting, "k", data={"say": "second"})
     (parcel,) = await claim(posting)
     assert parcel.data == {"say": "first"}
-    await posting.settle(parcel, "C1", "1.0")
+    await posting.mark_sent(parcel, "C1", "1.0")
     await post(posting, "k")
     assert await claim(posting) == []

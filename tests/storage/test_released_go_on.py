@@ -17,9 +17,9 @@ from sqlalchemy import select
 from structlog.testing import capture_logs
 
 from bot.cli.command import main
-from bot.delivery.facts import facts_of
+from bot.delivery.facts import load_message_data
 from bot.delivery.files import make_file
-from bot.delivery.guests import DOORS
+from bot.delivery.guests import GUEST_KINDS
 from bot.oauth.accounts import AbsentError
 from bot.oauth.sdk_stores import KeptStates
 from bot.oauth.vault import Tokens
@@ -48,7 +48,7 @@ from bot.writers import written
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
-from storage.queries.inbox import recall
+from storage.queries.inbox import find_result
 from tests.services.meeting_world import LEAD, SEVEN, attended, close, look
 from tests.services.meetings.test_following import ratifies, state
 from tests.services.planning import CHAIR, PCPG
@@ -258,7 +258,7 @@ async def test_a_request_that_was_answered_then_gets_the_same_answer_now(reader)
     rows = await select_rows(reader, _inbox.c.request, _inbox.c.answer_type, _inbox.c.answer)
     assert len(rows) > 100
     adapter_for = cache(TypeAdapter)
-    answers = await reader.store._read(lambda link: [recall(link, reader.act("", row[0])).value for row in rows])
+    answers = await reader.store._read(lambda link: [find_result(link, reader.act("", row[0])).value for row in rows])
     for (_, class_name, stored), answer in zip(rows, answers, strict=True):
         assert type(answer).__name__ == class_name
         assert holds(adapter_for(type(answer)).dump_python(answer, mode="json"), json.loads(stored)), class_name
@@ -275,8 +275,8 @@ async def test_every_queued_message_and_one_sent_message_of_each_kind_can_be_ren
         if stored.kind == FILE:
             query = owed_file(stored.body, stored.data, reader.act(stored.to, ""))
             assert (await reader.store.read(document, query)).document == stored.data["document"]
-        elif stored.kind not in DOORS:
-            facts, language = await facts_of(reader.store, stored)
+        elif stored.kind not in GUEST_KINDS:
+            facts, language = await load_message_data(reader.store, stored)
             message = render(stored.kind, facts, stored.data, tongues(language), again=bool(stored.sent_ts))
             if key in queued and message is None:
                 assert stored.kind in ("reminder", "conflict-ruling"), "only a request can be out of date"

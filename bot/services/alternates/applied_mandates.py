@@ -100,7 +100,7 @@ def beginnings(tx: Transaction, body: str) -> tuple[datetime, ...]:
 def _wanted(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
     """Whether the seat still lacks a vote that this person could cast or carry."""
     seat, person = mandate.seat, mandate.person
-    if any(tx.ballots_met(decision.id, seat, mandate.given_by)):
+    if any(tx.live_ballots_for(decision.id, seat, mandate.given_by)):
         return False
     ruled = recusals_on(tx, decision.id)
     if mandate.kind is MandateKind.ALTERNATE:

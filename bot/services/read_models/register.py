@@ -233,7 +233,7 @@ def decisions_with(tx: Transaction, bodies: Iterable[str], words: str, limit: in
     """
     wanted = _folded(words).split()
     found: list[Decision] = []
-    for ident, *said in tx.said_in_decisions(bodies):
+    for ident, *said in tx.decision_texts(bodies):
         whole = _folded(" ".join(said))
         if len(found) < limit and all(word in whole for word in wanted):
             decision = tx.decision(ident)

@@ -169,12 +169,12 @@ def _owed_in(tx: Transaction, bodies: Collection[Body]) -> Iterator[tuple[Body, 
     """What is owed in each body, worked out once for all whose digests are drawn in the same minute."""
     now = tx.now()
     read_bodies(tx, bodies)
-    kept = {body.id: _still_so(tx.kept_for(body.id), now) for body in bodies}
+    kept = {body.id: _still_so(tx.cached_for(body.id), now) for body in bodies}
     if changed := [body for body in bodies if kept[body.id] is None]:
         read_ahead(tx, changed)
         for body in changed:
             kept[body.id] = owed_now(tx, body, now)
-            tx.keep_for(body.id, (now, kept[body.id]))
+            tx.cache_for(body.id, (now, kept[body.id]))
         read_bodies(tx, bodies)
     return ((body, kept[body.id] or ()) for body in bodies)
 

@@ -108,7 +108,7 @@ class Looked:
 def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
     """Return the work that is due in a body. None if the body is missing or has no audit log yet. Read-only."""
     body = tx.body(query.body)
-    last_check = tx.last_look(query.body)
+    last_check = tx.last_check(query.body)
     if body is None or last_check is None:
         return None
     read_ahead(tx, (body,))
@@ -163,15 +163,15 @@ def record_check(tx: Transaction, command: Looked) -> bool:
     """
     check = command.look
     check_daily(tx, check.body, check.at)
-    return tx.looked(check.body, size=check.size, at=check.at, look_at=check.next)
+    return tx.record_check(check.body, size=check.size, at=check.at, look_at=check.next)
 
 
 def retry_check(tx: Transaction, command: LookAt) -> bool:
     """Schedule all of a failed check's work again after `RETRY_DELAY`. False if the body has no audit log."""
-    last_check = tx.last_look(command.body)
+    last_check = tx.last_check(command.body)
     if last_check is None:
         return False
-    tx.look_later(command.body, size=last_check[0], look_at=tx.now() + RETRY_DELAY)
+    tx.postpone_check(command.body, size=last_check[0], look_at=tx.now() + RETRY_DELAY)
     return True
 
 

@@ -74,7 +74,7 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
     right = right_to_vote(tx, decision, terms, person, command.seat)
     if isinstance(right, Finding):
         return refuse(tx, "ballot", right, decision)
-    previous, in_other_seat = tx.ballots_met(decision.id, right.seat, person)
+    previous, in_other_seat = tx.live_ballots_for(decision.id, right.seat, person)
     has_voted = previous is not None and previous.cast_by == person
     obstacle = check_timing("ballot", decision, now) or still_discussed(tx, terms, decision)
     obstacle = obstacle or _check_eligibility(tx, decision, terms, right, person, voted=has_voted)

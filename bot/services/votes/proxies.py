@@ -147,7 +147,7 @@ def _given(tx: Transaction, decision: Decision, proxy: LodgedProxy, instruction:
 def _out_of_order(tx: Transaction, decision: Decision, terms: Terms, proxy: LodgedProxy) -> Finding | None:
     """Why this proxy cannot be carried: the rules', or a vote or an alternate is there for the seat already."""
     seat, holder = proxy.grantor, proxy.holder
-    voted, elsewhere = tx.ballots_met(decision.id, seat, proxy.lodged_by)
+    voted, elsewhere = tx.live_ballots_for(decision.id, seat, proxy.lodged_by)
     if voted is not None:
         return not_met(terms, "already-voted", "proxies", seat=seat)
     if elsewhere is not None:

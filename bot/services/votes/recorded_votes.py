@@ -114,7 +114,7 @@ def _bar(tx: Transaction, decision: Decision, terms: Terms, command: RecordVote,
     taken_down = tx.recorded_votes(decision.id)
     if any(vote.disowned and (vote.seat, vote.person) == (command.seat, holder) for vote in taken_down):
         return not_met(terms, "votes-themselves", "membership", seat=command.seat)
-    prior, elsewhere = tx.ballots_met(decision.id, command.seat, holder)
+    prior, elsewhere = tx.live_ballots_for(decision.id, command.seat, holder)
     if prior is not None and prior.id not in {vote.ballot for vote in taken_down}:
         return not_met(terms, "already-voted", "membership", seat=command.seat)
     if elsewhere is not None:

@@ -15,7 +15,7 @@ from bot.app import Quorate
 from bot.jobs import sweep
 from bot.settings import Settings
 from bot.web import server
-from storage.database.faults import Breaking
+from storage.database.faults import FaultSwitch
 from tests.commands import SECRET, slack, until_status
 from tests.databases import sqlite_url
 from tests.faults.bot_process import BotProcess
@@ -129,7 +129,7 @@ async def test_a_round_ends_where_the_database_is_away_and_not_after_the_patienc
     await world.adopt()
     decisions = [await world.opened() for _ in range(3)]
     world.now = DEADLINE
-    breaking, due = Breaking(world.store._engine), world.store.due
+    breaking, due = FaultSwitch(world.store._engine), world.store.due
 
     async def then_gone(now):
         found = await due(now)

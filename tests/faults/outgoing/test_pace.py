@@ -40,17 +40,17 @@ def test_many_messages_drawn_anew_wait_for_their_turn_once_and_cards_for_none(mo
     clock = SimpleNamespace(now=1000.0)
     monkeypatch.setattr(rate_limit.asyncio, "get_running_loop", lambda: SimpleNamespace(time=lambda: clock.now))
     one = rate_limit.RateLimiter(SimpleNamespace(acts=0, under_way=0), lambda: False)
-    waits = {f"m{n}": one.redraw_in(f"m{n}", "T1", first=False) for n in range(200)}
-    assert one.redraw_in("card", "T1", first=True) == 0
+    waits = {f"m{n}": one.reserve_update(f"m{n}", "T1", first=False) for n in range(200)}
+    assert one.reserve_update("card", "T1", first=True) == 0
     drawn = sorted(clock.now + wait for wait in waits.values())
     assert all(drawn[at + 50] - drawn[at] >= 60 for at in range(len(drawn) - 50))
     assert drawn[-1] <= clock.now + 300
     clock.now += max(waits.values())
-    assert {one.redraw_in(name, "T1", first=False) for name, wait in waits.items() if wait} == {0.0}
+    assert {one.reserve_update(name, "T1", first=False) for name, wait in waits.items() if wait} == {0.0}
 
 
 async def test_who_has_just_tapped_sees_their_message_change_at_once(tmp_path, monkeypatch):
-    monkeypatch.setattr(rate_limit, "REDRAWN", 1)
+    monkeypatch.setattr(rate_limit, "MAX_UPDATES", 1)
     async with post_office(sqlite_url(tmp_path)) as office:
         keys = {f"k{n}": person for n, person in enumerate(PEOPLE[:4])}
         await office.post(*keys.items())

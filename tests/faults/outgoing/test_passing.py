@@ -8,7 +8,7 @@ import aiohttp
 import pytest
 
 from bot.delivery import retries
-from bot.delivery.slack_answers import MEANINGS, Meaning, never_left
+from bot.delivery.slack_answers import MEANINGS, Meaning, failed_before_sending
 from tests.databases import sqlite_url
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 
@@ -73,7 +73,7 @@ async def test_while_slack_cannot_be_reached_reminders_and_digests_wait(tmp_path
     ],
 )
 def test_only_what_never_left_was_surely_not_sent(error, unsent):
-    assert never_left(error) is unsent
+    assert failed_before_sending(error) is unsent
 
 
 async def test_a_reminder_that_may_have_come_is_not_repeated_and_the_log_says_which(tmp_path, capfd):

@@ -6,7 +6,7 @@ import pytest
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from bot.delivery.guests import DOORS, carry_guest
+from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
 from bot.services.agenda.guests import SettleGuests, guests_due, settle_guests
 from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
 from bot.services.bodies.appointments import Appoint, appoint
@@ -68,9 +68,9 @@ async def settle(world, slack):
         await world.store.run(settle_guests, asked)
     while parcels := await world.store.claim(99, world.now, 30):
         for parcel in parcels:
-            if parcel.kind in DOORS:
-                await carry_guest(world.store, slack, parcel)
-            await world.store.settle(parcel, "", "")
+            if parcel.kind in GUEST_KINDS:
+                await invite_or_remove_guest(world.store, slack, parcel)
+            await world.store.mark_sent(parcel, "", "")
 
 
 async def meets(world, *guests, access=True):

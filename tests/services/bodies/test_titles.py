@@ -27,7 +27,7 @@ async def taken(world, kind):
     while parcels := await world.store.claim(100, world.now, 60):
         found += [one for one in parcels if one.kind == kind]
         for one in parcels:
-            await world.store.settle(one, one.to, "1.1")
+            await world.store.mark_sent(one, one.to, "1.1")
         world.now += timedelta(seconds=1)
     return found
 

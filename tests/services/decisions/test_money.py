@@ -64,7 +64,7 @@ async def test_what_people_were_told_of_it_asks_for_nothing_more_once_it_has_clo
     await says(world, decision)
     while parcels := await world.store.claim(100, world.now, 60):
         for one in parcels:
-            await world.store.settle(one, f"D{one.to}", one.sent_ts or "1.1")
+            await world.store.mark_sent(one, f"D{one.to}", one.sent_ts or "1.1")
     before = {parcel["key"]: parcel["version"] for parcel in await world.parcels("rule-changed")}
     await world.close(decision)
     after = {parcel["key"]: parcel["version"] for parcel in await world.parcels("rule-changed")}

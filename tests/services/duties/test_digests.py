@@ -81,7 +81,7 @@ async def test_a_digest_that_was_not_sent_on_its_day_stands_in_the_next_one_with
     either.now = london(12, 10, 21)
     while claimed := await either.store.claim(50, either.now, 30):
         for parcel in claimed:
-            await either.store.settle(parcel, "", "")
+            await either.store.mark_sent(parcel, "", "")
     assert await either.store.run(carry_over, CarryOver(act=act, day=day(10), first=day(10))) == day(11)
     assert await either.store.run(carry_over, CarryOver(act=act, day=day(9), first=day(9))) == day(11)
     (joined,) = [one["data"] for one in await either.parcels("digest") if one["data"]["day"] == "2026-12-11"]

@@ -27,7 +27,7 @@ async def sends(world, person=GP, on=9):
         for one in parcels:
             if one.key == digest_key(person, day(on)):
                 sent.append("drawn anew" if one.sent_ts else "came")
-            await world.store.settle(one, f"D{one.to}", one.sent_ts or "1.1")
+            await world.store.mark_sent(one, f"D{one.to}", one.sent_ts or "1.1")
         world.now += timedelta(seconds=1)
     return sent
 
@@ -118,7 +118,7 @@ async def test_one_that_is_just_being_sent_is_looked_at_again_in_a_minute(world)
     await done(world)
     await sweep(world.store)
     assert await reads(world) == ([], [])
-    await world.store.settle(parcel, "D", "1.1")
+    await world.store.mark_sent(parcel, "D", "1.1")
     await goes_to(world, world.now + 2 * MINUTE)
     assert await reads(world) == ([], [key])
 

@@ -20,7 +20,7 @@ from storage.database.connection import Prepared
 from storage.facts import DecisionState
 from storage.queries import everywhere
 from storage.queries import next_check as looking
-from storage.queries.next_check import FARTHEST
+from storage.queries.next_check import MAX_PLAN_AHEAD
 from tests.databases import postgres_url
 from tests.services.world import DEADLINE, MEETING, SEATS, Query, World
 
@@ -170,7 +170,7 @@ async def test_a_body_planned_by_a_clock_that_has_been_set_back_is_looked_at(eit
     either.now -= timedelta(days=300)
     await sweep(either.store)
     assert looks["looks"] >= 1
-    assert (await planned(either)) - either.now <= FARTHEST
+    assert (await planned(either)) - either.now <= MAX_PLAN_AHEAD
 
 
 @pytest.mark.postgres

@@ -24,7 +24,7 @@ async def delivered(world):
         for one in parcels:
             if one.sent_ts:
                 anew.add((one.kind, one.to))
-            await world.store.settle(one, f"D{one.to}", one.sent_ts or "1.1")
+            await world.store.mark_sent(one, f"D{one.to}", one.sent_ts or "1.1")
         world.now = world.now.replace(minute=(world.now.minute + 1) % 60)
     return anew
 

@@ -10,7 +10,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.clock import Clock
 from bot.delivery.mail_server import MailServer
-from bot.delivery.mailing import GIVE_UP, Mail
+from bot.delivery.mailing import GIVE_UP_AFTER, Mail
 from bot.delivery.outbox import Delivery
 from bot.delivery.sending import Lease
 from bot.services.bodies.languages import ChannelLanguage, SetChannelLanguage, set_channel_language
@@ -45,7 +45,7 @@ async def carried(world, url):
     lease = Lease(asyncio.get_running_loop().time() + 60, 15, renew)
     owed = [one for one in await world.store.claim(50, world.now, 30) if one.kind == LETTER]
     for one in owed:
-        await mail.carry(one, lease)
+        await mail.deliver(one, lease)
     return len(owed)
 
 
@@ -167,7 +167,7 @@ async def test_where_no_mail_server_takes_it_for_hours_the_secretariat_hears_of_
     await sent(world)
     began = world.now
     await carried(world, "")
-    world.now = began + GIVE_UP + more
+    world.now = began + GIVE_UP_AFTER + more
     await carried(world, "")
     assert len(await world.parcels("copies-refused")) == told
 

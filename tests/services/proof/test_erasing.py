@@ -75,7 +75,7 @@ async def test_what_was_sent_about_it_is_drawn_anew(world):
     await told(world)
     while parcels := await world.store.claim(100, world.now, 30):
         for one in parcels:
-            await world.store.settle(one, f"D{one.to}", "1.1")
+            await world.store.mark_sent(one, f"D{one.to}", "1.1")
     await erased(world)
     again = {one.kind for one in await world.store.claim(100, world.now, 30)}
     assert {"card", "result-notice"} <= again or {"card", "result"} <= again, again

@@ -13,7 +13,7 @@ from tests.services.world import SEATS
 @pytest.mark.parametrize("page", [1, 2, 7, 1_000])
 @pytest.mark.parametrize("near", [1, 3, 50])
 async def test_what_is_said_of_a_decision_is_found_again_however_little_is_held(either, monkeypatch, page, near):
-    monkeypatch.setattr(log, "A_PAGE", page)
+    monkeypatch.setattr(log, "PAGE_SIZE", page)
     monkeypatch.setattr(going_through, "NEAR", near)
     one, other = await either.opened(title="Minibus"), await either.opened(title="Wound clinic")
     for seat in SEATS[:4]:

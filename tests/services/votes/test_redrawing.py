@@ -34,9 +34,9 @@ async def delivered(world, kind, but=()):
     while parcels := await world.store.claim(100, later, 60):
         for number, one in enumerate(parcels):
             if one.kind != kind or one.to in but:
-                await world.store.bury(one, "left out")
+                await world.store.dead_letter(one, "left out")
             else:
-                await world.store.settle(one, f"D{one.to}", f"{len(sent)}.{number}")
+                await world.store.mark_sent(one, f"D{one.to}", f"{len(sent)}.{number}")
                 sent.append(one.key)
         later += 2 * MINUTE
     return sent
@@ -49,7 +49,7 @@ async def redrawn(world):
     while parcels := await world.store.claim(100, later, 60):
         again += [(one.kind, one.to) for one in parcels if one.sent_ts]
         for one in parcels:
-            await world.store.settle(one, one.sent_channel or "D", one.sent_ts or "9")
+            await world.store.mark_sent(one, one.sent_channel or "D", one.sent_ts or "9")
         later += 2 * MINUTE
     return sorted(again)
 

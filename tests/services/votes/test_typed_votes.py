@@ -78,7 +78,7 @@ async def posted(world):
     decision = await world.opened()
     for parcel in await world.store.claim(100, world.now + timedelta(seconds=1), 30):
         if parcel.kind == "card":
-            await world.store.settle(parcel, CHANNEL, CARD)
+            await world.store.mark_sent(parcel, CHANNEL, CARD)
     return decision
 
 

@@ -110,7 +110,7 @@ async def test_the_clock_of_a_file_never_goes_back(tmp_path, monkeypatch):
     assert [moment.hour for moment in seen] == [12, 13, 13]
 
 
-@pytest.mark.parametrize("limits", [{"CARRY_OVER_AFTER": 2}, {"CARRY_OVER_AT_REST": 2, "REST_SECONDS": 0.01}])
+@pytest.mark.parametrize("limits", [{"CHECKPOINT_AFTER": 2}, {"CHECKPOINT_WHEN_IDLE": 2, "IDLE_SECONDS": 0.01}])
 async def test_the_journal_is_carried_over_beside_the_commits(tmp_path, monkeypatch, limits):
     for name, limit in limits.items():
         monkeypatch.setattr(f"storage.database.journal.{name}", limit)

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import count
 from typing import Any
 
-from bot.delivery.guests import DOORS, carry_guest
+from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.practice import BeginPractice, begin_practice
 from bot.services.common.fields import FieldErrors
@@ -50,11 +50,11 @@ class Told(World):
     async def carry(self):
         while parcels := await self.store.claim(99, self.now, 30):
             for parcel in parcels:
-                if parcel.kind in DOORS:
-                    await carry_guest(self.store, self.slack, parcel)
+                if parcel.kind in GUEST_KINDS:
+                    await invite_or_remove_guest(self.store, self.slack, parcel)
                 channel = parcel.sent_channel or parcel.to.replace("U", "D", 1)
                 ts = parcel.sent_ts or f"{self.now.timestamp():.0f}.{next(self.sent):06}"
-                await self.store.settle(parcel, channel, ts)
+                await self.store.mark_sent(parcel, channel, ts)
 
 
 async def play(world):
@@ -114,4 +114,4 @@ async def stop(world):
     await workspaces.start_installing(world)
     _in_flight, postponed, undeliverable = await world.store.claim(3, world.now, 30)
     assert await world.store.postpone(postponed, world.now + timedelta(minutes=1), "ratelimited", unsent=True)
-    assert await world.store.bury(undeliverable, "user_not_found")
+    assert await world.store.dead_letter(undeliverable, "user_not_found")

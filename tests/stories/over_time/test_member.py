@@ -24,7 +24,7 @@ VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
 
 @pytest.fixture
 async def room(tmp_path):
-    unpaced = {"A_SECOND": 1e6, "AT_A_STRETCH": 1e6, "REDRAWN": 10**6}
+    unpaced = {"MESSAGES_PER_SECOND": 1e6, "MAX_BURST": 1e6, "MAX_UPDATES": 10**6}
     with patch.multiple(rate_limit, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
         async with open_workspace(sqlite_url(tmp_path)) as workspace:
             now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])

@@ -76,7 +76,7 @@ async def test_what_could_not_be_sent_in_the_day_wakes_nobody_and_comes_the_next
         return [m for user in (LEAD, SECRETARY) for m in digests(workspace, user)]
 
     bot = workspace.demo.bot
-    while (waiting := await bot.store.next_parcel(bot.clock.now())) is None:
+    while (waiting := await bot.store.next_message_at(bot.clock.now())) is None:
         face = await workspace.move(seconds=1, settle=True)
         await workspace.move(to=soon(face).isoformat(), settle=True)
     before = all_of_them()
