@@ -62,7 +62,8 @@ class Delivery:
     _retries: RetryPolicy = field(init=False)
     _limiter: RateLimiter = field(init=False)
     _tasks: set[asyncio.Task[None]] = field(default_factory=set)
-    _last_attempt: WeakValueDictionary[str, asyncio.Task[None]] = field(default_factory=WeakValueDictionary)
+    _last: WeakValueDictionary[str, asyncio.Task[None]] = field(default_factory=WeakValueDictionary)
+    """The latest attempt at each message, by message ID, while it is in flight."""
     _claiming: bool = False
     _ending: bool = False
     carried: int = 0
@@ -104,9 +105,7 @@ class Delivery:
         self._limiter.spend_tokens(len(claimed))
         for parcel in claimed:
             self.carried += 1
-            task = self._last_attempt[parcel.id] = asyncio.create_task(
-                self._deliver(parcel, until, self._last_attempt.get(parcel.id))
-            )
+            task = self._last[parcel.id] = asyncio.create_task(self._deliver(parcel, until, self._last.get(parcel.id)))
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
         if not capacity:
