@@ -1,13 +1,15 @@
-"""What time brings by itself: deadlines close, reminders go out, the next meeting is asked to ratify."""
+"""Periodic jobs: close due votes, queue reminders, prompt ratification and clean up. `scheduler.py` runs them.
+
+Several processes may run a job at once. Each step is its own transaction, and does nothing if it is no longer due.
+"""
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import secrets
 from collections import Counter
-from collections.abc import Awaitable, Callable
-from datetime import timedelta
+from collections.abc import Callable
+from datetime import datetime, timedelta
 from typing import TypeVar
 
 import structlog
@@ -42,137 +44,123 @@ C = TypeVar("C", bound=Command)
 
 log = structlog.get_logger(__name__)
 
-AT_A_TIME = 50
-"""Bodies that are looked at before deadlines are asked for once more."""
-LOOKS = 3
-"""At a body in one round: what a look does may make another one due, but never without end."""
-NO_REST = timedelta()
-REST_ROUNDS = 2
-"""Rounds of the sweep in which a body rests where things are done all the time."""
+BATCH_SIZE = 50
+"""Committees checked before looking for due votes again."""
+MAX_CHECKS = 3
+"""Checks of one committee in one run. The work from one check can make another due, so the loop needs a bound."""
+NO_COOLDOWN = timedelta()
 
 
-class Alarm:
-    """Sweeps every few seconds, one round after the other, whatever the host's clock says. It is set when made."""
-
-    def __init__(self, round_of: Callable[[timedelta], Awaitable[None]], seconds: float) -> None:
-        """`round_of`: sweeps once, and lets busy bodies rest for so long."""
-        self._round, self._seconds = round_of, seconds
-        self._silent = asyncio.Event()
-        self.round_at = asyncio.get_running_loop().time()
-        """When the last round ended, by the loop's clock."""
-        self._ringing = asyncio.create_task(self._ring())
-
-    async def _ring(self) -> None:
-        while not await self._silenced():
-            try:
-                await self._round(timedelta(seconds=REST_ROUNDS * self._seconds))
-            except Exception as error:  # noqa: BLE001  the next round begins anew
-                log.warning("sweep out of reach", trouble=type(error).__name__)
-            self.round_at = asyncio.get_running_loop().time()
-
-    async def _silenced(self) -> bool:
-        """Wait for the next round; True where there is to be none."""
-        with contextlib.suppress(TimeoutError):
-            await asyncio.wait_for(self._silent.wait(), self._seconds)
-        return self._silent.is_set()
-
-    async def silence(self, seconds: float) -> None:
-        """Let a round that has begun end by itself; one that hangs is cut off after so long."""
-        self._silent.set()
-        await asyncio.wait({self._ringing}, timeout=seconds)
-        self._ringing.cancel()
+async def close_due_votes(store: Store) -> None:
+    """Close every vote and practice vote whose deadline has passed."""
+    await _close_due_votes(store, await store.now())
 
 
-async def sweep(store: Store, rest: timedelta = NO_REST) -> None:
-    """One round. It may run in several processes at once: each step is settled by the rows, not by who leads.
+async def check_bodies(store: Store, cooldown: timedelta = NO_COOLDOWN) -> None:
+    """Queue reminders and ratification prompts, and do everything else that has become due in each committee.
 
-    A body is looked at when it is time, or when something was done in it; then again only after `rest`.
+    A committee is checked when its next check is due, or when something has happened in it. In the second case it is
+    not checked again until `cooldown` has passed.
     """
-    looks: Counter[tuple[str, str]] = Counter()
+    checks: Counter[tuple[str, str]] = Counter()
     while True:
         now = await store.now()
-        for team, ident in await store.due(now):
-            await _step(store, close_due, CloseDecision(act=_act(team), decision=ident))
-        for team, ident in await store.practices_over(now):
-            await _step(store, end_practice, EndPractice(act=_act(team), practice=ident))
-        wanted = await store.to_look_at(now, rest=rest, most=AT_A_TIME)
-        bodies = [body for body in wanted if looks[body] < LOOKS]
-        for body in bodies:
-            looks[body] += 1
-            await _look_at(store, *body)
+        await _close_due_votes(store, now)  # After downtime, no one must be reminded of a vote that is already over.
+        due = await store.to_look_at(now, rest=cooldown, most=BATCH_SIZE)
+        bodies = [body for body in due if checks[body] < MAX_CHECKS]
         if not bodies:
-            await store.clearing.clear(now)
             return
+        for body in bodies:
+            checks[body] += 1
+            await _check_body(store, *body)
+
+
+async def clean_up(store: Store) -> None:
+    """Delete expired deduplication records, and the contents of old outbox messages."""
+    await store.clearing.clear_all(await store.now())
 
 
 async def offer_new_terms(store: Store) -> None:
-    """After a start: offer bodies the shipped terms that have changed since they adopted them. Each is offered once."""
+    """Offer each committee the shipped terms, if they have changed since it adopted them. They are offered once."""
     with contextlib.suppress(NotStoredError):
         for body in await store.bodies():
-            await _step(store, offer_terms, OfferTerms(act=_act(body.team), body=body.id))
+            await _run_step(store, offer_terms, OfferTerms(act=_system_act(body.team), body=body.id))
 
 
-async def _look_at(store: Store, team: str, ident: str) -> None:
-    """Find out what there is to do, do it, and note when to look again. After a failure all of it is tried again."""
-    asked = LookAt(act=_act(team), body=ident)
+async def sweep(store: Store, rest: timedelta = NO_COOLDOWN) -> None:
+    """Do everything that is due now, without the scheduler. The demo calls this after moving its clock."""
+    await check_bodies(store, rest)
+    await store.clearing.clear(await store.now())
+
+
+async def _close_due_votes(store: Store, now: datetime) -> None:
+    for team, decision in await store.due(now):
+        await _run_step(store, close_due, CloseDecision(act=_system_act(team), decision=decision))
+    for team, practice in await store.practices_over(now):
+        await _run_step(store, end_practice, EndPractice(act=_system_act(team), practice=practice))
+
+
+async def _check_body(store: Store, team: str, body: str) -> None:
+    """Find what is due, do it, and record when to check next. If any of it fails, the whole check is retried."""
+    query = LookAt(act=_system_act(team), body=body)
     try:
-        found = await store.read(find_due_work, asked)
-    except Exception:  # logged under a number; it is tried again
+        work = await store.read(find_due_work, query)
+    except Exception:
         log.exception("sweep", incident=secrets.token_hex(4), step="look")
-        await _step(store, retry_check, asked)
+        await _run_step(store, retry_check, query)
         return
-    if found is None:
+    if work is None:
         return
-    if await _do(store, asked.act, found):
-        await _step(store, record_check, Looked(act=asked.act, look=found))
+    if await _do_due_work(store, query.act, work):
+        await _run_step(store, record_check, Looked(act=query.act, look=work))
     else:
-        await _step(store, retry_check, asked)
+        await _run_step(store, retry_check, query)
 
 
-async def _do(store: Store, act: Act, found: Look) -> bool:
-    """All that a look found; False where a part of it failed."""
-    body = found.body
-    done = [await _step(store, close_early, CloseEarly(act=act, decision=one)) for one in found.early]
-    done += [await _step(store, begin_voting, BeginVoting(act=act, decision=one)) for one in found.discussed]
-    done += [await _step(store, end_veto, EndVeto(act=act, decision=one)) for one in found.unopposed]
-    done += [await _step(store, remind, Remind(act=act, decision=one)) for one in found.remind]
-    done += [await _step(store, ask_again, AskAgain(act=act, decision=one)) for one in found.unsigned]
-    if found.ratify:
-        done.append(await _step(store, prompt_ratification, PromptRatification(act=act, body=body)))
-    if found.places:
-        done.append(await _step(store, settle, SettlePlaces(act=act, body=body)))
-        done.append(await _step(store, bring_into_force, BringIntoForce(act=act, body=body)))
-    if found.acting:
-        done.append(await _step(store, begin_mandates, BeginMandates(act=act, body=body)))
-    if found.yearly:
-        done.append(await _step(store, ask_yearly, AskYearly(act=act, body=body)))
-    if found.guests:
-        done.append(await _step(store, settle_guests, SettleGuests(act=act, body=body)))
-    if found.duties and found.since is not None:
-        done.append(await _step(store, enter_reminders, EnterReminders(act=act, body=body, since=found.since)))
-    if found.meetings and found.since is not None:
-        done.append(await _step(store, tell_of_meetings, TellOfMeetings(act=act, body=body, since=found.since)))
-    if found.told:
-        done.append(await _step(store, redraw_digests, RedrawDigests(act=act, body=body)))
-    done += [await _step(store, settle_and_refer, SettleDecision(act=act, decision=one)) for one in found.settled]
+async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
+    """Run every step that a check found. Return False if any of them failed."""
+    body = work.body
+    done = [await _run_step(store, close_early, CloseEarly(act=act, decision=vote)) for vote in work.early]
+    done += [await _run_step(store, begin_voting, BeginVoting(act=act, decision=vote)) for vote in work.discussed]
+    done += [await _run_step(store, end_veto, EndVeto(act=act, decision=vote)) for vote in work.unopposed]
+    done += [await _run_step(store, remind, Remind(act=act, decision=vote)) for vote in work.remind]
+    done += [await _run_step(store, ask_again, AskAgain(act=act, decision=vote)) for vote in work.unsigned]
+    if work.ratify:
+        done.append(await _run_step(store, prompt_ratification, PromptRatification(act=act, body=body)))
+    if work.places:
+        done.append(await _run_step(store, settle, SettlePlaces(act=act, body=body)))
+        done.append(await _run_step(store, bring_into_force, BringIntoForce(act=act, body=body)))
+    if work.acting:
+        done.append(await _run_step(store, begin_mandates, BeginMandates(act=act, body=body)))
+    if work.yearly:
+        done.append(await _run_step(store, ask_yearly, AskYearly(act=act, body=body)))
+    if work.guests:
+        done.append(await _run_step(store, settle_guests, SettleGuests(act=act, body=body)))
+    if work.duties and work.since is not None:
+        done.append(await _run_step(store, enter_reminders, EnterReminders(act=act, body=body, since=work.since)))
+    if work.meetings and work.since is not None:
+        done.append(await _run_step(store, tell_of_meetings, TellOfMeetings(act=act, body=body, since=work.since)))
+    if work.told:
+        done.append(await _run_step(store, redraw_digests, RedrawDigests(act=act, body=body)))
+    done += [await _run_step(store, settle_and_refer, SettleDecision(act=act, decision=vote)) for vote in work.settled]
     return all(done)
 
 
-def _act(team: str) -> Act:
+def _system_act(team: str) -> Act:
     return Act(team=team, person="", request="", via="sweep")
 
 
-async def _step(store: Store, service: Callable[[Transaction, C], object], command: C) -> bool:
-    """One step that cannot be taken must not hold up the others; False where it failed.
+async def _run_step(store: Store, service: Callable[[Transaction, C], object], command: C) -> bool:
+    """Run one step, and return False if it failed. A failed step must not hold up the others.
 
-    Where the database is away none can be taken: that is raised, and ends the round.
+    If the database is unavailable no step can succeed, so that error is raised and ends the run.
     """
     try:
         await store.run(service, command)
     except FrozenError:
-        return False  # those in charge have been asked
-    except Exception:  # logged under a number; it is tried again
+        return False  # A restored record is frozen until those in charge accept it, and they have been asked.
+    except Exception:
         log.exception("sweep", incident=secrets.token_hex(4), step=type(command).__name__)
-        await store.now()
+        await store.now()  # Raises if the database is unavailable.
         return False
     return True

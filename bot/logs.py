@@ -1,4 +1,4 @@
-"""What the program writes about itself: structured lines without names, titles, choices or secrets."""
+"""Logging set-up. Log lines are structured, and contain no names, titles, votes or secrets."""
 
 from __future__ import annotations
 
@@ -11,41 +11,41 @@ from typing import Any, TextIO, cast
 
 import structlog
 
-_QUIET = ("slack_sdk", "slack_bolt", "aiohttp.access", "sqlalchemy", "alembic")
+_QUIET = ("slack_sdk", "slack_bolt", "aiohttp.access", "sqlalchemy", "alembic", "apscheduler")
 
 
 def set_up_logs(kind: str = "text") -> None:
-    """One line an event on standard error; `kind` is text or json. Libraries that print payloads are kept quiet."""
+    """Log one line per event to standard error, as text or json. Libraries that quote payloads log only errors."""
     structlog.configure(
         processors=[
             structlog.processors.add_log_level,
             structlog.processors.TimeStamper(fmt="iso", utc=True),
             structlog.processors.format_exc_info,
-            _without_rows,
+            _redact_rows,
             structlog.processors.JSONRenderer()
             if kind == "json"
             else structlog.dev.ConsoleRenderer(colors=False, exception_formatter=structlog.dev.plain_traceback),
         ],
         wrapper_class=structlog.make_filtering_bound_logger(logging.INFO),
-        logger_factory=structlog.PrintLoggerFactory(cast("TextIO", _Forgiving(sys.stderr))),
+        logger_factory=structlog.PrintLoggerFactory(cast("TextIO", _LossyStream(sys.stderr))),
         cache_logger_on_first_use=False,
     )
     handler = logging.StreamHandler(sys.stderr)
-    handler.addFilter(_grave_or_ours)  # not by a level each: Bolt's own loggers take theirs from the root
+    handler.addFilter(_is_error_or_ours)  # Levels are not enough: Bolt's loggers copy the root's level.
     logging.basicConfig(level=logging.WARNING, handlers=[handler], format="%(levelname)s %(name)s %(message)s")
     for name in _QUIET:
         logging.getLogger(name).setLevel(logging.ERROR)
 
 
-class _Forgiving:
-    """A stream whose disk may be full: a line is lost then, and not the work that it tells of."""
+class _LossyStream:
+    """Ignores write errors, so that a full disk loses a log line and not the work that was being logged."""
 
     def __init__(self, stream: TextIO) -> None:
         self._stream = stream
 
-    def write(self, words: str) -> None:
+    def write(self, text: str) -> None:
         with contextlib.suppress(OSError):
-            self._stream.write(words)
+            self._stream.write(text)
 
     def flush(self) -> None:
         with contextlib.suppress(OSError):
@@ -53,14 +53,14 @@ class _Forgiving:
 
 
 _ROW = re.compile(r"^DETAIL:.*$", re.MULTILINE)
-"""PostgreSQL adds to an error the row that it did not take, and with a vote's the choice."""
+"""A PostgreSQL error quotes the rejected row, which for a ballot shows how someone voted."""
 
 
-def _without_rows(_logger: object, _name: str, said: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
-    if isinstance(said.get("exception"), str):
-        said["exception"] = _ROW.sub("DETAIL: left out", said["exception"])
-    return said
+def _redact_rows(_logger: object, _name: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
+    if isinstance(event.get("exception"), str):
+        event["exception"] = _ROW.sub("DETAIL: left out", event["exception"])
+    return event
 
 
-def _grave_or_ours(record: logging.LogRecord) -> bool:
+def _is_error_or_ours(record: logging.LogRecord) -> bool:
     return record.levelno >= logging.ERROR or not record.name.startswith(_QUIET)

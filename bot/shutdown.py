@@ -1,4 +1,4 @@
-"""Runs until somebody says that it is enough, and is gone ten seconds later, whatever still hangs."""
+"""How a command ends: on a signal, within a deadline, and whatever happens to its output."""
 
 from __future__ import annotations
 
@@ -12,65 +12,65 @@ import sys
 import threading
 from collections.abc import Callable
 
-LAST_SECONDS = 10.0
+GRACE_SECONDS = 10.0
 GAVE_UP = 1
 _ESCAPED = "quorate.escaped"
 
 
 class ShutdownSignal:
-    """Whether SIGINT or SIGTERM came. Made before anything starts: told in the middle of it, it starts and ends.
+    """Waits for SIGINT or SIGTERM. Create it before start-up, so that a signal during start-up is not lost.
 
-    From then on the process has `seconds` left. Whatever waits longer for a disk, a database or Slack is given up with
-    it: a transaction that was not committed is rolled back when its connection goes, and nobody was told that it was.
+    After the signal the process has `seconds` left, and then exits whatever it is waiting for. That is safe: an
+    uncommitted transaction is rolled back when its connection closes, and was never acknowledged.
     """
 
-    def __init__(self, seconds: float = LAST_SECONDS, give_up: Callable[[], None] | None = None) -> None:
-        self._told = asyncio.Event()
-        self._last = threading.Timer(seconds, give_up or _give_up)
-        self._last.daemon = True
+    def __init__(self, seconds: float = GRACE_SECONDS, give_up: Callable[[], None] | None = None) -> None:
+        self._received = asyncio.Event()
+        self._deadline = threading.Timer(seconds, give_up or _give_up)
+        self._deadline.daemon = True
         loop = asyncio.get_running_loop()
-        for one in (signal.SIGINT, signal.SIGTERM):
-            loop.add_signal_handler(one, self._hear)
+        for number in (signal.SIGINT, signal.SIGTERM):
+            loop.add_signal_handler(number, self._on_signal)
 
-    def _hear(self) -> None:
-        if not self._told.is_set():
-            self._told.set()
-            self._last.start()
+    def _on_signal(self) -> None:
+        if not self._received.is_set():
+            self._received.set()
+            self._deadline.start()
 
     @property
     def to_end(self) -> bool:
-        """Whether it came already."""
-        return self._told.is_set()
+        """True once a signal has arrived."""
+        return self._received.is_set()
 
     async def wait(self) -> None:
-        """Return when it is time to end."""
-        await self._told.wait()
+        """Return when a signal arrives."""
+        await self._received.wait()
 
 
-def write_any_letter() -> None:
-    """Let a console or a file whose letters do not go far (Windows-1252 has no ŵ) take the others as JSON writes them.
+def escape_unprintable_output() -> None:
+    """Print characters that the output's encoding lacks as JSON escapes. Windows-1252 has no ŵ, for example.
 
-    What is printed never decides how a command ends.
+    A command must never fail because of what it prints.
     """
-    codecs.register_error(_ESCAPED, _escaped)
+    codecs.register_error(_ESCAPED, _escape)
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(errors=_ESCAPED)
 
 
-def _escaped(error: UnicodeError) -> tuple[str, int]:
+def _escape(error: UnicodeError) -> tuple[str, int]:
     if not isinstance(error, UnicodeEncodeError):
         raise error
     return json.dumps(error.object[error.start : error.end])[1:-1], error.end
 
 
-def read(run: Callable[[], int]) -> int:
-    """The status of what is run; 0 where whoever reads what it prints has read enough, as `head` does."""
+def run_until_pipe_closes(run: Callable[[], int]) -> int:
+    """Return the exit status of `run`, or 0 if the reader of its output closes the pipe early, as `head` does."""
     try:
         status = run()
         sys.stdout.flush()
     except BrokenPipeError:
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python writes out what is left, at its end
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes again on exit.
         return 0
     return status
 

@@ -1,4 +1,4 @@
-"""How Slack is spoken to: with the one token from the settings, or with those of every workspace that has the app."""
+"""Builds the Slack client: for one workspace with a token from the settings, or for many through OAuth."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import aiohttp
 
 from bot.clock import Clock
 from bot.delivery.gate import Gate
-from bot.delivery.slack_client import CountingClient, ManyWorkspaces, reads_files
+from bot.delivery.slack_client import CountingClient, MultiWorkspaceClient, can_read_files
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.slack_people import get_to_know_everybody
 from bot.oauth.accounts import Accounts
@@ -21,54 +21,58 @@ from bot.tenant import TEAM
 from bot.web.metrics import Metrics
 from storage.store import Store
 
-AT_ONCE = 4
-"""Workspaces whose people are listed at a time; each has Slack's limits for itself."""
+MAX_CONCURRENT_SYNCS = 4
+"""Workspaces whose people are listed at the same time. Slack's rate limits apply to each separately."""
 
 
 @dataclass(slots=True)
 class Connection:
-    """`door`: where the app is installed by others, if it may be."""
+    """The Slack client and its rate limit gate. `door` holds the OAuth routes, if OAuth is configured."""
 
     client: CountingClient
     gate: Gate = field(default_factory=Gate)
     door: InstallRoutes | None = None
-    _new: asyncio.Queue[str] = field(default_factory=asyncio.Queue)
+    _teams_to_sync: asyncio.Queue[str] = field(default_factory=asyncio.Queue)
 
-    async def introduce(self, desk: HandlerContext) -> None:
-        """Learn who we are. What Slack or the way to it raises: the one token that there is opens nothing."""
+    async def load_workspaces(self, desk: HandlerContext) -> None:
+        """Find the workspaces that have the app. With a single token, raise if Slack is unreachable or rejects it."""
         accounts = desk.accounts = self.gate.accounts
         if accounts is None:
-            known = await self.client.auth_test()
-            desk.files = reads_files(known)
-            self._new.put_nowait(str(known["team_id"]))
+            identity = await self.client.auth_test()
+            desk.files = can_read_files(identity)
+            self._teams_to_sync.put_nowait(str(identity["team_id"]))
             return
-        accounts.began = self._new.put_nowait
-        for one in await accounts.store.installations.all():
-            if one.team.startswith("T"):
-                self._new.put_nowait(one.team)
+        accounts.began = self._teams_to_sync.put_nowait
+        for installation in await accounts.store.installations.all():
+            if installation.team.startswith("T"):
+                self._teams_to_sync.put_nowait(installation.team)
 
-    async def get_to_know_everybody(self, desk: HandlerContext) -> None:
-        """Page through the people of each workspace, now and whenever one is added."""
-        await asyncio.gather(*(self._list_people(desk) for _ in range(AT_ONCE)))
+    async def sync_people(self, desk: HandlerContext) -> None:
+        """List the people of each workspace, now and whenever one installs the app. Runs until cancelled."""
+        await asyncio.gather(*(self._list_people(desk) for _ in range(MAX_CONCURRENT_SYNCS)))
 
     async def _list_people(self, desk: HandlerContext) -> None:
         while True:
-            team = await self._new.get()
+            team = await self._teams_to_sync.get()
             TEAM.set(team)
             await get_to_know_everybody(desk, team)
+
+    # Names from earlier releases.
+    introduce = load_workspaces
+    get_to_know_everybody = sync_people
 
 
 def connect(
     settings: Settings, store: Store, clock: Clock, session: aiohttp.ClientSession, metrics: Metrics
 ) -> Connection:
-    """Nothing is asked of Slack yet."""
-    given: dict[str, Any] = {"failed": metrics.slack_failed, "base_url": settings.slack_api_url, "session": session}
+    """Build the client without calling Slack."""
+    options: dict[str, Any] = {"failed": metrics.slack_failed, "base_url": settings.slack_api_url, "session": session}
     ident, secret, key = settings.slack_client_id, settings.slack_client_secret, settings.quorate_key
     if not ident or secret is None or key is None:
         token = settings.slack_bot_token
-        return Connection(CountingClient(token=token.get_secret_value() if token else None, **given))
+        return Connection(CountingClient(token=token.get_secret_value() if token else None, **options))
     accounts = Accounts(store, Vault(key.get_secret_value()), clock)
-    client = ManyWorkspaces(accounts, **given)
+    client = MultiWorkspaceClient(accounts, **options)
     app = {"ident": ident, "secret": secret.get_secret_value()}
     accounts.renew = renewing(client, **app)
     return Connection(client, Gate(accounts), InstallRoutes(accounts, client, site=settings.quorate_url, **app))

@@ -1,4 +1,4 @@
-"""For which workspace Slack is asked just now: set where an act or a message begins, and true for all that follows."""
+"""The current tenant: the workspace whose token Slack calls use. It is set for each request and outbox message."""
 
 from __future__ import annotations
 

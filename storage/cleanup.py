@@ -1,10 +1,11 @@
-"""Clears away what only guards against a second time, once nothing comes a second time any more."""
+"""Deletes expired deduplication records, and the contents of old outbox messages."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Awaitable, Callable
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 
 from sqlalchemy import bindparam, delete, func, select, text, tuple_, update
@@ -15,11 +16,11 @@ from storage.queries.inbox import today
 from storage.queries.outbox import TABLE as OUTBOX
 
 ANSWERS_KEPT = 30
-"""Days for which the same request gets its first answer. Slack repeats one for an hour."""
+"""Days for which a repeated request gets its stored answer. Slack retries for at most an hour."""
 MESSAGES_KEPT = timedelta(days=400)
-"""So long a message can be drawn anew. What a digest tells as owed is followed for 366 days."""
+"""How long a sent message can be rendered again. A task in a digest is followed for 366 days."""
 AT_ONCE = 500
-"""Rows of each table that are looked at in one act: it takes no longer than a vote."""
+"""Rows of each table in one batch, so that its transaction takes no longer than a vote's."""
 
 _i = t.table_of(t.Inbox)
 _old = select(_i.c.team, _i.c.request).where(_i.c.day < bindparam("before")).limit(AT_ONCE)
@@ -32,30 +33,39 @@ _MESSAGES = Prepared(
     .where(OUTBOX.c.ready_at < bindparam("before", type_=OUTBOX.c.ready_at.type))
     .values(data=bindparam("nothing", type_=OUTBOX.c.data.type), sent_channel="", sent_ts="")
 )
-"""Its key stays, so that nobody is told the same again."""
+"""The row and its key stay, so that the same message is never sent twice."""
 
 
 class Cleanup:
-    """One pass a day, a little at a time."""
+    """Works through the tables in short transactions. Several processes may do so at once."""
 
     def __init__(self, write: Callable[..., Awaitable[Any]]) -> None:
         self._write = write
         self._after = 0
-        self._rest_until = 0.0
+        self._next_pass_at = 0.0
+
+    async def clear_all(self, now: datetime) -> None:
+        """Make one whole pass. Votes are written between its batches."""
+        after = 0
+        while not await self._write(partial(_clear_batch, now=now, after=after), repeatable=True):
+            after += AT_ONCE
 
     async def clear(self, now: datetime) -> None:
-        """Clear a little, if today's pass is not over. Several programs may do it at once."""
-        if time.monotonic() >= self._rest_until and await self._write(
-            lambda link: self._some(link, now), repeatable=True
-        ):
+        """Clear one batch, for a caller with no scheduler. After a whole pass, do nothing for a day."""
+        if time.monotonic() < self._next_pass_at:
+            return
+        after = self._after
+        if await self._write(partial(_clear_batch, now=now, after=after), repeatable=True):
             self._after = 0
-            self._rest_until = time.monotonic() + timedelta(days=1).total_seconds()
+            self._next_pass_at = time.monotonic() + timedelta(days=1).total_seconds()
+        else:
+            self._after = after + AT_ONCE
 
-    def _some(self, link: DbConnection, now: datetime) -> bool:
-        """True: nothing is left."""
-        answers = link.change(_ANSWERS, before=today() - ANSWERS_KEPT)
-        until = self._after + AT_ONCE
-        last = link.row(_LAST)
-        link.change(_MESSAGES, after=self._after, until=until, before=now - MESSAGES_KEPT, nothing={})
-        self._after = until
-        return answers < AT_ONCE and (last is None or last[0] is None or until >= last[0])
+
+def _clear_batch(link: DbConnection, now: datetime, after: int) -> bool:
+    """Clear some old answers, and the outbox messages numbered from `after`. Return True if nothing is left."""
+    answers = link.change(_ANSWERS, before=today() - ANSWERS_KEPT)
+    until = after + AT_ONCE
+    last = link.row(_LAST)
+    link.change(_MESSAGES, after=after, until=until, before=now - MESSAGES_KEPT, nothing={})
+    return answers < AT_ONCE and (last is None or last[0] is None or until >= last[0])

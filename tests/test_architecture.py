@@ -80,7 +80,7 @@ def test_no_function_has_grown_too_long():
 
 def test_only_the_clock_asks_what_time_it_is():
     asking = {"now", "utcnow", "today"}
-    allowed = {"bot/clock.py", "bot/web/slack_http.py"}
+    allowed = {"bot/clock.py", "bot/scheduler.py", "bot/web/slack_http.py"}
     for path in SOURCES:
         if _name(path) in allowed or _name(path).startswith(("bot/slack_simulator/", "storage/")):
             continue

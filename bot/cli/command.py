@@ -10,10 +10,10 @@ from pathlib import Path
 
 from bot.cli.leaving import add_leaving
 from bot.cli.operating import add_operating
-from bot.cli.serve import run_bot, run_rehearsal
+from bot.cli.serve import run_bot, run_demo
 from bot.environment import SettingsError
 from bot.settings import port, read_database_url
-from bot.shutdown import read, write_any_letter
+from bot.shutdown import escape_unprintable_output, run_until_pipe_closes
 
 COULD_NOT = 2
 _ONE_OF = "a reference (cluster-2026-1) or id; or a file of cases, and a case's name or number"
@@ -22,14 +22,14 @@ _BALLOTS = "for, against, abstain, or none to take a vote away"
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run one sub-command; its exit status: 0 all well, 1 found wanting, 2 could not be tried."""
-    write_any_letter()
+    escape_unprintable_output()
     parser = _parser()
     given = parser.parse_args(arguments)
     if not given.run:
         parser.print_help()
         return 0
     try:
-        return read(lambda: int(given.run(given)))
+        return run_until_pipe_closes(lambda: int(given.run(given)))
     except SettingsError as error:
         for problem in error.problems:
             print(problem, file=sys.stderr)
@@ -155,7 +155,7 @@ def _with_database(parser: argparse.ArgumentParser) -> argparse.ArgumentParser:
 
 
 def _demo(given: argparse.Namespace) -> int:
-    return run_rehearsal(given, database=given.database and _database(given))
+    return run_demo(given, database=given.database and _database(given))
 
 
 def _database(given: argparse.Namespace) -> str:

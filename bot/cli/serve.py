@@ -1,4 +1,4 @@
-"""The commands that go on until they are told to end: the bot itself, and the rehearsal."""
+"""`quorate serve` and `quorate demo`, which run until they receive a signal."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ def run_bot(_given: argparse.Namespace) -> int:
     """Run against Slack."""
     settings = read_settings()
     gc.disable()
-    from bot.app import Quorate  # noqa: PLC0415  wrong settings are named before anything heavy is loaded
+    from bot.app import Quorate  # noqa: PLC0415  report bad settings before the slow imports
     from bot.logs import set_up_logs  # noqa: PLC0415
 
     set_up_logs(settings.quorate_log)
 
     async def run() -> None:
-        told = ShutdownSignal()
+        shutdown = ShutdownSignal()
         quorate = Quorate(settings)
         await quorate.start()
         try:
-            await told.wait()
+            await shutdown.wait()
         finally:
             await quorate.stop()
 
@@ -35,45 +35,45 @@ def run_bot(_given: argparse.Namespace) -> int:
     return 0
 
 
-def run_rehearsal(given: argparse.Namespace, *, database: str) -> int:
-    """Run a rehearsal workspace, and the bot in it. `database`: its URL; "": a fresh file."""
-    gc.disable()  # nothing that is loaded here is garbage; the bot looks for some again when it has started
+def run_demo(given: argparse.Namespace, *, database: str) -> int:
+    """Run the Slack simulator with the bot in it. `database` is a URL, or empty for a new temporary file."""
+    gc.disable()  # Imports create no garbage. `tune_python` turns collection on again after start-up.
     from bot.logs import set_up_logs  # noqa: PLC0415
 
     set_up_logs()
 
     async def run() -> None:
-        told = ShutdownSignal()
-        while not told.to_end:
-            await _rehearse(given, database, told)
+        shutdown = ShutdownSignal()
+        while not shutdown.to_end:
+            await _run_one_demo(given, database, shutdown)
         print("The rehearsal is over.", flush=True)
 
     asyncio.run(run())
     return 0
 
 
-async def _rehearse(given: argparse.Namespace, database: str, told: ShutdownSignal) -> None:
-    """One rehearsal, until it is to end or to begin anew; where a database was named, its record would not."""
+async def _run_one_demo(given: argparse.Namespace, database: str, shutdown: ShutdownSignal) -> None:
+    """Run until shutdown or a restart from the page. A named database cannot be reset, so it offers no restart."""
     from bot.cli.demo import Demo  # noqa: PLC0415
 
     demo = Demo(port=given.port, bot_port=given.bot_port, socket=given.socket, database=database)
-    anew = asyncio.Event()
+    restart = asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:
         await demo.start(stack)
-        given.port = demo.rehearsal.port  # the next one is where the page is looked for
-        demo.rehearsal.guide.begin_anew = None if database else anew.set
+        given.port = demo.rehearsal.port  # A restart must use the port that the open page knows.
+        demo.rehearsal.guide.begin_anew = None if database else restart.set
         print(
             f"\n  The rehearsal workspace is open: {demo.url}\n  Ctrl-C ends it. Its record, from elsewhere:\n"
-            f"  {_typed()} explain {demo.opened or 'REF'} --database {demo.database}\n",
+            f"  {_get_command_name()} explain {demo.opened or 'REF'} --database {demo.database}\n",
             flush=True,
         )
-        ends = [asyncio.ensure_future(one) for one in (told.wait(), anew.wait())]
+        ends = [asyncio.ensure_future(event) for event in (shutdown.wait(), restart.wait())]
         await asyncio.wait(ends, return_when=asyncio.FIRST_COMPLETED)
         for end in ends:
             end.cancel()
 
 
-def _typed() -> str:
-    """How this command is called from another terminal: by its name, where that is found, or as it was called here."""
+def _get_command_name() -> str:
+    """Return how to run this command from another terminal: by name if it is on PATH, otherwise by its path."""
     called = sys.argv[0]
     return called if called.endswith("/quorate") and shutil.which("quorate") is None else "quorate"

@@ -1,4 +1,4 @@
-"""Slack's client, which tells whoever counts what Slack did not take."""
+"""The Slack Web API clients, which count failed calls and select each workspace's token."""
 
 from __future__ import annotations
 
@@ -6,10 +6,6 @@ from collections.abc import Callable
 from typing import Any
 
 import aiohttp
-from slack_bolt.async_app import AsyncApp
-from slack_bolt.middleware.async_middleware import AsyncMiddleware
-from slack_bolt.oauth.async_oauth_flow import AsyncOAuthFlow
-from slack_bolt.request.async_request import AsyncBoltRequest
 from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
@@ -18,22 +14,21 @@ from bot.delivery.slack_answers import code_of, status_of
 from bot.oauth.accounts import Accounts
 from bot.tenant import TEAM
 
-OF_ONE = frozenset({"users.list"})
-"""With an organisation's token these have to be told which workspace is meant."""
+NEED_TEAM_ID = frozenset({"users.list"})
+"""With an organisation's token, these methods need the workspace's ID."""
 
 
 class CountingClient(AsyncWebClient):
-    """One that never repeats a call by itself: repeating belongs to the outbox, which looks first."""
+    """A client that never retries. The outbox does that, after checking whether the message was posted."""
 
-    def __init__(self, *, failed: Callable[[str, str], None], **given: Any) -> None:
-        """`failed` gets the method and Slack's code, `http_502` where it gave none, or `no_answer`."""
-        super().__init__(retry_handlers=[], **given)
+    def __init__(self, *, failed: Callable[[str, str], None], **kwargs: Any) -> None:
+        """`failed` receives the method and Slack's error code, or else a code such as `http_502` or `no_answer`."""
+        super().__init__(retry_handlers=[], **kwargs)
         self._failed = failed
 
-    async def api_call(self, api_method: str, *args: Any, **given: Any) -> AsyncSlackResponse:
-        """As the SDK's own; what goes wrong is counted and raised."""
+    async def api_call(self, api_method: str, *args: Any, **kwargs: Any) -> AsyncSlackResponse:
         try:
-            return await super().api_call(api_method, *args, **given)
+            return await super().api_call(api_method, *args, **kwargs)
         except SlackApiError as error:
             self._failed(api_method, code_of(error) or f"http_{status_of(error)}")
             raise
@@ -42,64 +37,34 @@ class CountingClient(AsyncWebClient):
             raise
 
 
-class ManyWorkspaces(CountingClient):
-    """Speaks to the workspace for which something is done just now, with the token that was given to us there."""
+class MultiWorkspaceClient(CountingClient):
+    """A client that uses the token of the current tenant."""
 
-    def __init__(self, accounts: Accounts, **given: Any) -> None:
+    def __init__(self, accounts: Accounts, **kwargs: Any) -> None:
         self._accounts = accounts
-        super().__init__(**given)
+        super().__init__(**kwargs)
 
     @property
     def token(self) -> str | None:
-        """That of the workspace; None where the app is not installed."""
+        """The current workspace's token, or None if the app is not installed there."""
         account = self._accounts.at_hand(TEAM.get())
         return None if account is None else account.tokens.access
 
     @token.setter
-    def token(self, _given: str | None) -> None:
-        """There is none for all."""
+    def token(self, _kwargs: str | None) -> None:
+        """Ignore the token that the SDK's constructor sets."""
 
-    async def api_call(self, api_method: str, *args: Any, **given: Any) -> AsyncSlackResponse:
-        """As above. AbsentError: the app is not installed there."""
+    async def api_call(self, api_method: str, *args: Any, **kwargs: Any) -> AsyncSlackResponse:
+        """Call Slack with a current token. Raise AbsentError if the app is not installed in the workspace."""
         team = TEAM.get()
-        if team and "auth" not in given:
+        if team and "auth" not in kwargs:
             account = await self._accounts.of(team)
-            if api_method in OF_ONE and account.installed.team != team:
-                given["params"] = {**(given.get("params") or {}), "team_id": team}
-        return await super().api_call(api_method, *args, **given)
+            if api_method in NEED_TEAM_ID and account.installed.team != team:
+                kwargs["params"] = {**(kwargs.get("params") or {}), "team_id": team}
+        return await super().api_call(api_method, *args, **kwargs)
 
 
-def reads_files(answer: AsyncSlackResponse) -> bool:
-    """Whether the app may read files: its scopes stand above each of Slack's answers."""
-    scopes = str({name.lower(): said for name, said in answer.headers.items()}.get("x-oauth-scopes", ""))
+def can_read_files(answer: AsyncSlackResponse) -> bool:
+    """Check for the `files:read` scope, which Slack lists in a header of every response."""
+    scopes = str({name.lower(): value for name, value in answer.headers.items()}.get("x-oauth-scopes", ""))
     return not scopes or "files:read" in scopes.replace(" ", "").split(",")
-
-
-class OneWorkspace(AsyncApp):
-    """Bolt for one workspace, whose client is the same for every request."""
-
-    def _init_context(self, req: AsyncBoltRequest) -> None:
-        """Bolt makes a new client for each request, in case somebody changes its token; nobody does here."""
-        req.context["logger"] = self.logger
-        req.context["token"] = self.client.token
-        req.context["client"] = self.client
-        req.context["listener_runner"] = self.listener_runner
-
-
-def bolt_app(client: AsyncWebClient, first: AsyncMiddleware, flow: AsyncOAuthFlow | None = None) -> AsyncApp:
-    """Bolt, which answers when the act is stored; what it would check itself the front door has checked.
-
-    `first` hears of everything before Bolt's own middleware. `flow`: by which others install the app.
-    """
-    return OneWorkspace(
-        name="quorate",
-        client=client,
-        before_authorize=first,
-        oauth_flow=flow,
-        process_before_response=True,
-        request_verification_enabled=False,
-        ssl_check_enabled=False,
-        url_verification_enabled=False,
-        attaching_function_token_enabled=False,
-        attaching_conversation_kwargs_enabled=False,
-    )

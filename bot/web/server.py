@@ -1,4 +1,4 @@
-"""The web site around the doors: where it listens, whether it is well, and a number for whatever is our own fault."""
+"""The aiohttp server, its health checks, and the middleware that logs its faults."""
 
 from __future__ import annotations
 
@@ -17,16 +17,16 @@ log = structlog.get_logger(__name__)
 
 PING_SECONDS, TRY_AGAIN_SECONDS = 2.0, 1.0
 STUCK_SECONDS = 300.0
-"""A round of what goes round by itself takes seconds; where the database is away, half a minute."""
+"""A job or a delivery round normally takes seconds, or half a minute if the database is unavailable."""
 _MUTE = logging.getLogger("bot.web.server")
 _MUTE.setLevel(logging.CRITICAL + 1)
-"""The server's own lines quote what strangers sent; a fault of ours is logged by `numbered`."""
+"""aiohttp's own log lines quote untrusted input. Our faults are logged by `log_incidents`."""
 Handle = Callable[[web.Request], Awaitable[web.StreamResponse]]
 
 
 @web.middleware
-async def numbered(request: web.Request, handler: Handle) -> web.StreamResponse:
-    """A fault of ours is a 500 with the number that the log has. The address may be private, and stays out of it."""
+async def log_incidents(request: web.Request, handler: Handle) -> web.StreamResponse:
+    """Log a fault as an incident, and answer 500 with its number. The URL may be secret, so it is not logged."""
     try:
         return await handler(request)
     except web.HTTPException:
@@ -38,9 +38,9 @@ async def numbered(request: web.Request, handler: Handle) -> web.StreamResponse:
 
 
 async def listen(site: web.Application, at: str, on: int, patience: float) -> tuple[web.AppRunner, str]:
-    """Serve a site; what to clean up, and its address. `patience`: seconds for requests under way when it ends.
+    """Serve a site on host `at` and port `on`, and return its runner and URL. `patience` is the shutdown timeout.
 
-    Bodies arrive as they were sent: nobody who calls here compresses, and what was signed are the raw bytes.
+    Bodies are not decompressed, because Slack's signature covers the raw bytes and no client here compresses.
     """
     runner = web.AppRunner(
         site, access_log=None, logger=_MUTE, auto_decompress=False, handle_signals=False, shutdown_timeout=patience
@@ -57,14 +57,14 @@ async def listen(site: web.Application, at: str, on: int, patience: float) -> tu
 
 @dataclass(slots=True)
 class Health:
-    """`/healthz`: what goes round by itself does so. `/readyz`: started, and an act would be recorded now."""
+    """`/healthz` checks that the jobs and delivery are running. `/readyz` checks that a vote could be stored now."""
 
     store: Store
     started: Callable[[], bool]
-    rounds: Callable[[], Iterable[float]]
-    """When each thing that goes round last did, by the loop's clock."""
-    _trying: asyncio.Task[bool] | None = None
-    _tried_at: float = 0.0
+    rounds: Callable[[], Iterable[float]] = tuple
+    """Returns when each background loop last finished a round, by the event loop's clock."""
+    _probe: asyncio.Task[bool] | None = None
+    _probed_at: float = 0.0
 
     def routes(self) -> list[web.RouteDef]:
         return [web.get("/healthz", self.alive), web.get("/readyz", self.ready)]
@@ -76,21 +76,21 @@ class Health:
         return web.Response(text="alive\n")
 
     async def ready(self, _request: web.Request) -> web.Response:
-        if self.started() and await self._recordable():
+        if self.started() and await self._can_write():
             return web.Response(text="ready\n")
         return web.Response(status=503, text="not ready\n")
 
-    async def _recordable(self) -> bool:
-        """Tried once a second at most, however many ask: it writes to the disk."""
+    async def _can_write(self) -> bool:
+        """The probe writes to disk, so it runs at most once a second however many clients ask."""
         now = asyncio.get_running_loop().time()
-        if self._trying is None or (self._trying.done() and now - self._tried_at >= TRY_AGAIN_SECONDS):
-            self._trying, self._tried_at = asyncio.create_task(self._try()), now
-        return await asyncio.shield(self._trying)
+        if self._probe is None or (self._probe.done() and now - self._probed_at >= TRY_AGAIN_SECONDS):
+            self._probe, self._probed_at = asyncio.create_task(self._ping()), now
+        return await asyncio.shield(self._probe)
 
-    async def _try(self) -> bool:
+    async def _ping(self) -> bool:
         try:
             await asyncio.wait_for(self.store.ping(), PING_SECONDS)
-        except Exception as error:  # noqa: BLE001  whatever the database says, the answer is the same
+        except Exception as error:  # noqa: BLE001  any failure means not ready
             log.warning("database does not answer", trouble=type(error).__name__)
             return False
         return True

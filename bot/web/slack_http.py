@@ -1,10 +1,13 @@
-"""The front door for Slack's HTTP requests: whatever is unsigned or unreadable is a plain no, and not logged."""
+"""The HTTP endpoint for Slack. It verifies a request, then passes it to Bolt.
+
+Bolt's own verification runs after it has parsed the body, so the check is made here instead. Unsigned and unreadable
+requests are refused and not logged.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import hashlib
-import hmac
 import re
 import time
 from collections.abc import Awaitable, Callable
@@ -12,62 +15,62 @@ from typing import Any, Protocol
 
 from aiohttp import StreamReader, web
 from aiohttp.http_exceptions import HttpProcessingError
-from pydantic_core import from_json
+from pydantic_core import from_json, to_json
 from slack_bolt.request.async_request import AsyncBoltRequest
 from slack_bolt.response import BoltResponse
+from slack_sdk.signature import SignatureVerifier
 from yarl import URL
 
-from bot.handlers.core.reception import unreadable
+from bot.handlers.core.incidents import reject_malformed
+from bot.handlers.core.interactions import PARSE_ERRORS
 
 MAX_BYTES = 256 * 1024
 MAX_AGE_SECONDS = 300
 BODY_SECONDS = 5.0
-"""Slack itself waits for three; whoever takes longer to say what they began is not Slack."""
+"""The timeout for reading a body. Slack waits only three seconds for the answer, so a slower sender is not Slack."""
 _TIMESTAMP = re.compile(r"[0-9]{10}")
 _SIGNATURE = re.compile(r"v0=[0-9a-f]{64}")
-_CERTIFICATE = re.compile(rb"(?:^|&)ssl_check=1(?:&|$)")
-"""Slack looks now and then whether the address has a good certificate, and signs nothing."""
-WRONG = 400
+_SSL_CHECK = re.compile(rb"(?:^|&)ssl_check=1(?:&|$)")
+"""Slack's periodic check of the TLS certificate, which is not signed."""
+MIN_ERROR_STATUS = 400
 
 Dispatch = Callable[[AsyncBoltRequest], Awaitable[BoltResponse]]
-Tapped = Callable[[dict[str, Any], dict[str, str]], Awaitable[BoltResponse]]
 
 
 class Answered(Protocol):
-    """Told how many seconds an answer took, and whether it was a good one."""
+    """Receives how long a request took, and whether it was accepted."""
 
     def __call__(self, transport: str, seconds: float, *, taken: bool) -> None: ...
 
 
-def unheard(transport: str, seconds: float, *, taken: bool) -> None:
-    """Nobody counts."""
+def ignore_timing(transport: str, seconds: float, *, taken: bool) -> None:
+    """An `Answered` that records nothing."""
 
 
 class SlackRoutes:
-    """Lets in what Slack signed and hands it, parsed, to Bolt, whose own check parses before it verifies."""
+    """`POST /slack/events`. `dispatch` is the Bolt app's `async_dispatch`."""
 
-    def __init__(
-        self, signing_secret: str, dispatch: Dispatch, answered: Answered = unheard, tapped: Tapped | None = None
-    ) -> None:
-        """`tapped`: who takes buttons instead of Bolt."""
-        self._tapped = tapped
-        self._key = signing_secret.encode()
+    def __init__(self, signing_secret: str, dispatch: Dispatch, answered: Answered = ignore_timing) -> None:
+        self._verifier = SignatureVerifier(signing_secret)
         self._answered = answered
         self._dispatch = dispatch
 
-    async def enter(self, request: web.Request) -> web.StreamResponse:
-        """Answer one POST: 413 too large; 401 unsigned, stale or unreadable. Nothing is parsed unverified."""
-        began = time.perf_counter()
+    def routes(self) -> list[web.RouteDef]:
+        return [web.post("/slack/events", self.handle)]
+
+    async def handle(self, request: web.Request) -> web.StreamResponse:
+        """Answer 413 if the body is too large, and 401 if it is unsigned, stale or unreadable."""
+        started = time.perf_counter()
         if (request.content_length or 0) > MAX_BYTES:
-            return _closed(413)
+            return _refuse_and_close(413)
         try:
-            raw = await _read(request.content)
+            raw = await _read_body(request.content)
         except (web.RequestPayloadError, web.HTTPException, HttpProcessingError, OSError, ValueError):
-            return _closed(401)
+            return _refuse_and_close(401)
         if len(raw) > MAX_BYTES:
-            return _closed(413)
-        if not self._signed(request, raw):
-            if _CERTIFICATE.search(raw):
+            return _refuse_and_close(413)
+        if not self._is_signed(request, raw):
+            if _SSL_CHECK.search(raw):
                 return web.Response()
             return web.Response(status=401, text="not signed")
         body = _parse(raw, request.headers.get("Content-Type", ""))
@@ -77,32 +80,37 @@ class SlackRoutes:
             return web.Response(text=str(body.get("challenge", "")))
         if body.get("ssl_check"):
             return web.Response()
-        answer = await self._hand_on(body, {"payload_sha": hashlib.sha256(raw).hexdigest()})
-        self._answered("http", time.perf_counter() - began, taken=answer.status < WRONG)
-        return _to_aiohttp(answer)
+        response = await self._pass_to_bolt(body, hashlib.sha256(raw).hexdigest())
+        self._answered("http", time.perf_counter() - started, taken=response.status < MIN_ERROR_STATUS)
+        return _to_aiohttp(response)
 
-    async def _hand_on(self, body: dict[str, Any], digest: dict[str, str]) -> BoltResponse:
-        if self._tapped is not None and body.get("type") == "block_actions":
-            return await self._tapped(body, digest)
+    async def _pass_to_bolt(self, body: dict[str, Any], digest: str) -> BoltResponse:
+        # Bolt gets JSON and not the original form: its form parser drops a command that contains the word "payload".
         try:
-            asked = AsyncBoltRequest(body=body, mode="socket_mode", context=digest)
-        except (TypeError, AttributeError, LookupError) as error:  # Bolt looks at once for who and where
-            return unreadable(error)
-        return await self._dispatch(asked)
+            request = AsyncBoltRequest(body=to_json(body).decode(), context={"payload_sha": digest})
+        except PARSE_ERRORS as error:
+            return reject_malformed(error)
+        return await self._dispatch(request)
 
-    def _signed(self, request: web.Request, raw: bytes) -> bool:
-        stamp = request.headers.get("X-Slack-Request-Timestamp", "")
-        given = request.headers.get("X-Slack-Signature", "")
-        if not (_TIMESTAMP.fullmatch(stamp) and _SIGNATURE.fullmatch(given)):
+    def _is_signed(self, request: web.Request, raw: bytes) -> bool:
+        timestamp = request.headers.get("X-Slack-Request-Timestamp", "")
+        signature = request.headers.get("X-Slack-Signature", "")
+        # The SDK's verifier raises on a malformed header, and on a body that is not UTF-8.
+        if not (_TIMESTAMP.fullmatch(timestamp) and _SIGNATURE.fullmatch(signature)):
             return False
-        if abs(time.time() - int(stamp)) > MAX_AGE_SECONDS:
+        if abs(time.time() - int(timestamp)) > MAX_AGE_SECONDS:
             return False
-        due = "v0=" + hmac.digest(self._key, b"v0:" + stamp.encode() + b":" + raw, "sha256").hex()
-        return hmac.compare_digest(due, given)
+        try:
+            return self._verifier.is_valid(raw, timestamp, signature)
+        except UnicodeDecodeError:
+            return False
+
+    # Names from earlier releases.
+    enter = handle
 
 
-async def _read(content: StreamReader) -> bytes:
-    """The whole body, or a little more than is let in. Raises what is wrong with it; TimeoutError: it did not come."""
+async def _read_body(content: StreamReader) -> bytes:
+    """Read the whole body, or one byte more than the limit. Raise TimeoutError if it does not arrive in time."""
     raw = content.read_nowait(MAX_BYTES + 1)
     if content.at_eof():
         return raw
@@ -112,19 +120,19 @@ async def _read(content: StreamReader) -> bytes:
     return raw
 
 
-def _closed(status: int) -> web.Response:
-    answer = web.Response(status=status, text="not accepted")
-    answer.force_close()
-    return answer
+def _refuse_and_close(status: int) -> web.Response:
+    response = web.Response(status=status, text="not accepted")
+    response.force_close()
+    return response
 
 
 def _parse(raw: bytes, content_type: str) -> dict[str, Any] | None:
-    """The request's mapping; None where a signed body is not what Slack sends."""
+    """Return the payload of a JSON or form body, or None if it is not something that Slack sends."""
     try:
         if content_type.startswith("application/json"):
             body = from_json(raw)
         else:
-            # yarl decodes a form in C: a tenth of what the standard library takes for a click of 4 KB.
+            # yarl decodes a form in C, ten times as fast as the standard library for a 4 KB button press.
             form = URL.build(query_string=raw.decode("ascii"), encoded=True).query
             body = from_json(form["payload"]) if "payload" in form else dict(form)
     except ValueError:
@@ -132,6 +140,6 @@ def _parse(raw: bytes, content_type: str) -> dict[str, Any] | None:
     return body if isinstance(body, dict) else None
 
 
-def _to_aiohttp(answer: BoltResponse) -> web.Response:
-    kind = answer.headers.get("content-type", ["text/plain"])[0].split(";")[0]
-    return web.Response(status=answer.status, text=answer.body or "", content_type=kind)
+def _to_aiohttp(response: BoltResponse) -> web.Response:
+    content_type = response.headers.get("content-type", ["text/plain"])[0].split(";")[0]
+    return web.Response(status=response.status, text=response.body or "", content_type=content_type)

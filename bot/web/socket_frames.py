@@ -1,4 +1,4 @@
-"""Answers by Socket Mode: what is too long for one frame comes on another way, for Slack closes the line over it."""
+"""Socket Mode answers that are too long for one frame. Slack would close the connection, so they go another way."""
 
 from __future__ import annotations
 
@@ -17,57 +17,56 @@ from slack_sdk.webhook.async_client import AsyncWebhookClient
 log = structlog.get_logger(__name__)
 
 MAX_BYTES = 20_000
-"""Slack takes 20,480 in a frame, with the envelope's name."""
-TRIES = 3
+"""Slack accepts 20,480 bytes in a frame, including the envelope ID."""
+MAX_ATTEMPTS = 3
 SETTLE_SECONDS = 0.5
-"""After an answer, until Slack shows the page that stands in it."""
+"""Time for Slack to show the truncated view, so that it does not overwrite the full one."""
 Payload = Mapping[str, Any]
 
 
-def payload_of(answer: BoltResponse) -> Payload | None:
-    """What Bolt would put into the frame: None where there is nothing to say."""
+def get_payload(answer: BoltResponse) -> Payload | None:
+    """Return the payload for the acknowledgement frame, or None if the answer is empty."""
     if not answer.body:
         return None
     kind = answer.headers.get("content-type", [""])[0]
-    said: Payload = json.loads(answer.body) if kind.startswith("application/json") else {"text": answer.body}
-    return said
+    payload: Payload = json.loads(answer.body) if kind.startswith("application/json") else {"text": answer.body}
+    return payload
 
 
-def fits(payload: Payload | None) -> bool:
-    """Whether Slack takes it in a frame."""
+def fits_in_frame(payload: Payload | None) -> bool:
     return len(json.dumps(payload)) <= MAX_BYTES
 
 
-def beginning(payload: Payload) -> Payload | None:
-    """As much of a long answer as a frame takes: the first blocks of a page; of words typed for, nothing."""
+def truncate(payload: Payload) -> Payload | None:
+    """Return as much as fits in a frame: the first blocks of a view, or None for the answer to a command."""
     view = payload.get("view")
     if not view:
         return None
     blocks = list(view["blocks"])
-    while len(blocks) > 1 and not fits({**payload, "view": {**view, "blocks": blocks}}):
+    while len(blocks) > 1 and not fits_in_frame({**payload, "view": {**view, "blocks": blocks}}):
         blocks.pop()
     return {**payload, "view": {**view, "blocks": blocks}}
 
 
-async def bring(client: AsyncWebClient, asked: Payload, payload: Payload) -> None:
-    """Bring the whole answer to whoever `asked`: into their open page, or to where they typed."""
+async def send_full_answer(client: AsyncWebClient, asked: Payload, payload: Payload) -> None:
+    """Send the whole answer to the request `asked`, by updating its view or through its response URL."""
     if payload.get("view"):
         await asyncio.sleep(SETTLE_SECONDS)
-    for attempt in range(TRIES):
+    for attempt in range(MAX_ATTEMPTS):
         await asyncio.sleep(attempt)
         try:
-            await _once(client, asked, payload)
+            await _send(client, asked, payload)
         except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
             log.warning("a long answer was not taken", trouble=type(error).__name__)
         else:
             return
 
 
-async def _once(client: AsyncWebClient, asked: Payload, payload: Payload) -> None:
+async def _send(client: AsyncWebClient, asked: Payload, payload: Payload) -> None:
     if payload.get("view"):
         await client.views_update(view_id=asked["view"]["id"], view=payload["view"])
         return
-    to = AsyncWebhookClient(str(asked["response_url"]), session=client.session, retry_handlers=[])
-    answer = await to.send_dict(dict(payload))
-    if answer.status_code != 200:  # noqa: PLR2004  HTTP's own
+    webhook = AsyncWebhookClient(str(asked["response_url"]), session=client.session, retry_handlers=[])
+    answer = await webhook.send_dict(dict(payload))
+    if answer.status_code != 200:  # noqa: PLR2004  HTTP OK
         raise SlackClientError

@@ -20,7 +20,7 @@ from bot.clock import Clock
 from bot.delivery import outbox as delivery
 from bot.logs import set_up_logs
 from bot.settings import Settings
-from bot.shutdown import LAST_SECONDS, ShutdownSignal
+from bot.shutdown import GRACE_SECONDS, ShutdownSignal
 from storage import store
 from storage.database import sqlite
 from tests.bench import SECRET
@@ -127,4 +127,4 @@ class BotProcess:
     def stop(self) -> None:
         """SIGTERM, and the ten seconds that it may take to end; `process.exitcode` is None if it did not."""
         os.kill(self.process.pid or 0, signal.SIGTERM)
-        self.process.join(LAST_SECONDS)
+        self.process.join(GRACE_SECONDS)

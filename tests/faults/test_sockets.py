@@ -10,7 +10,7 @@ import pytest
 from slack_bolt.async_app import AsyncAck, AsyncApp
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.logs import _grave_or_ours
+from bot.logs import _is_error_or_ours
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.sockets import Sockets
 from bot.web.slack_socket import SocketConnection
@@ -79,7 +79,7 @@ async def test_neither_what_comes_nor_the_ticket_of_the_line_is_in_the_log(board
     await board.start()
     canary = "c4nary"
     assert (await board.slack.deliver("events_api", EVENT | {"token": canary})).good
-    shown = [record.getMessage() for record in caplog.records if _grave_or_ours(record)]
+    shown = [record.getMessage() for record in caplog.records if _is_error_or_ours(record)]
     logged = "".join([*shown, *capfd.readouterr()])
     assert canary not in logged
     assert "ticket=" not in logged

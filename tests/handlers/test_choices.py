@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.choices import apart, plainly
-from bot.handlers.core.context import as_slack_knows_it
+from bot.handlers.core.choices import add_suffixes, strip_suffixes
+from bot.handlers.core.context import restore_slack_ids
 from bot.handlers.core.interactions import Interaction
 from storage.facts import Act
 
@@ -28,26 +28,26 @@ def ids(view):
 
 
 def test_only_what_offers_other_choices_gets_another_id():
-    after = apart(form(kind="ab", body="xy", new="p"), form(kind="a", body="xy"), {})
+    after = add_suffixes(form(kind="ab", body="xy", new="p"), form(kind="a", body="xy"), {})
     kind, body, new = ids(after)
     assert kind.startswith("kind~")
     assert (body, new) == ("body", "new")
 
 
 def test_it_keeps_that_id_while_it_offers_the_same():
-    first = apart(form(kind="ab"), form(kind="a"), {})
-    seen, marks = plainly(first)
+    first = add_suffixes(form(kind="ab"), form(kind="a"), {})
+    seen, marks = strip_suffixes(first)
     assert ids(seen) == ["kind"]
-    assert ids(apart(form(kind="ab"), seen, marks)) == ids(first)
-    assert ids(apart(form(kind="a"), seen, marks)) != ids(first)
+    assert ids(add_suffixes(form(kind="ab"), seen, marks)) == ids(first)
+    assert ids(add_suffixes(form(kind="a"), seen, marks)) != ids(first)
 
 
 def test_what_was_entered_and_what_is_wrong_with_it_go_by_the_plain_name():
-    shown = apart(form(kind="ab"), form(kind="a"), {})
+    shown = add_suffixes(form(kind="ab"), form(kind="a"), {})
     (known,) = ids(shown)
     state = {"values": {known: {"entry": {"selected_option": {"value": "b"}}}}}
-    view, marks = plainly({**shown, "state": state})
+    view, marks = strip_suffixes({**shown, "state": state})
     tap = Interaction(act=Act(team="T", person="U"), name="x", view=view, marks=marks)
     assert tap.entered("kind") == "b"
-    answer = as_slack_knows_it(tap, {"response_action": "errors", "errors": {"kind": "No.", "other": "No."}})
+    answer = restore_slack_ids(tap, {"response_action": "errors", "errors": {"kind": "No.", "other": "No."}})
     assert answer["errors"] == {known: "No.", "other": "No."}

@@ -11,13 +11,13 @@ import structlog
 from aiohttp import web
 
 from bot import handlers
-from bot.handlers.core.incidents import logged
+from bot.handlers.core.incidents import describe_for_log, report_incident
 from bot.handlers.core.interactions import Interaction
 from bot.logs import set_up_logs
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.slack_simulator.errors import DeskError
-from bot.web.server import listen, numbered
+from bot.web.server import listen, log_incidents
 from storage.facts import Act
 from tests.databases import sqlite_url
 from tests.stories.workspace import CHANNEL, open_workspace
@@ -81,7 +81,7 @@ def test_the_log_never_says_which_of_several_buttons_it_was(via, name):
     """Whoever looks up the number that a voter was told reads no choice there."""
     act = Act(team="T", person="U", request="r", via=via)
     alike = {one.partition(".")[2] for one in handlers.ACTIONS if one.partition(".")[0] == name.partition(".")[0]}
-    assert logged(Interaction(act=act, name=name)) not in {name, *alike} - {name.partition(".")[0]}
+    assert describe_for_log(Interaction(act=act, name=name)) not in {name, *alike} - {name.partition(".")[0]}
 
 
 def test_a_row_that_the_database_did_not_take_is_left_out_of_the_log(capfd):
@@ -104,7 +104,7 @@ async def test_a_form_without_a_field_is_answered_with_a_page(workspace, monkeyp
         async def words(self, _tap):
             raise OSError("the database is away")
 
-    answer = await handlers.incident(Desk(), tap, StumbleError())
+    answer = await report_incident(Desk(), tap, StumbleError())
     assert answer["response_action"] == "update"
     assert NUMBER.search(str(answer["view"]))[1] in _numbers(capfd)
 
@@ -169,7 +169,7 @@ async def test_a_fault_behind_a_door_of_the_site_is_answered_with_the_number_tha
     async def behind(_request):
         raise StumbleError
 
-    site = web.Application(middlewares=[numbered])
+    site = web.Application(middlewares=[log_incidents])
     site.router.add_get("/private/{secret}", behind)
     runner, url = await listen(site, "127.0.0.1", 0, 1.0)
     async with aiohttp.ClientSession() as session, session.get(f"{url}/private/canary") as answer:

@@ -19,7 +19,7 @@ from hypothesis import strategies as st
 from slack_bolt.response import BoltResponse
 
 from bot.web import slack_http as front_door
-from bot.web.server import listen, numbered
+from bot.web.server import listen, log_incidents
 from bot.web.slack_http import MAX_BYTES, SlackRoutes
 from tests.waiting import TIMEOUT_SECONDS
 
@@ -78,8 +78,8 @@ class Door:
 @pytest.fixture
 async def door():
     inside = Inside()
-    site = web.Application(client_max_size=MAX_BYTES * 2, middlewares=[numbered])
-    site.router.add_post("/slack/events", SlackRoutes(SECRET, inside).enter)
+    site = web.Application(client_max_size=MAX_BYTES * 2, middlewares=[log_incidents])
+    site.add_routes(SlackRoutes(SECRET, inside).routes())
     runner, url = await listen(site, "127.0.0.1", 0, 1.0)
     async with aiohttp.ClientSession() as session:
         yield Door(url, inside, session)

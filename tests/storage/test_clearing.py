@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from bot.jobs import clean_up
 from bot.rules.facts.record import Choice
 from storage.cleanup import ANSWERS_KEPT, AT_ONCE, MESSAGES_KEPT, Cleanup
 from storage.queries.inbox import today
@@ -74,3 +75,14 @@ async def test_a_pass_goes_through_all_a_little_at_a_time_and_then_rests(posting
     await other.stop()
     assert execute(url, "SELECT count(*) FROM outbox WHERE sent_ts = ''")[0][0] > 0
     assert isinstance(other.clearing, Cleanup)
+
+
+async def test_the_daily_job_clears_every_batch_in_one_run(posting, url):
+    await post(posting, *map(str, range(2 * AT_ONCE + 5)), to="C2", data={"words": "for all"})
+    execute(url, "UPDATE outbox SET state = 'sent', sent_ts = '7.0'")
+    await posting.clearing.clear_all(await posting.now() + 2 * MESSAGES_KEPT)
+    assert execute(url, "SELECT count(*) FROM outbox WHERE sent_ts != ''")[0][0] == 0
+    await answer(posting, "first")
+    execute(url, f"UPDATE inbox SET day = {today() - ANSWERS_KEPT - 1}")
+    await clean_up(posting)
+    assert await answer(posting, "again") == "again"

@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 from bot import handlers
+from bot.handlers import listeners
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -18,18 +19,18 @@ TABLES = {"command": "/{}", "button": "{}", "form": "{}+"}
 def listening() -> Iterator[set[str]]:
     """Everything that reaches a handler while this lasts, by these names."""
     heard: set[str] = set()
-    before = handlers._answer
+    before = listeners.run_handler
 
     async def answer(ack, desk, tap, handler):
         if handler is not None and tap.act.via in TABLES:
             heard.add(TABLES[tap.act.via].format(tap.name))
         return await before(ack, desk, tap, handler)
 
-    handlers._answer = answer
+    listeners.run_handler = answer
     try:
         yield heard
     finally:
-        handlers._answer = before
+        listeners.run_handler = before
 
 
 def every_act() -> list[frozenset[str]]:

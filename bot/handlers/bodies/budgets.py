@@ -18,7 +18,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     briefs = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, channel=tap.channel))
     message = views.budgets(briefs, await desk.words(tap))
     if tap.name != "budgets":
-        await desk.whisper(tap, message.text, message.blocks)
+        await desk.send_ephemeral(tap, message.text, message.blocks)
         return None
     return privately(message.text, message.blocks)
 

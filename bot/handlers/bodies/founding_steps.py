@@ -10,7 +10,7 @@ from typing import Any
 import aiohttp
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.core.context import Answer, HandlerContext, word_of
+from bot.handlers.core.context import Answer, HandlerContext, get_error_code
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.lint.remarks import Remark
@@ -125,9 +125,9 @@ async def look_at(desk: HandlerContext, channel: str) -> Seen:
     if not channel:
         return Seen()
     try:
-        found = await desk.in_time(desk.client.conversations_info(channel=channel))
+        found = await desk.call_with_deadline(desk.client.conversations_info(channel=channel))
     except SlackApiError as error:
-        code = word_of(error)
+        code = get_error_code(error)
         return Seen(reachable(archived=code == "is_archived", joined=code != "channel_not_found"))
     except (SlackClientError, aiohttp.ClientError, TimeoutError):
         return Seen()
@@ -140,7 +140,7 @@ async def look_at(desk: HandlerContext, channel: str) -> Seen:
 async def remarks_in_time(desk: HandlerContext, draft: Draft) -> tuple[Remark, ...] | None:
     """What a look through the draft's terms finds; None while it takes longer than Slack waits."""
     try:
-        return await desk.in_time(asyncio.to_thread(remarks_on, draft))
+        return await desk.call_with_deadline(asyncio.to_thread(remarks_on, draft))
     except TimeoutError:
         return None
 
@@ -148,4 +148,4 @@ async def remarks_in_time(desk: HandlerContext, draft: Draft) -> tuple[Remark, .
 def look_ahead(desk: HandlerContext, brief: DraftBrief | None) -> None:
     """Look through the terms while the next steps are filled in, so that the last one need not wait for it."""
     if brief is not None:
-        desk.afterwards(asyncio.to_thread(remarks_on, brief.draft))
+        desk.run_in_background(asyncio.to_thread(remarks_on, brief.draft))

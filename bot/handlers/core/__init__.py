@@ -1,0 +1,1 @@
+"""What all handlers share: the parsed `Interaction`, the `HandlerContext`, incident reporting and common answers."""

@@ -1,7 +1,8 @@
-"""Fields whose choices change while a form is open.
+"""Form fields whose options change while the form is open.
 
-Slack keeps what was chosen under a field's id, also where it is offered no more: the field looks filled in, and the
-form is refused. So a field gets an id of its own for what it offers; handlers and views know its plain name alone.
+Slack keeps a field's selection under its block ID, even when that option is no longer offered. The field then looks
+filled in, but the form is refused. So a field gets a new ID suffix when its options change. Handlers and views see only
+its plain name.
 """
 
 from __future__ import annotations
@@ -15,25 +16,25 @@ View = Mapping[str, Any]
 MARK = "~"
 
 
-def plainly(view: View) -> tuple[View, dict[str, str]]:
-    """An open form with the plain names of its fields, and the ids of those that have others in Slack."""
+def strip_suffixes(view: View) -> tuple[View, dict[str, str]]:
+    """Return the view with plain field names, and the Slack block ID of each field that had a suffix."""
     ids = {str(block.get("block_id", "")) for block in view.get("blocks") or ()}
-    marks = {one.partition(MARK)[0]: one for one in ids if MARK in one}
+    marks = {block_id.partition(MARK)[0]: block_id for block_id in ids if MARK in block_id}
     if not marks:
         return view, {}
     values = (view.get("state") or {}).get("values") or {}
     blocks = [{**block, "block_id": _name(block)} for block in view["blocks"]]
-    state = {"values": {one.partition(MARK)[0]: entered for one, entered in values.items()}}
+    state = {"values": {block_id.partition(MARK)[0]: entered for block_id, entered in values.items()}}
     return {**view, "blocks": blocks, "state": state}, marks
 
 
-def apart(view: View, before: View, marks: Mapping[str, str]) -> View:
-    """A form that takes the place of `before`, in which whatever offers other choices is another field to Slack."""
-    offered = {_name(block): found for block in before.get("blocks") or () if (found := _offers(block))}
-    return {**view, "blocks": [_apart(block, offered, marks) for block in view.get("blocks") or ()]}
+def add_suffixes(view: View, before: View, marks: Mapping[str, str]) -> View:
+    """Return the view that replaces `before`, with a new block ID for each field whose options have changed."""
+    offered = {_name(block): options for block in before.get("blocks") or () if (options := _offers(block))}
+    return {**view, "blocks": [_add_suffix(block, offered, marks) for block in view.get("blocks") or ()]}
 
 
-def _apart(block: Block, offered: Mapping[str, Sequence[str]], marks: Mapping[str, str]) -> Block:
+def _add_suffix(block: Block, offered: Mapping[str, Sequence[str]], marks: Mapping[str, str]) -> Block:
     name, offers = _name(block), _offers(block)
     if not offers or name not in offered:
         return block
@@ -47,7 +48,7 @@ def _name(block: Block) -> str:
 
 
 def _offers(block: Block) -> list[str]:
-    """The values among which this block lets somebody choose."""
+    """Return the values of a block's options."""
     return [str(option["value"]) for element in _elements(block) for option in element.get("options") or ()]
 
 

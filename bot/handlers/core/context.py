@@ -1,4 +1,4 @@
-"""What every handler has at hand: the store, Slack for a modal that must open now, and the person's words."""
+"""`HandlerContext`: what a handler works with. It gives the store, the Slack client and the person's language."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import aiohttp
 from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.handlers.core.choices import apart
+from bot.handlers.core.choices import add_suffixes
 from bot.handlers.core.interactions import Interaction
 from bot.oauth.accounts import Accounts
 from bot.rules.facts.findings import Refusal
@@ -29,180 +29,187 @@ from storage.transaction import Transaction
 C = TypeVar("C", bound=Command)
 R = TypeVar("R")
 Answer = Mapping[str, Any] | str | None
-"""What Slack gets back at once: None (taken), words (to a command), or a form's `response_action`."""
+"""The body of the acknowledgement: nothing, the reply to a command, or a form's `response_action`."""
 
 ANSWER_SECONDS = 2.5
-"""From a tap to its answer, whatever Slack's own methods take meanwhile: after three Slack says that it failed."""
+"""The deadline for acknowledging, including any Slack calls. After three seconds Slack reports a failure."""
 MAX_FORMS = 1_000
-"""Open forms of which the latest choice is remembered."""
+"""Open forms for which the time of the latest change is remembered."""
 _recorded: ContextVar[bool] = ContextVar("recorded", default=False)
 _stale: ContextVar[bool] = ContextVar("stale", default=False)
-_until: ContextVar[float] = ContextVar("until", default=math.inf)
+_deadline: ContextVar[float] = ContextVar("deadline", default=math.inf)
 FROM_HOME = "home."
-"""So begins the external id of a form that was opened on one's own page, or on a form of that page."""
+"""The prefix of the external ID of a modal that was opened from Home, directly or through another modal."""
 
 
 class Handler(Protocol):
-    """Reads a tap, calls a service, answers; no rule, no query, no waiting."""
+    """Reads an interaction, calls a service and returns the answer."""
 
     async def __call__(self, desk: HandlerContext, tap: Interaction) -> Answer: ...
 
 
 @dataclass(slots=True)
 class HandlerContext:
+    """One instance serves all requests. State for a single request is kept in context variables."""
+
     store: Store
     client: AsyncWebClient
     answered: Callable[[object], None] = lambda _answer: None
-    """Told what came of each act, to count what was refused."""
+    """Receives each service's result, so that the metrics can count refusals."""
     site: str = ""
-    """Where others reach Quorate's own site, for the addresses of calendars; "": nowhere."""
+    """The public URL of Quorate's web server, for calendar links. Empty if it has none."""
     mails: bool = False
-    """Whether Quorate can send e-mail."""
+    """Whether Quorate can send email."""
     files: bool = True
-    """Whether Slack hands out what people put into a form's file field, where there is one workspace."""
+    """Whether the single workspace granted `files:read`."""
     accounts: Accounts | None = None
-    """Those of many workspaces."""
+    """The installations, if the app serves many workspaces."""
     _languages: dict[tuple[str, str], str] = field(default_factory=dict)
-    _chosen: dict[str, str] = field(default_factory=dict)
-    """By open form, when the latest choice in it was made."""
-    _going_on: set[asyncio.Task[Any]] = field(default_factory=set)
+    _changed_at: dict[str, str] = field(default_factory=dict)
+    """The time of the latest change in each open form."""
+    _background_tasks: set[asyncio.Task[Any]] = field(default_factory=set)
 
     @property
     def reads_files(self) -> bool:
-        """Whether Slack hands out what people put into a form's file field."""
+        """Whether the app may download files that people upload in this workspace."""
         return self.files if self.accounts is None else self.accounts.may(TEAM.get(), "files:read")
 
     def begin(self) -> None:
-        """A tap comes in: nothing of it is recorded yet, and its answer is due soon."""
+        """Reset the state for a new request, and start its deadline."""
         _recorded.set(False)
         _stale.set(False)
-        _until.set(asyncio.get_running_loop().time() + ANSWER_SECONDS)
+        _deadline.set(asyncio.get_running_loop().time() + ANSWER_SECONDS)
 
-    async def in_time(self, call: Coroutine[Any, Any, R], most: float | None = None) -> R:
-        """What a call of Slack brings, if it does while the answer can still wait; else TimeoutError, and it goes on.
+    async def call_with_deadline(self, call: Coroutine[Any, Any, R], most: float | None = None) -> R:
+        """Await a Slack call until the request's deadline. After that, raise TimeoutError and let the call continue.
 
-        All that is awaited before one answer shares the same time; `most` leaves some of it to what follows.
+        All calls in one request share the deadline. `most` limits this call, in seconds, to leave time for later ones.
         """
-        task = self.afterwards(call)
-        left = _until.get() - asyncio.get_running_loop().time()
+        task = self.run_in_background(call)
+        left = _deadline.get() - asyncio.get_running_loop().time()
         done, _ = await asyncio.wait({task}, timeout=max(0.0, min(left, ANSWER_SECONDS if most is None else most)))
         if not done:
             raise TimeoutError
         return task.result()
 
-    def afterwards(self, call: Coroutine[Any, Any, R]) -> asyncio.Task[R]:
-        """Do this without keeping the answer waiting."""
+    def run_in_background(self, call: Coroutine[Any, Any, R]) -> asyncio.Task[R]:
+        """Start a task that does not delay the acknowledgement."""
         task = asyncio.create_task(call)
-        self._going_on.add(task)
-        task.add_done_callback(self._ended)
+        self._background_tasks.add(task)
+        task.add_done_callback(self._forget_task)
         return task
 
-    def _ended(self, task: asyncio.Task[Any]) -> None:
-        self._going_on.discard(task)
+    def _forget_task(self, task: asyncio.Task[Any]) -> None:
+        self._background_tasks.discard(task)
         if not task.cancelled():
-            task.exception()  # whoever waited for it has it; nobody else need hear of it
+            task.exception()  # Mark it as retrieved, or asyncio would log it.
 
-    async def quiet(self) -> None:
-        """Wait for what goes on behind answers that were given."""
-        if self._going_on:
-            await asyncio.wait(set(self._going_on))
+    async def wait_for_background_tasks(self) -> None:
+        if self._background_tasks:
+            await asyncio.wait(set(self._background_tasks))
 
     def recorded(self) -> bool:
-        """Whether the act of this tap is stored, whatever went wrong after it."""
+        """Return True if this request's change was committed, even if something failed afterwards."""
         return _recorded.get()
 
     def home_is_stale(self, tap: Interaction) -> bool:
-        """Whether the tap came from one's own page, was an act: the page shows how things stood before."""
-        return _stale.get() and (tap.view.get("type") == "home" or bool(_mark(tap)))
+        """Return True if the request came from Home and changed something, so that Home needs refreshing."""
+        return _stale.get() and (tap.view.get("type") == "home" or bool(_home_marker(tap)))
 
     async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
-        """Carry out an act; it is durable when this returns."""
+        """Run a service in a transaction. It has committed when this returns."""
         answer = await self.store.run(service, command)
         self.answered(answer)
-        if command.act.request:  # who is only got to know acts not
+        if command.act.request:  # Storing someone's profile has no request key, and is not their action.
             _recorded.set(not isinstance(answer, Refusal | FieldErrors))
             _stale.set(not isinstance(answer, FieldErrors))
         return answer
 
     async def read(self, query: Callable[[Transaction, C], R], command: C) -> R:
-        """Look something up; changes nothing."""
+        """Run a read-only query."""
         return await self.store.read(query, command)
 
     async def words(self, tap: Interaction) -> Words:
-        """The catalogue in the language of whoever acts."""
+        """Return the message catalogue in the person's language."""
         key = (tap.act.team, tap.act.person)
         if key not in self._languages:
             self._languages[key] = await self.read(language_of, LanguageQuery(act=tap.act))
         return words(self._languages[key])
 
     def forget_language(self, tap: Interaction) -> None:
-        """A preference changed: ask again next time."""
+        """Drop the cached language after the person changes it."""
         self._languages.pop((tap.act.team, tap.act.person), None)
 
     async def open_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
-        """Open a modal on the person's screen; the trigger lives three seconds, so it is done at once or not at all."""
-        marked = tap.view.get("type") == "home" or bool(_mark(tap))
-        shown = {**view, "external_id": f"{FROM_HOME}{secrets.token_hex(8)}"} if marked else dict(view)
-        await self.in_time(
+        """Open a modal. Its trigger expires in three seconds, so this cannot go through the outbox."""
+        from_home = tap.view.get("type") == "home" or bool(_home_marker(tap))
+        shown = {**view, "external_id": f"{FROM_HOME}{secrets.token_hex(8)}"} if from_home else dict(view)
+        await self.call_with_deadline(
             self.client.views_push(trigger_id=tap.trigger, view=shown)
             if tap.view.get("type") == "modal"
             else self.client.views_open(trigger_id=tap.trigger, view=shown)
         )
 
-    async def whisper(self, tap: Interaction, said: str, blocks: Sequence[dict[str, Any]] | None = None) -> None:
-        """Say to one person alone, where they tapped, what was recorded: a courtesy, and no more."""
+    async def send_ephemeral(self, tap: Interaction, said: str, blocks: Sequence[dict[str, Any]] | None = None) -> None:
+        """Show a message to this person alone, in the channel where they acted. Failures are ignored."""
         if tap.channel:
-            told = self.client.chat_postEphemeral(channel=tap.channel, user=tap.act.person, text=said, blocks=blocks)
+            posting = self.client.chat_postEphemeral(channel=tap.channel, user=tap.act.person, text=said, blocks=blocks)
             with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
-                await self.in_time(told)
+                await self.call_with_deadline(posting)
 
     async def update_modal(self, tap: Interaction, view: Mapping[str, Any]) -> bool:
-        """Redraw the open modal, also over what was drawn for an earlier choice; never over what a later one drew.
+        """Replace the open modal, unless a later change in it has already done so.
 
-        False: it is not shown, because of that or because the modal was closed.
+        Return False if the view was not shown: it was superseded, the modal was closed, or Slack was too slow.
         """
-        ident, shown = str(tap.view["id"]), {**apart(view, tap.view, tap.marks), **_mark(tap)}
-        if len(self._chosen) >= MAX_FORMS:
-            self._chosen.clear()
-        self._chosen[ident] = max(tap.act.action_ts, self._chosen.get(ident, ""))
-        for known in (tap.view.get("hash"), None):
+        view_id, shown = str(tap.view["id"]), {**add_suffixes(view, tap.view, tap.marks), **_home_marker(tap)}
+        if len(self._changed_at) >= MAX_FORMS:
+            self._changed_at.clear()
+        self._changed_at[view_id] = max(tap.act.action_ts, self._changed_at.get(view_id, ""))
+        for view_hash in (tap.view.get("hash"), None):
             try:
-                await self.in_time(self.client.views_update(view_id=ident, hash=known, view=shown))
+                await self.call_with_deadline(self.client.views_update(view_id=view_id, hash=view_hash, view=shown))
             except SlackApiError as error:
-                if word_of(error) == "not_found":
+                if get_error_code(error) == "not_found":
                     return False
-                if word_of(error) != "hash_conflict":
+                if get_error_code(error) != "hash_conflict":
                     raise
-                if tap.act.action_ts < self._chosen.get(ident, ""):
+                if tap.act.action_ts < self._changed_at.get(view_id, ""):
                     return False
             except TimeoutError:
-                return False  # it may be shown yet
+                return False  # The call continues, so the view may still appear.
             else:
                 return True
         return False
 
+    # Names from earlier releases.
+    in_time = call_with_deadline
+    afterwards = run_in_background
+    quiet = wait_for_background_tasks
+    whisper = send_ephemeral
 
-def _mark(tap: Interaction) -> dict[str, str]:
-    """What a form keeps of having been opened on one's own page."""
-    known = str(tap.view.get("external_id") or "")
-    return {"external_id": known} if known.startswith(FROM_HOME) else {}
+
+def _home_marker(tap: Interaction) -> dict[str, str]:
+    """Return the external ID to carry over to the next view, if this one was opened from Home."""
+    external_id = str(tap.view.get("external_id") or "")
+    return {"external_id": external_id} if external_id.startswith(FROM_HOME) else {}
 
 
-def as_slack_knows_it(tap: Interaction, answer: Mapping[str, Any]) -> dict[str, Any]:
-    """An answer to a form, whose fields have ids of Slack's own kind.
+def restore_slack_ids(tap: Interaction, answer: Mapping[str, Any]) -> dict[str, Any]:
+    """Give the fields in a form's answer the block IDs that they have in Slack (see `choices`).
 
-    Where another page takes its place, one's own page is known to lie beneath that too.
+    A replacement view also keeps the marker that shows it was opened from Home.
     """
     match answer.get("response_action"):
         case "update":
-            return {**answer, "view": {**apart(answer["view"], tap.view, tap.marks), **_mark(tap)}}
+            return {**answer, "view": {**add_suffixes(answer["view"], tap.view, tap.marks), **_home_marker(tap)}}
         case "errors":
-            return {**answer, "errors": {tap.marks.get(name, name): said for name, said in answer["errors"].items()}}
+            return {**answer, "errors": {tap.marks.get(name, name): text for name, text in answer["errors"].items()}}
         case _:
             return dict(answer)
 
 
-def word_of(error: SlackApiError) -> str:
-    """Slack's word for its no; "" where what came was none of its answers: the SDK hands that over as it is."""
-    said = getattr(error.response, "data", error.response)
-    return str(said.get("error", "")) if isinstance(said, Mapping) else ""
+def get_error_code(error: SlackApiError) -> str:
+    """Return Slack's error code. It is empty if the response was not from the API, such as a proxy's error page."""
+    data = getattr(error.response, "data", error.response)
+    return str(data.get("error", "")) if isinstance(data, Mapping) else ""

@@ -1,4 +1,4 @@
-"""What a person is told when the fault is ours: the same number that the log has, and whether anything was recorded."""
+"""Reports faults in Quorate. The person gets the incident number from the log, and whether anything was recorded."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import Any
 
 import aiohttp
 import structlog
+from slack_bolt.response import BoltResponse
 from slack_sdk.errors import SlackClientError
 
 from bot.handlers.core.context import Answer, HandlerContext
@@ -25,75 +26,89 @@ VERBS = frozenset({verb for verbs in GROUPS.values() for verb in verbs})
 
 
 class NotRecordedError(Exception):
-    """A tap that was not recorded: Slack gets an error, so that the person sees at once that it did not go through."""
+    """A button press was not stored. Slack gets an error status, so that it shows the person a warning at once."""
 
 
-async def incident(desk: HandlerContext, tap: Interaction, error: Exception) -> Answer:
-    """Log our fault once, under a number, and tell the person the number by the way that they came.
+async def report_incident(desk: HandlerContext, tap: Interaction, error: Exception) -> Answer:
+    """Log a fault with an incident number, and show the number where the person acted.
 
-    Raises NotRecordedError for a button whose act is not stored.
+    Raise NotRecordedError if it was a button press and nothing was stored.
     """
     number = secrets.token_hex(4)
     recorded = desk.recorded()
-    said = await _language(desk, tap)
+    catalogue = await _load_catalogue(desk, tap)
     if isinstance(error, FrozenError):
-        text = said.say("record-frozen", when=said.moment(error.since, HOME_ZONE))
+        text = catalogue.say("record-frozen", when=catalogue.moment(error.since, HOME_ZONE))
     else:
-        log.error("incident", incident=number, act=logged(tap), via=tap.act.via, recorded=recorded, exc_info=error)
-        text = said.say("incident-recorded" if recorded else "incident", number=number)
+        log.error(
+            "incident", incident=number, act=describe_for_log(tap), via=tap.act.via, recorded=recorded, exc_info=error
+        )
+        text = catalogue.say("incident-recorded" if recorded else "incident", number=number)
     match tap.act.via:
         case "form":
-            return _in_the_form(tap, text, said, recorded=recorded)
+            return _show_in_form(tap, text, catalogue, recorded=recorded)
         case "command":
             return text
         case "button":
-            await _after_a_button(desk, tap, text, said)
+            await _show_after_button(desk, tap, text, catalogue)
             if not recorded:
                 raise NotRecordedError(number)
         case "event" if tap.name == "app_home_opened":
-            await _tried(desk, desk.client.views_publish(user_id=tap.act.person, view=home_with(text)))
+            await _try_call(desk, desk.client.views_publish(user_id=tap.act.person, view=home_with(text)))
         case _:
-            pass  # a channel or an account changed: nobody is waiting for an answer
+            pass  # No one is waiting for an answer to any other event.
     return None
 
 
-def logged(tap: Interaction) -> str:
-    """What the log may say of an act: never which of several buttons it was, nor a word that somebody typed."""
+def describe_for_log(tap: Interaction) -> str:
+    """Name the interaction without revealing which button was pressed or anything that was typed."""
     if tap.act.via == "command":
         return tap.name if tap.name in VERBS else "typed"
     return tap.name.partition(".")[0]
 
 
-async def _language(desk: HandlerContext, tap: Interaction) -> Words:
+async def _load_catalogue(desk: HandlerContext, tap: Interaction) -> Words:
     try:
         return await desk.words(tap)
-    except Exception:  # noqa: BLE001  the database is away, and with it the language of whoever acted
+    except Exception:  # noqa: BLE001  the person's language is in the database, which may be the fault
         return words()
 
 
-def _in_the_form(tap: Interaction, text: str, said: Words, *, recorded: bool) -> Answer:
-    """At the first field, so that what was entered stays; or where there is none, or all is recorded, as a page."""
+def _show_in_form(tap: Interaction, text: str, catalogue: Words, *, recorded: bool) -> Answer:
+    """Put the error on the first field, which keeps the input. With no field, or once stored, replace the form."""
     fields = (str(block.get("block_id", "")) for block in tap.view.get("blocks") or () if block.get("type") == "input")
     field = next(fields, "")
     if field and not recorded:
         return {"response_action": "errors", "errors": {field: text}}
-    return {"response_action": "update", "view": page_with(text, said)}
+    return {"response_action": "update", "view": page_with(text, catalogue)}
 
 
-async def _after_a_button(desk: HandlerContext, tap: Interaction, text: str, said: Words) -> None:
-    """Privately where they tapped; on their own page or in a form, as a page over it; else as a direct message."""
-    told: Coroutine[Any, Any, object]
+async def _show_after_button(desk: HandlerContext, tap: Interaction, text: str, catalogue: Words) -> None:
+    """Use an ephemeral message in a channel, and a modal elsewhere. If that fails, send a direct message."""
+    call: Coroutine[Any, Any, object]
     if tap.channel:
-        told = desk.client.chat_postEphemeral(channel=tap.channel, user=tap.act.person, text=text)
+        call = desk.client.chat_postEphemeral(channel=tap.channel, user=tap.act.person, text=text)
     else:
-        told = desk.open_modal(tap, page_with(text, said))
-    if not await _tried(desk, told):
-        await _tried(desk, desk.client.chat_postMessage(channel=tap.act.person, text=text))
+        call = desk.open_modal(tap, page_with(text, catalogue))
+    if not await _try_call(desk, call):
+        await _try_call(desk, desk.client.chat_postMessage(channel=tap.act.person, text=text))
 
 
-async def _tried(desk: HandlerContext, telling: Coroutine[Any, Any, object]) -> bool:
-    """Slack may be the one that is away: then the number stands in the log alone."""
+async def _try_call(desk: HandlerContext, call: Coroutine[Any, Any, object]) -> bool:
+    """Return False if the call fails. If Slack itself is down, the incident is only logged."""
     with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
-        await desk.in_time(telling)
+        await desk.call_with_deadline(call)
         return True
     return False
+
+
+def reject_malformed(error: Exception) -> BoltResponse:
+    """Refuse a payload that Slack would not have sent. It is logged as an incident, because it may have been a vote."""
+    log.error("incident", incident=secrets.token_hex(4), act="unread", trouble=type(error).__name__)
+    return BoltResponse(status=401)
+
+
+async def log_unhandled_error(error: Exception) -> None:
+    """Bolt's error handler: log a fault that happened outside a handler. `NotRecordedError` is already logged."""
+    if not isinstance(error, NotRecordedError):
+        log.error("incident", incident=secrets.token_hex(4), act="unread", exc_info=error)

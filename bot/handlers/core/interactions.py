@@ -1,4 +1,4 @@
-"""What a person did in Slack, read once from the payload: a tap, a filled-in form, a typed command, an event."""
+"""Parses a Slack payload into an `Interaction`: a button press, a submitted form, a command or an event."""
 
 from __future__ import annotations
 
@@ -8,50 +8,50 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from bot.handlers.core.choices import plainly
+from bot.handlers.core.choices import strip_suffixes
 from bot.rules.parsing.commands import command_typed
 from storage.facts import Act
 
 Payload = Mapping[str, Any]
-MISSHAPEN = (KeyError, IndexError, TypeError, AttributeError, StopIteration)
-"""What reading raises where a payload lacks what Slack always gives, or has something else in its place."""
+PARSE_ERRORS = (KeyError, IndexError, TypeError, AttributeError, StopIteration)
+"""The errors that parsing raises when a payload has a missing or mistyped field."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Interaction:
-    """One act of one person. `value` is the opaque id that a button or form carries; nothing else is believed."""
+    """One thing that one person did. `value` is the ID on the button or form; all facts come from the database."""
 
     act: Act
     name: str
-    """Which act: an action_id, a form's callback_id, a sub-verb or an event's type."""
+    """The key of the handler: an action ID, a form's callback ID, a subcommand or an event type."""
     value: str = ""
     text: str = ""
-    """What was typed after the sub-verb."""
+    """What was typed after the subcommand."""
     trigger: str = ""
     channel: str = ""
     message: str = ""
-    """The time stamp of the message on which it was tapped."""
+    """The timestamp of the message that has the button."""
     response_url: str = ""
     view: Payload = field(default_factory=dict)
     marks: Mapping[str, str] = field(default_factory=dict)
-    """The ids in Slack of those of the form's fields that have others than their names: see `choices`."""
+    """The block ID of each field whose ID in Slack differs from its name. See `choices`."""
     event: Payload = field(default_factory=dict)
     bot: str = ""
-    """Who Quorate itself is in this workspace; known of events only."""
+    """Quorate's own user ID in this workspace. Only events carry it."""
 
     def entered(self, block: str) -> str:
-        """What stands in the form's field `block`, as text: words, a date, a time, or the chosen option's value."""
+        """Return a form field's value as text: what was typed, a date, a time or the chosen option."""
         fields = self.view.get("state", {}).get("values", {}).get(block, {})
         return next((_as_text(element) for element in fields.values()), "")
 
     @property
     def act_on_page(self) -> Act:
-        """The act, for what is tapped on a page that then shows what came of it, also why nothing did."""
+        """The act, marked so that no message is sent when the open modal will show the result or refusal."""
         return replace(self.act, on_page=self.view.get("type") == "modal")
 
     @property
     def all_entered(self) -> dict[str, str]:
-        """Every field of the form with what stands in it."""
+        """The value of every field in the form."""
         return {block: self.entered(block) for block in self.view.get("state", {}).get("values", {})}
 
 
@@ -67,38 +67,38 @@ def _as_text(element: Payload) -> str:
     return str(option["value"]) if option else ""
 
 
-def _request(*parts: object) -> str:
-    """The key under which a repeated delivery is known again."""
+def _request_key(*parts: object) -> str:
+    """Return the idempotency key, which is the same each time Slack delivers the request."""
     return hashlib.sha256("\x1f".join(str(part) for part in parts).encode()).hexdigest()
 
 
 def _digest(body: Payload, received: Payload) -> str:
-    """What the audit log keeps of the payload: the front door's digest of the raw bytes; a socket hands over none."""
-    given = received.get("payload_sha")
-    return str(given) if given else hashlib.sha256(json.dumps(body, separators=(",", ":")).encode()).hexdigest()
+    """Return the hash for the audit log: of the raw bytes over HTTP, or of the parsed payload in Socket Mode."""
+    digest = received.get("payload_sha")
+    return str(digest) if digest else hashlib.sha256(json.dumps(body, separators=(",", ":")).encode()).hexdigest()
 
 
 def _team(body: Payload, received: Payload) -> str:
-    """The workspace in which the app is: Bolt knows where each kind of payload says it.
+    """Return the workspace where the app is installed. Bolt's context has it for every kind of payload.
 
-    A window may have been opened from another workspace, and a channel be shared with one.
+    The payload's own `team` can be another workspace, such as the other side of a shared channel.
     """
     team = body.get("team") or {}
     if not isinstance(team, dict):
-        raise TypeError("a workspace is told by its id and domain")
-    if known := received.get("team_id"):
-        return str(known)
+        raise TypeError("team must be an object with an ID and a domain")
+    if installed := received.get("team_id"):
+        return str(installed)
     return str(team.get("id") or body.get("team_id") or body.get("user", {}).get("team_id") or "")
 
 
 def from_action(body: Payload, received: Payload) -> Interaction:
-    """A tapped button or a changed choice (`block_actions`)."""
+    """Parse a button press or a changed selection (`block_actions`). `received` is Bolt's context."""
     action = body["actions"][0]
     person, team = str(body["user"]["id"]), _team(body, received)
     stamp = str(action.get("action_ts", ""))
     trigger = str(body.get("trigger_id", ""))
-    key = _request(team, "action", trigger, action["action_id"], stamp, person)
-    view, marks = plainly(body.get("view") or {})
+    key = _request_key(team, "action", trigger, action["action_id"], stamp, person)
+    view, marks = strip_suffixes(body.get("view") or {})
     return Interaction(
         act=Act(
             team=team, person=person, request=key, via="button", action_ts=stamp, payload_sha=_digest(body, received)
@@ -115,15 +115,15 @@ def from_action(body: Payload, received: Payload) -> Interaction:
 
 
 def from_view(body: Payload, received: Payload) -> Interaction:
-    """A form sent off (`view_submission`).
+    """Parse a submitted form (`view_submission`).
 
-    Whoever sends it again, because no answer came in time, does so with a new trigger: the same words in the same
-    window are the same act, and other words another.
+    Someone who submits again after a timeout gets a new trigger. So the idempotency key is made from the view and its
+    values: the same values are the same request, and changed values are a new one.
     """
     view, person, team = body["view"], str(body["user"]["id"]), _team(body, received)
-    told = json.dumps([view.get("private_metadata"), (view.get("state") or {}).get("values")], sort_keys=True)
-    key = _request(team, "view", view["id"], view.get("hash", ""), told, person)
-    shown, marks = plainly(view)
+    values = json.dumps([view.get("private_metadata"), (view.get("state") or {}).get("values")], sort_keys=True)
+    key = _request_key(team, "view", view["id"], view.get("hash", ""), values, person)
+    shown, marks = strip_suffixes(view)
     return Interaction(
         act=Act(team=team, person=person, request=key, via="form", payload_sha=_digest(body, received)),
         name=str(view["callback_id"]),
@@ -135,10 +135,10 @@ def from_view(body: Payload, received: Payload) -> Interaction:
 
 
 def from_command(body: Payload, received: Payload) -> Interaction:
-    """A typed `/quorate VERB ...`."""
+    """Parse a `/quorate` command."""
     person, team = str(body["user_id"]), str(body["team_id"])
     verb, rest = command_typed(str(body.get("text", "")))
-    key = _request(team, "command", body.get("trigger_id", ""), body.get("text", ""), person)
+    key = _request_key(team, "command", body.get("trigger_id", ""), body.get("text", ""), person)
     return Interaction(
         act=Act(team=team, person=person, request=key, via="command", payload_sha=_digest(body, received)),
         name=verb or "help",
@@ -150,19 +150,19 @@ def from_command(body: Payload, received: Payload) -> Interaction:
 
 
 def from_event(body: Payload, received: Payload) -> Interaction:
-    """Something that happened in the workspace (Events API)."""
+    """Parse an Events API callback."""
     event, team = body["event"], _team(body, received)
     if not isinstance(event["type"], str):
         raise TypeError
     person = event.get("user", "")
     person = str(person.get("id", "")) if isinstance(person, Mapping) else str(person)
-    key = _request(team, "event", body.get("event_id", ""))
-    ours: Payload = next(iter(body.get("authorizations") or ()), {})
+    key = _request_key(team, "event", body.get("event_id", ""))
+    authorization: Payload = next(iter(body.get("authorizations") or ()), {})
     channel = event.get("channel", "")
     return Interaction(
         act=Act(team=team, person=person, request=key, via="event", payload_sha=_digest(body, received)),
         name=str(event["type"]),
         channel=str(channel.get("id", "") if isinstance(channel, Mapping) else channel),
         event=event,
-        bot=str(ours.get("user_id") or ""),
+        bot=str(authorization.get("user_id") or ""),
     )

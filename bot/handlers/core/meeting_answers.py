@@ -129,7 +129,7 @@ async def back_to_run(desk: HandlerContext, tap: Interaction, text: str, meeting
     if about.reader is None or not about.reader.may_run:
         return False
     try:
-        await desk.in_time(desk.client.views_update(view_id=str(beneath), view=dict(page)))
+        await desk.call_with_deadline(desk.client.views_update(view_id=str(beneath), view=dict(page)))
     except (SlackApiError, TimeoutError):
         return False
     return True

@@ -57,9 +57,9 @@ def chosen(verbs: Mapping[str, Handler]) -> Handler:
         verb, _, ref = tap.value.partition(" ")
         answer = await verbs[verb](desk, replace(tap, name=verb, text=ref, value=""))
         if isinstance(answer, str):
-            await desk.whisper(tap, answer)
+            await desk.send_ephemeral(tap, answer)
         elif answer is not None:
-            await desk.whisper(tap, answer["text"], answer["blocks"])
+            await desk.send_ephemeral(tap, answer["text"], answer["blocks"])
         return None
 
     return choose

@@ -10,7 +10,7 @@ import aiohttp
 import structlog
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.core.context import Answer, HandlerContext, word_of
+from bot.handlers.core.context import Answer, HandlerContext, get_error_code
 from bot.handlers.core.interactions import Interaction
 from bot.services.bodies.known_people import PersonQuery, RememberPerson, is_known, remember_person
 from bot.services.bodies.languages import Language
@@ -68,7 +68,7 @@ async def get_to_know(desk: HandlerContext, tap: Interaction, person: str) -> No
         await _remember(desk, tap.act.team, answer["user"])
 
     try:
-        await desk.in_time(look_up(), LOOK_UP_SECONDS)
+        await desk.call_with_deadline(look_up(), LOOK_UP_SECONDS)
     except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
         log.warning("person not looked up", trouble=type(error).__name__)
 
@@ -82,7 +82,7 @@ async def get_to_know_everybody(desk: HandlerContext, team: str) -> None:
             await asyncio.gather(*(_remember(desk, team, profile) for profile in page.get("members") or ()))
         except (SlackClientError, aiohttp.ClientError, TimeoutError, NotStoredError) as error:
             log.warning("people not listed", trouble=type(error).__name__)
-            if isinstance(error, SlackApiError) and word_of(error) == "invalid_cursor":
+            if isinstance(error, SlackApiError) and get_error_code(error) == "invalid_cursor":
                 cursor = ""  # Slack has forgotten where we were, and will not remember
             await asyncio.sleep(_patience(error))
             continue

@@ -29,7 +29,7 @@ def file_in(tap: Interaction, name: str = "file") -> Mapping[str, Any] | None:
 async def read_file(desk: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
     """Its bytes, while Slack waits for the answer; of a file with more than `most`, one more than these at least."""
     try:
-        return await desk.in_time(_read(desk, file, most))
+        return await desk.call_with_deadline(_read(desk, file, most))
     except (aiohttp.ClientError, TimeoutError):
         raise NotHandedOverError from None
 

@@ -38,7 +38,7 @@ async def decisions(desk: HandlerContext, tap: Interaction) -> Answer:
 async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.event.get("tab", "home") == "home":
         with suppress(TimeoutError):  # Slack takes its time, and the page is on its way
-            await desk.in_time(publish_home(desk, tap))
+            await desk.call_with_deadline(publish_home(desk, tap))
     return None
 
 

@@ -40,7 +40,7 @@ async def _said(desk: HandlerContext, tap: Interaction, result: object) -> Answe
     why = said.reason(result.finding, terms[0] if len(terms) == 1 else None)
     if tap.act.via == "command":
         return why
-    await desk.whisper(tap, why)
+    await desk.send_ephemeral(tap, why)
     return None
 
 

@@ -30,7 +30,7 @@ async def bring(desk: HandlerContext, tap: Interaction) -> Answer:
         page = pages.receipt(text, said)
         await desk.update_modal(tap, {**page, "blocks": [*page["blocks"], *row]})
     else:
-        await desk.whisper(tap, text, note([text], *row).blocks)
+        await desk.send_ephemeral(tap, text, note([text], *row).blocks)
     return None
 
 

@@ -16,7 +16,7 @@ async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap; the answer is private."""
     result = await desk.run(declare_nothing, DeclareNothing(act=tap.act_on_page, meeting=tap.value))
     if not isinstance(result, Refusal):
-        await desk.whisper(tap, (await desk.words(tap)).say("nothing-to-declare-done"))
+        await desk.send_ephemeral(tap, (await desk.words(tap)).say("nothing-to-declare-done"))
     await page_after(desk, tap, result, "nothing-to-declare-done")
     return None
 

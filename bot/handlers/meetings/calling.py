@@ -133,7 +133,7 @@ async def note_me(desk: HandlerContext, tap: Interaction) -> Answer:
     state = _SAID[tap.name]
     result = await desk.run(note_self, NoteSelf(act=tap.act, meeting=tap.value, state=state))
     if not isinstance(result, Refusal):
-        await desk.whisper(tap, (await desk.words(tap)).say(f"noted-{state.value}"))
+        await desk.send_ephemeral(tap, (await desk.words(tap)).say(f"noted-{state.value}"))
     return None
 
 

@@ -40,7 +40,7 @@ async def add(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap; the message shows it, and the answer is private."""
     result = await desk.run(join, Join(act=tap.act, petition=tap.value))
     if not isinstance(result, Refusal):
-        await desk.whisper(tap, (await desk.words(tap)).say("petition-joined"))
+        await desk.send_ephemeral(tap, (await desk.words(tap)).say("petition-joined"))
     return None
 
 

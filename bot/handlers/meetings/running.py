@@ -178,7 +178,7 @@ async def action(desk: HandlerContext, tap: Interaction) -> Answer:
 async def finish(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(finish_action, FinishAction(act=tap.act, action=tap.value))
     if not hasattr(result, "finding"):
-        await desk.whisper(tap, (await desk.words(tap)).say("action-finished-done"))
+        await desk.send_ephemeral(tap, (await desk.words(tap)).say("action-finished-done"))
     return None
 
 

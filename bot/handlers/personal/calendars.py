@@ -54,7 +54,7 @@ async def stop(desk: HandlerContext, tap: Interaction) -> Answer:
         message = views.calendar(brief, said, site=desk.site, first=done)
         await desk.update_modal(tap, home_pages.page("calendar", message.blocks, said))
     else:
-        await desk.whisper(tap, done)
+        await desk.send_ephemeral(tap, done)
     return None
 
 

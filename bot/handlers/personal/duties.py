@@ -60,7 +60,7 @@ async def undo(desk: HandlerContext, tap: Interaction) -> Answer:
         )
         await desk.update_modal(tap, page)
     elif not (tap.view or isinstance(result, Refusal)):
-        await desk.whisper(tap, said.say("duty-undone"))
+        await desk.send_ephemeral(tap, said.say("duty-undone"))
     return None
 
 

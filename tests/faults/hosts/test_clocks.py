@@ -10,9 +10,10 @@ from contextlib import asynccontextmanager
 from datetime import datetime, timedelta
 
 import pytest
+from apscheduler.triggers.interval import IntervalTrigger
 
 from bot import clock
-from bot.jobs import Alarm
+from bot.scheduler import Job, Scheduler
 from bot.slack_simulator import SlackSimulator
 from storage import store as store_module
 from storage.database import sqlite
@@ -95,23 +96,37 @@ async def test_after_the_hosts_clock_was_set_back_by_an_hour_messages_go_on(tmp_
         assert set(office.came().values()) == {1}
 
 
-async def test_after_the_clock_was_set_back_by_an_hour_the_sweep_goes_round(monkeypatch):
-    """For whatever module asks what time it is."""
-    rounds, right = [], datetime
+@pytest.mark.parametrize("jump", [-timedelta(hours=1), timedelta(days=1)], ids=["back", "forward"])
+async def test_jobs_keep_their_interval_after_the_hosts_clock_jumps(monkeypatch, jump):
+    """The clock jumps for every module that reads it, including APScheduler's."""
+    runs, planned, real = [], [], datetime
 
-    async def go_round(_rest):
-        rounds.append(1)
+    async def run():
+        runs.append(1)
 
-    class Earlier(datetime):
+    class AcceptsRealDatetimes(type):
+        def __instancecheck__(cls, value):
+            return isinstance(value, real)
+
+    class Jumped(datetime, metaclass=AcceptsRealDatetimes):
         @classmethod
         def now(cls, tz=None):
-            return right.now(tz) - timedelta(hours=1)
+            return real.now(tz) + jump
 
-    alarm = Alarm(go_round, 0.1)
-    await until(lambda: rounds, "a first round")
-    for module in list(sys.modules.values()):
-        if vars(module).get("datetime") is right:
-            monkeypatch.setattr(module, "datetime", Earlier)
-    rounds.clear()
-    await until(lambda: len(rounds) > 3, "more rounds", seconds=10)
-    await alarm.silence(1)
+    def plan(trigger, previous, now, original=IntervalTrigger.get_next_fire_time):
+        planned.append(1)
+        return original(trigger, previous, now)
+
+    monkeypatch.setattr(IntervalTrigger, "get_next_fire_time", plan)
+    scheduler = Scheduler([Job("test", run, timedelta(seconds=0.1))])
+    scheduler.start()
+    try:
+        await until(lambda: runs, "a first run")
+        for module in list(sys.modules.values()):
+            if vars(module).get("datetime") is real:
+                monkeypatch.setattr(module, "datetime", Jumped)
+        runs.clear()
+        await until(lambda: len(runs) > 3, "more runs", seconds=20)
+    finally:
+        await scheduler.stop(1)
+    assert len(planned) < 10_000, "each of the 864,000 missed runs was listed"

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import docx
 import pytest
 
-from bot.delivery.slack_client import reads_files
+from bot.delivery.slack_client import can_read_files
 from bot.text import words
 from bot.views.bodies.letterheads import asking
 from tests.databases import sqlite_url
@@ -50,7 +50,7 @@ async def test_a_letterhead_is_handed_in_shown_at_once_and_taken_away(workspace)
 )
 def test_whether_files_can_be_read_stands_above_slacks_answers(scopes, may):
     """Where nothing does, it is tried."""
-    assert reads_files(SimpleNamespace(headers={"X-OAuth-Scopes": scopes})) is may
+    assert can_read_files(SimpleNamespace(headers={"X-OAuth-Scopes": scopes})) is may
 
 
 async def test_where_slack_hands_out_no_files_the_form_names_the_command(workspace):

@@ -1,0 +1,163 @@
+"""The Bolt app. Middleware parses each request, and a listener runs its handler and then acknowledges it."""
+
+from __future__ import annotations
+
+import logging
+import re
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+import structlog
+from slack_bolt.async_app import AsyncAck, AsyncApp, AsyncBoltContext, AsyncBoltRequest
+from slack_bolt.authorization import AuthorizeResult
+from slack_bolt.authorization.async_authorize import AsyncAuthorize
+from slack_bolt.middleware.async_middleware import AsyncMiddleware
+from slack_bolt.oauth.async_oauth_flow import AsyncOAuthFlow
+from slack_bolt.response import BoltResponse
+
+from bot.handlers import ACTIONS, COMMAND, EVENTS, VERBS, VIEWS
+from bot.handlers.core import interactions
+from bot.handlers.core.context import Handler, HandlerContext, restore_slack_ids
+from bot.handlers.core.incidents import log_unhandled_error, reject_malformed, report_incident
+from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.naming import in_own_words
+from bot.handlers.decisions import looking_up
+from bot.tenant import TEAM
+
+log = structlog.get_logger(__name__)
+
+_ANY = re.compile("")
+_PARSERS = {
+    "block_actions": interactions.from_action,
+    "view_submission": interactions.from_view,
+    "event_callback": interactions.from_event,
+}
+_BOLT_LOG = logging.getLogger("slack_bolt.quorate")
+_BOLT_LOG.setLevel(logging.ERROR)  # Bolt's warnings quote payloads, which can show how someone voted.
+
+
+def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = None) -> AsyncApp:
+    """Create the app that serves both HTTP and Socket Mode.
+
+    There is one listener for each kind of request, and it looks the handler up by name. Bolt tries its listeners in
+    turn, so one for each of some 350 handlers would cost more than recording a vote does.
+    """
+    app = AsyncApp(
+        name="quorate",
+        logger=_BOLT_LOG,
+        client=desk.client,
+        before_authorize=ParseInteraction(desk),
+        authorize=AuthorizeLocally(desk),
+        oauth_flow=oauth_flow,
+        # Acknowledge a request only after its listener has finished, and so after its transaction has committed.
+        process_before_response=True,
+        # The HTTP route does these three before anything is parsed. Socket Mode needs none of them.
+        request_verification_enabled=False,
+        ssl_check_enabled=False,
+        url_verification_enabled=False,
+        # When someone deletes a vote card, the event names the bot as its author. Bolt would drop that event.
+        ignoring_self_events_enabled=False,
+        attaching_function_token_enabled=False,
+        attaching_conversation_kwargs_enabled=False,
+    )
+    unknown_verb = in_own_words(VERBS)
+
+    @app.action({"type": "block_actions", "action_id": _ANY})
+    async def on_action(ack: AsyncAck, interaction: Interaction) -> None:
+        await run_handler(ack, desk, interaction, ACTIONS.get(interaction.name))
+
+    @app.view(_ANY)
+    async def on_view(ack: AsyncAck, interaction: Interaction) -> None:
+        await run_handler(ack, desk, interaction, VIEWS.get(interaction.name))
+
+    @app.command(COMMAND)
+    async def on_command(ack: AsyncAck, interaction: Interaction) -> None:
+        await run_handler(ack, desk, interaction, VERBS.get(interaction.name, unknown_verb))
+
+    @app.event(_ANY)
+    async def on_event(ack: AsyncAck, interaction: Interaction) -> None:
+        await run_handler(ack, desk, interaction, EVENTS.get(interaction.name))
+
+    app.error(log_unhandled_error)
+    return app
+
+
+class ParseInteraction(AsyncMiddleware):
+    """Parses the payload into `context["interaction"]`, and selects its workspace.
+
+    This is a class and runs first, because Bolt's argument injection for middleware functions raises on a malformed
+    payload before the function can reject it.
+    """
+
+    def __init__(self, desk: HandlerContext) -> None:
+        self._desk = desk
+
+    async def async_process(
+        self,
+        *,
+        req: AsyncBoltRequest,
+        resp: BoltResponse,  # noqa: ARG002  Bolt passes it by name
+        next: Callable[[], Awaitable[BoltResponse]],  # noqa: A002  Bolt passes it by name
+    ) -> BoltResponse:
+        kind = str(req.body.get("type"))
+        if kind == "app_rate_limited":
+            log.warning("Slack holds back events: too many came in an hour")
+            return BoltResponse(status=200)
+        parse = interactions.from_command if req.body.get("command") == COMMAND else _PARSERS.get(kind)
+        if parse is not None:
+            try:
+                interaction = req.context["interaction"] = parse(req.body, req.context)
+            except interactions.PARSE_ERRORS as error:
+                return reject_malformed(error)
+            await select_workspace(self._desk, interaction.act.team, req.context.enterprise_id)
+        return await next()
+
+
+class AuthorizeLocally(AsyncAuthorize):
+    """Authorizes every request without calling Slack.
+
+    Bolt's default calls `auth.test`, and answers 200 without running a listener if that fails. A vote would then be
+    acknowledged but not stored.
+    """
+
+    def __init__(self, desk: HandlerContext) -> None:
+        self._desk = desk
+
+    async def __call__(self, *, context: AsyncBoltContext, **_ids: Any) -> AuthorizeResult:
+        return AuthorizeResult(
+            enterprise_id=context.enterprise_id, team_id=context.team_id, bot_token=self._desk.client.token
+        )
+
+
+async def select_workspace(desk: HandlerContext, team: str, enterprise: str | None) -> None:
+    """Make later Slack calls in this task use the token of this workspace, or of its organisation."""
+    TEAM.set(team)
+    if desk.accounts is not None:
+        await desk.accounts.belongs(team, enterprise or "")
+
+
+async def run_handler(
+    ack: AsyncAck, desk: HandlerContext, interaction: Interaction, handler: Handler | None
+) -> BoltResponse:
+    """Run a handler, then acknowledge the request with its answer. A request with no handler is only acknowledged."""
+    desk.begin()
+    try:
+        answer = await handler(desk, interaction) if handler else None
+        if desk.home_is_stale(interaction):
+            desk.run_in_background(_refresh_home(desk, interaction))
+    except Exception as error:  # noqa: BLE001  any fault is logged, and the person is given its incident number
+        answer = await report_incident(desk, interaction, error)
+    match answer:
+        case None:
+            return await ack()
+        case str():
+            return await ack(text=answer)
+        case _:
+            return await ack(**restore_slack_ids(interaction, answer))
+
+
+async def _refresh_home(desk: HandlerContext, interaction: Interaction) -> None:
+    try:
+        await looking_up.redraw_home(desk, interaction)
+    except Exception as error:  # noqa: BLE001  the request is already acknowledged, but the fault is still reported
+        await report_incident(desk, interaction, error)

@@ -1,0 +1,158 @@
+"""APScheduler runs the table of jobs, survives their failures and stops cleanly."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from structlog.testing import capture_logs
+
+from bot import jobs
+from bot.scheduler import Job, Scheduler, list_jobs
+from tests.databases import sqlite_url
+from tests.services.world import DEADLINE, World
+from tests.waiting import TIMEOUT_SECONDS, until
+
+TICK = timedelta(seconds=0.02)
+NEVER = timedelta(days=1)
+
+
+@pytest.fixture
+async def start():
+    schedulers = []
+
+    def start_jobs(*table):
+        schedulers.append(Scheduler(table))
+        schedulers[-1].start()
+        return schedulers[-1]
+
+    yield start_jobs
+    for scheduler in schedulers:
+        await scheduler.stop(0)
+
+
+class Work:
+    """A job that counts its runs, and waits while `release` is clear."""
+
+    def __init__(self, *, blocked=False):
+        self.started = self.finished = 0
+        self.release = asyncio.Event()
+        if not blocked:
+            self.release.set()
+
+    async def __call__(self):
+        self.started += 1
+        await self.release.wait()
+        self.finished += 1
+
+
+async def test_each_kind_of_job_runs_when_the_table_says(start):
+    frequent, daily, later, once = Work(), Work(), Work(), Work()
+    scheduler = start(
+        Job("frequent", frequent, TICK),
+        Job("daily", daily, NEVER, at_start=True),
+        Job("later", later, NEVER),
+        Job("once", once, None, at_start=True),
+    )
+    await until(lambda: frequent.finished > 5, "several runs")
+    assert (daily.finished, later.started, once.finished) == (1, 0, 1)
+    assert len(scheduler.list_heartbeats()) == 2, "a daily job would look stuck to /healthz"
+
+
+async def test_a_slow_job_neither_overlaps_itself_nor_holds_up_another(start):
+    slow, quick = Work(blocked=True), Work()
+    scheduler = start(Job("slow", slow, TICK), Job("quick", quick, TICK))
+    before = scheduler.list_heartbeats()
+    await until(lambda: quick.finished > 5, "several runs")
+    after = scheduler.list_heartbeats()
+    assert (slow.started, after[0] == before[0], after[1] > before[1]) == (1, True, True)
+    slow.release.set()
+    await until(lambda: slow.finished > 1, "the slow job's next run")
+
+
+async def test_a_failed_job_is_logged_without_its_message_and_runs_again(start):
+    failures, durations = [OSError("canary")], []
+
+    async def flaky():
+        if failures:
+            raise failures.pop()
+
+    with capture_logs() as lines:
+        start(Job("flaky", flaky, TICK, on_success=durations.append))
+        await until(lambda: durations, "a successful run")
+    assert lines == [{"event": "sweep out of reach", "job": "flaky", "trouble": "OSError", "log_level": "warning"}]
+
+
+async def test_a_stop_lets_a_running_job_finish_and_starts_no_other(start):
+    running, other = Work(blocked=True), Work()
+    scheduler = start(Job("running", running, TICK), Job("other", other, TICK))
+    await until(lambda: running.started, "a run")
+    stopping = asyncio.create_task(scheduler.stop(TIMEOUT_SECONDS))
+    await asyncio.sleep(0)
+    runs = other.started
+    await asyncio.sleep(5 * TICK.total_seconds())
+    assert not stopping.done()
+    running.release.set()
+    await stopping
+    await asyncio.sleep(5 * TICK.total_seconds())
+    assert (running.started, running.finished, other.started) == (1, 1, runs)
+
+
+async def test_a_stop_cancels_a_job_that_hangs_and_logs_no_error(start, caplog):
+    tasks = []
+
+    async def hang():
+        tasks.append(asyncio.current_task())
+        await asyncio.Event().wait()
+
+    scheduler = start(Job("hung", hang, TICK))
+    await until(lambda: tasks, "a run")
+    await scheduler.stop(0.01)
+    await until(tasks[0].done, "the job's cancellation")
+    assert [record for record in caplog.records if record.levelno >= logging.ERROR] == []
+
+
+async def test_a_stop_straight_after_the_start_logs_no_error(start, caplog):
+    for turns in range(4):
+        scheduler = start(Job("once", Work(), None, at_start=True))
+        for _ in range(turns):
+            await asyncio.sleep(0)
+        await scheduler.stop(0)
+    await asyncio.sleep(TICK.total_seconds())
+    assert [record for record in caplog.records if record.levelno >= logging.ERROR] == []
+
+
+def test_the_table_holds_all_periodic_work():
+    table = list_jobs(None, timedelta(seconds=5), print)
+    assert [(job.run.func, job.interval, job.at_start) for job in table] == [
+        (jobs.close_due_votes, timedelta(seconds=5), False),
+        (jobs.check_bodies, timedelta(seconds=5), False),
+        (jobs.clean_up, timedelta(days=1), True),
+        (jobs.offer_new_terms, None, True),
+    ]
+
+
+@pytest.mark.parametrize("rows", [slice(0, 1), slice(1, 2), slice(None)], ids=["closing", "reminders", "all"])
+async def test_a_vote_closes_at_its_deadline_and_not_before(tmp_path, start, rows):
+    """The reminder job closes due votes too, so that after downtime it never reminds anyone of one."""
+    world = await World.start(sqlite_url(tmp_path))
+    await world.people()
+    await world.adopt()
+    await world.opened()
+    world.now = DEADLINE - timedelta(microseconds=1)
+    runs = []
+    table = [replace(job, on_success=runs.append) for job in list_jobs(world.store, TICK, print)[rows]]
+    scheduler = start(*table)
+    await until(lambda: len(runs) > 6, "several runs")
+    assert len(await world.store.open_decisions()) == 1
+    world.now = DEADLINE
+
+    async def is_closed():
+        return not await world.store.open_decisions()
+
+    await until(is_closed, "the vote to close")
+    await scheduler.stop(TIMEOUT_SECONDS)
+    await world.store.stop()
