@@ -96,14 +96,14 @@ def test_every_sub_command_and_flag_in_the_text_is_one_that_there_is():
     typed = [one for one in quoted() if one.said.startswith("quorate ")]
     assert typed
     no([one for one in typed if not _known(one.said.split()[1:])], "`quorate --help` knows none:")
-    flags = {flag for command in COMMANDS.values() for flag in command._option_string_actions}
+    flags = {flag for command in (_parser(), *COMMANDS.values()) for flag in command._option_string_actions}
     named = [flag for page in PAGES for flag in found(r"`(--[a-z-]+)`", page)]
     no([one for one in named if one.said not in flags], "No sub-command has it:")
 
 
 def _known(words: list[str]) -> bool:
     if words[0] not in COMMANDS:
-        return words[0].startswith("--help")
+        return words[0] in _parser()._option_string_actions
     return {word for word in words if word.startswith("--")} <= COMMANDS[words[0]]._option_string_actions.keys()
 
 

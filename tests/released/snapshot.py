@@ -86,13 +86,17 @@ def _parse(text):
 
 
 def _keep_public(parameters):
-    """A parameter with a private name is promised only by position, and only if a caller had to pass it."""
+    """A parameter with a private name is promised only by position, and only if a caller had to pass it.
+
+    It had to be passed if it has no default, or to reach a public parameter after it.
+    """
+    public = [i for i, each in enumerate(parameters) if each.kind in POSITIONAL and not each.name.startswith("_")]
     return [
         parameter.replace(kind=Parameter.POSITIONAL_ONLY)
         if parameter.name.startswith("_") and parameter.kind in POSITIONAL
         else parameter
-        for parameter in parameters
-        if not (parameter.name.startswith("_") and _has_default(parameter))
+        for index, parameter in enumerate(parameters)
+        if not (parameter.name.startswith("_") and _has_default(parameter) and index > max(public, default=-1))
     ]
 
 

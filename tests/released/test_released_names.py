@@ -81,6 +81,7 @@ def test_the_only_broken_names_of_the_first_release_are_the_listed_ones():
         ("(a, *, b)", "(a, b=)", None),
         ("(_a, b)", "(a, b)", None),
         ("(a, _cache=)", "(a)", None),
+        ("(a, _old=, b=)", "(a, _new=, b=)", None),
         ("(a, b)", "(*args, **kwargs)", None),
         ("(a, b)", "(b, a)", "lost or moved a"),
         ("(a, b=)", "(a, c=, b=)", "lost or moved b"),
