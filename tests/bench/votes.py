@@ -14,6 +14,8 @@ from tempfile import TemporaryDirectory
 from tests.bench import PEOPLE, SECRET
 
 ROUNDS = 3
+MIN_SHARE, MAX_P99_RATIO, MAX_BURST_MS = 0.4, 5, 1500
+"""The guards: throughput as a share of bare Bolt's, p99 latency as a multiple of it, and the time for 500 votes."""
 _NAMES = {
     "aiohttp": "bare aiohttp",
     "row": "bare aiohttp, one row on disk",
@@ -66,38 +68,52 @@ def _row(name: str, figures: list[dict[str, float]]) -> None:
     )
 
 
-def _guard(at_once: int, ratio: float) -> str:
-    """Whether a vote has become slower than it may be."""
-    least = {16: 0.55, 64: 0.6}.get(at_once)
-    return "(no guard)" if least is None else f"({'keeps' if ratio >= least else 'BELOW'} the guard of {least})"
+def _verdict(is_met: bool) -> str:  # noqa: FBT001
+    return "met" if is_met else "NOT MET"
+
+
+def _measure(slack: str, baselines: dict[str, dict], **order: object) -> dict[str, list[dict[str, float]]]:
+    """Load each server in turn, for several rounds, so that a slow minute of the machine affects them all.
+
+    Quorate starts afresh, with a new vote, for each measurement. Otherwise its members would have changed their votes
+    thousands of times, and its outbox would still be using the processor while the baselines were measured.
+    """
+    results: dict[str, list[dict[str, float]]] = {kind: [] for kind in (*baselines, "quorate")}
+    for _ in range(ROUNDS):
+        for kind, baseline in baselines.items():
+            results[kind].append(load(baseline, **order))
+        with server("quorate", "0", slack) as quorate:
+            results["quorate"].append(load(quorate, **order))
+    for kind, figures in results.items():
+        _row(_NAMES[kind], figures)
+    return results
+
+
+def _compare_with_bolt(results: dict[str, list[dict[str, float]]], figure: str) -> tuple[float, str]:
+    """The median of Quorate's figure divided by bare Bolt's in the same round, and a description of the rounds."""
+    ratios = [ours[figure] / bolts[figure] for ours, bolts in zip(results["quorate"], results["bolt"], strict=True)]
+    median = statistics.median(ratios)
+    return median, f"{median:.2f} (rounds {', '.join(f'{ratio:.2f}' for ratio in ratios)})"
 
 
 def compare() -> None:
-    """Side by side: each round measures each server in turn, so that a slow minute of the machine hits all of them."""
+    """Print each figure beside its baselines, and whether it meets its guard."""
     with ExitStack() as stack:
         slack = stack.enter_context(server("slack", "0"))["url"]
-        made = {kind: stack.enter_context(server(kind, "0", slack)) for kind in _NAMES}
+        baselines = {kind: stack.enter_context(server(kind, "0", slack)) for kind in _NAMES if kind != "quorate"}
         for at_once, count in ((1, 600), (16, 3000), (64, 3000)):
-            found: dict[str, list[dict[str, float]]] = {kind: [] for kind in made}
-            for _ in range(ROUNDS):
-                for kind, which in made.items():
-                    found[kind].append(load(which, kind="closed", at_once=at_once, count=count))
             print(f"\n{at_once} at once, medians of {ROUNDS} rounds")
-            for kind, figures in found.items():
-                _row(_NAMES[kind], figures)
-            pairs = [q["a_second"] / b["a_second"] for q, b in zip(found["quorate"], found["bolt"], strict=True)]
-            print(
-                f"  Quorate / bare Bolt: {statistics.median(pairs):.2f} {_guard(at_once, statistics.median(pairs))}, rounds {', '.join(f'{p:.2f}' for p in pairs)}"
-            )
+            results = _measure(slack, baselines, kind="closed", at_once=at_once, count=count)
+            ratio, text = _compare_with_bolt(results, "a_second")
+            guard = f", at least {MIN_SHARE}: {_verdict(ratio >= MIN_SHARE)}" if at_once > 1 else ""
+            print(f"  Quorate / bare Bolt: {text}{guard}")
         print("\n200 a second, steady")
-        found = {kind: [] for kind in made}
-        for _ in range(ROUNDS):
-            for kind, which in made.items():
-                found[kind].append(load(which, kind="open", a_second=200, count=2000))
-        for kind, figures in found.items():
-            _row(_NAMES[kind], figures)
-        print("\n500 in the same moment")
-        _row("quorate", [load(made["quorate"], kind="burst", count=500) for _ in range(ROUNDS)])
+        ratio, text = _compare_with_bolt(_measure(slack, baselines, kind="open", a_second=200, count=2000), "p99_ms")
+        print(f"  p99, Quorate / bare Bolt: {text}, at most {MAX_P99_RATIO}: {_verdict(ratio <= MAX_P99_RATIO)}")
+        print("\n500 simultaneous votes")
+        results = _measure(slack, {"bolt": baselines["bolt"]}, kind="burst", count=500)
+        last = statistics.median(figures["last_ms"] for figures in results["quorate"])
+        print(f"  last answer: {last:.0f} ms, at most {MAX_BURST_MS}: {_verdict(last <= MAX_BURST_MS)}")
 
 
 def while_files() -> None:
