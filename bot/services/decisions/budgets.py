@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -11,6 +11,7 @@ from bot.services.common.looking import can_see_in_body
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.visibility import Shown
+from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.places import roles_in
 from bot.services.record.budgets import BudgetBrief, budgets_of
@@ -84,7 +85,11 @@ def budgets_shown(tx: Transaction, query: BudgetsQuery) -> tuple[BudgetsBrief, .
 def _brief(tx: Transaction, body: Body, person: str) -> BudgetsBrief:
     terms = tx.terms(body.terms)
     may = check_role("budget", roles_in(tx, body.id, terms, person), terms) is None
-    return BudgetsBrief(body=body, terms=terms, budgets=budgets_of(tx, body), may_enter=may)
+    budgets = tuple(
+        replace(budget, used=tuple(decision_told(tx, decision, person) for decision in budget.used))
+        for budget in budgets_of(tx, body)
+    )
+    return BudgetsBrief(body=body, terms=terms, budgets=budgets, may_enter=may)
 
 
 def enter_budget(tx: Transaction, command: EnterBudget) -> BudgetEntered | FieldErrors | Refusal:

@@ -9,6 +9,7 @@ from bot.rules.calendar.yearly import clause_on
 from bot.rules.terms.interests import NOTHING, Confirms
 from bot.services.common.looking import drop_one_off_alternate_role
 from bot.services.common.permissions import check_role
+from bot.services.common.redaction import redact
 from bot.services.common.roles import Role
 from bot.services.common.visibility import WITHHELD, Shown, can_see
 from bot.services.interests.confirmations import latest_answers, outstanding, owed_by
@@ -220,7 +221,7 @@ def declared_on(tx: Transaction, body: Body) -> tuple[DeclaredOn, ...]:
 
 def _on_decision(tx: Transaction, conflict: Conflict, decision: Decision) -> DeclaredOn:
     told = decision_told(tx, decision)
-    made = conflict if told is decision else replace(conflict, nature=WITHHELD)
+    made = conflict if told is decision else replace(redact(conflict), nature=WITHHELD)
     return DeclaredOn(made=made, title=told.title, ref=decision.ref, closed_at=decision.closed_at)
 
 
@@ -228,5 +229,5 @@ def _on_item(tx: Transaction, conflict: ItemConflict) -> DeclaredOn:
     found, meeting = tx.item(conflict.item), tx.meeting(conflict.meeting)
     item = item_told(tx, found, tx.act.person) if found else None
     if item is not found:
-        conflict = replace(conflict, nature=WITHHELD)
+        conflict = replace(redact(conflict), nature=WITHHELD)
     return DeclaredOn(made=conflict, title=item.title if item else "", held_at=meeting.held_at if meeting else None)

@@ -24,7 +24,7 @@ from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
 from bot.services.read_models.minuted import Minuted, minuted
 from bot.services.read_models.readers import MeetingReader, reader_of
-from bot.services.read_models.withheld import actions_shown, items_shown
+from bot.services.read_models.withheld import actions_shown, drop_revealing_budgets, items_shown, redact_around
 from bot.services.record.budgets import budgets_now, budgets_of
 from storage.facts import ItemKind, SittingState
 
@@ -134,10 +134,14 @@ def brief_of_house(tx: Transaction, house: MeetingFacts, reader: str, channel: s
 
 
 def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
-    """A meeting without the words of what is confidential, unless its reader ("": everybody) is to read them."""
-    earlier = actions_shown(tx, brief.minuted.earlier, person)
-    told = replace(brief.minuted, earlier=earlier)
-    return replace(brief, minuted=told, **items_shown(tx, brief.items, brief.sitting, brief.actions, person))
+    """Redact the confidential matters that `person` may not read. An empty `person` may read none of them."""
+    return replace(
+        brief,
+        minuted=replace(brief.minuted, earlier=actions_shown(tx, brief.minuted.earlier, person)),
+        around=redact_around(tx, brief.around, person),
+        budgets=drop_revealing_budgets(tx, brief.budgets, person),
+        **items_shown(tx, brief.items, brief.sitting, brief.actions, person),
+    )
 
 
 def _for(brief: MeetingBrief, person: str, roles: frozenset[Role]) -> MeetingBrief:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from operator import itemgetter
 from typing import TYPE_CHECKING
 
+from bot.services.common.redaction import redact
 from bot.services.common.visibility import Readers, Shown
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.meeting import told_to
@@ -20,6 +21,8 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 LOOKED_THROUGH = 50
+_PUBLISHED_FIELDS = ("title", "text", "reason", "plan_line", "papers", "amount_pence", "money", "in_place_of")
+"""The fields that a notice for outsiders adds to the public ones, unless the decision is confidential."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,27 +41,25 @@ def notice(tx: Transaction, asked: Asked, decision: Decision) -> NoticeBrief:
         brief = decision_shown(tx, brief, decision, "")
     if asked.within:
         return NoticeBrief(decision=brief, asked=asked, interests=not asked.reader or asked.sees(Shown.INTERESTS))
-    return NoticeBrief(decision=_in_numbers(tx, asked, brief), asked=asked, interests=False)
+    return NoticeBrief(decision=_for_outsiders(tx, asked, brief), asked=asked, interests=False)
 
 
-def _in_numbers(tx: Transaction, asked: Asked, brief: DecisionBrief) -> DecisionBrief:
-    """Without anybody's choice, words on it or interest; rulings are for the parent body alone.
+def _for_outsiders(tx: Transaction, asked: Asked, brief: DecisionBrief) -> DecisionBrief:
+    """Keep the proposal and the totals, but not how anyone voted or what they said. Only a parent body sees rulings.
 
-    Nor what is left of its budget: others that are confidential are taken off that.
+    This starts from the redacted brief, so a new field stays inside the committee until it is added here. The budget's
+    balance is left out because it would reveal the cost of confidential decisions.
     """
-    ruled = brief.conflicts if asked.readers is Readers.OUTSIDE else ()
+    redacted = redact(brief)
     return replace(
-        brief,
+        redacted,
+        **{name: getattr(brief, name) for name in _PUBLISHED_FIELDS},
         names=names_told(tx, asked, brief.names),
-        seats=tuple(replace(one, voted=None, via=None, cast_by="", reason="") for one in brief.seats),
-        conflicts=tuple(replace(one, nature="") for one in ruled),
-        steps=tuple(replace(one, words="") for one in brief.steps if one.choice is None),
+        seats=tuple(replace(seat, voted=None, via=None, cast_by="") for seat in redacted.seats),
+        conflicts=redacted.conflicts if asked.readers is Readers.OUTSIDE else (),
+        steps=tuple(step for step in redacted.steps if step.choice is None),
         proxies=(),
-        funding=None,
-        statements=(),
         recorded=(),
-        signature=replace(brief.signature, reason="") if brief.signature else None,
-        ratification=replace(brief.ratification, note="") if brief.ratification else None,
     )
 
 

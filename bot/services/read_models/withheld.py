@@ -1,4 +1,8 @@
-"""Leaves out of what is shown what is confidential, for whoever is none of those who read it whole."""
+"""Redacts the confidential parts of a read model for a reader who may not see them.
+
+This module decides which parts to redact; `bot.services.common.redaction` lists the fields that survive. Throughout, an
+empty `person` means an audience that anyone may be in, such as a channel.
+"""
 
 from __future__ import annotations
 
@@ -6,86 +10,89 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bot.services.common.fields import clean_text
-from bot.services.people.confidence import decision_told, item_told
+from bot.services.common.redaction import redact
+from bot.services.people.confidence import decision_told, is_item_hidden, item_told
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
+    from bot.services.read_models.around_meeting import Around
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.items import ItemBrief, PutBrief
+    from bot.services.record.budgets import BudgetBrief
     from storage.facts import ActionPoint, Decision, Sitting
+    from storage.facts.around_meetings import ViewShared
     from storage.transaction import Transaction
 
 
 def decision_shown(tx: Transaction, brief: DecisionBrief, decision: Decision, person: str) -> DecisionBrief:
-    """A decision for its reader ("": everybody): of one that is withheld its number, how it stands, and why it is."""
-    told = decision_told(tx, decision, person)
-    if told is decision:
-        return brief
-    signature, ratification = brief.signature, brief.ratification
-    return replace(
-        brief,
-        withheld=True,
-        title=told.title,
-        text="",
-        reason="",
-        plan_line="",
-        consulted=None,
-        papers=None,
-        amount_pence=None,
-        funding=None,
-        money=None,
-        statements=(),
-        conflicts=tuple(replace(one, nature="") for one in brief.conflicts),
-        steps=tuple(replace(one, words="") for one in brief.steps),
-        recorded=tuple(replace(one, evidence="", objection="") for one in brief.recorded),
-        signature=replace(signature, reason="") if signature else None,
-        ratification=replace(ratification, note="") if ratification else None,
-    )
+    """Return the brief itself if `person` may read the decision, and a redacted copy if not."""
+    return replace(redact(brief), withheld=True) if _is_hidden(tx, decision, person) else brief
 
 
 def items_shown(
     tx: Transaction, items: tuple[ItemBrief, ...], sitting: Sitting, actions: tuple[ActionPoint, ...], person: str
 ) -> Mapping[str, Any]:
-    """What changes in a meeting's brief for its reader ("": everybody): items that are withheld lose their words.
+    """Return the fields to replace in a meeting's brief if it has items that `person` may not read.
 
-    What members wrote about the minutes as a whole may name them, and is left out then, too.
+    The financial log and corrections to the minutes are free text that may mention those items, so they go too.
     """
-    told = tuple(_item(tx, one, person) for one in items)
-    hidden = {one.item.id: one.item.title for one, new in zip(items, told, strict=True) if one is not new}
+    visible = tuple(_redact_item(tx, brief, person) for brief in items)
+    hidden = {old.item.id: old.item.title for old, new in zip(items, visible, strict=True) if old is not new}
     if not hidden:
         return {}
     matters = [line for line in sitting.matters.split("\n") if clean_text(line) not in hidden.values()]
-    log = "" if sitting.financial_log else sitting.financial_log
+    financial_log = None if sitting.financial_log is None else ""
     return {
-        "items": told,
-        "sitting": replace(sitting, matters="\n".join(matters), financial_log=log),
-        "actions": tuple(one for one in actions if one.item not in hidden or one.owner == person),
+        "items": visible,
+        "sitting": replace(sitting, matters="\n".join(matters), financial_log=financial_log),
+        "actions": tuple(action for action in actions if action.item not in hidden or action.owner == person),
         "corrections": (),
     }
 
 
 def actions_shown(tx: Transaction, actions: tuple[ActionPoint, ...], person: str) -> tuple[ActionPoint, ...]:
-    """Those of earlier meetings that a reader may read: what is confidential is no business of others."""
-    items = {one.item: tx.item(one.item) for one in actions if one.item and one.owner != person}
-    hidden = {ident for ident, item in items.items() if item is not None and item_told(tx, item, person) is not item}
-    return tuple(one for one in actions if one.item not in hidden or one.owner == person)
+    """Drop the actions that came from an item which `person` may not read, except their own."""
+    return tuple(action for action in actions if action.owner == person or not is_item_hidden(tx, action.item, person))
 
 
-def _item(tx: Transaction, one: ItemBrief, person: str) -> ItemBrief:
-    item, put = item_told(tx, one.item, person), tuple(_put(tx, put, person) for put in one.put)
-    about = decision_told(tx, one.about, person) if one.about else None
-    same = item is one.item and about is one.about and all(new is old for new, old in zip(put, one.put, strict=True))
-    if same:
-        return one
-    declared = tuple(replace(made, nature="") for made in one.declared)
-    ratification = replace(one.ratification, note="") if one.ratification else None
-    return replace(one, item=item, put=put, about=about, declared=declared, ratification=ratification, funding=None)
+def redact_around(tx: Transaction, around: Around, person: str) -> Around:
+    """Redact absent members' views on hidden items, and hidden decisions that wait for the reader's answer."""
+
+    def redact_views(views: Iterable[ViewShared]) -> tuple[ViewShared, ...]:
+        return tuple(
+            redact(view) if view.person != person and is_item_hidden(tx, view.item, person) else view for view in views
+        )
+
+    return replace(
+        around,
+        views=redact_views(around.views),
+        partners_away=tuple(replace(away, positions=redact_views(away.positions)) for away in around.partners_away),
+        hanging=tuple(replace(wait, decision=decision_told(tx, wait.decision, person)) for wait in around.hanging),
+    )
 
 
-def _put(tx: Transaction, put: PutBrief, person: str) -> PutBrief:
-    decision = decision_told(tx, put.decision, person)
-    if decision is put.decision:
-        return put
-    conflicts = tuple(replace(one, nature="") for one in put.conflicts)
-    return replace(put, decision=decision, conflicts=conflicts, money=(), funding=None, looked_at="", supported_by=())
+def drop_revealing_budgets(tx: Transaction, budgets: Iterable[BudgetBrief], person: str) -> tuple[BudgetBrief, ...]:
+    """Drop each budget whose balance would reveal the cost of a decision that `person` may not read."""
+    return tuple(budget for budget in budgets if not any(_is_hidden(tx, used, person) for used in budget.used))
+
+
+def _is_hidden(tx: Transaction, decision: Decision, person: str) -> bool:
+    return decision_told(tx, decision, person) is not decision
+
+
+def _redact_item(tx: Transaction, brief: ItemBrief, person: str) -> ItemBrief:
+    """Redact an item's brief if any part of it is hidden. Access to the item and to each decision is separate."""
+    item = item_told(tx, brief.item, person)
+    about = decision_told(tx, brief.about, person) if brief.about else None
+    motions = tuple(_redact_motion(tx, motion, person) for motion in brief.put)
+    motions_visible = all(new is old for new, old in zip(motions, brief.put, strict=True))
+    if item is not brief.item or about is not brief.about or not motions_visible:
+        return replace(redact(brief), item=item, put=motions, about=about)
+    if brief.in_dispute is not None and _is_hidden(tx, brief.in_dispute.decision, person):
+        return replace(brief, in_dispute=redact(brief.in_dispute))
+    return brief
+
+
+def _redact_motion(tx: Transaction, motion: PutBrief, person: str) -> PutBrief:
+    return redact(motion) if _is_hidden(tx, motion.decision, person) else motion

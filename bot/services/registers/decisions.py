@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.common.batch_reads import read_decisions
+from bot.services.common.redaction import redact
 from bot.services.people.confidence import decision_told
 from bot.services.record.disputes import dispute_on
 from bot.services.record.outcomes import opened_again, outcome_now
@@ -78,16 +79,20 @@ def decision_lines(tx: Transaction, asked: Asked) -> tuple[DecisionLine, ...]:
 
 
 def _line(tx: Transaction, decision: Decision, asked: Asked) -> DecisionLine:
-    told, terms = decision_told(tx, decision, asked.reader), tx.terms_on(decision)
+    line = _full_line(tx, decision)
+    return line if decision_told(tx, decision, asked.reader) is decision else replace(redact(line), withheld=True)
+
+
+def _full_line(tx: Transaction, decision: Decision) -> DecisionLine:
+    terms = tx.terms_on(decision)
     if decision.state is not DecisionState.CLOSED:
-        return DecisionLine(decision=told, terms=terms, outcome=None, withheld=told is not decision)
+        return DecisionLine(decision=decision, terms=terms, outcome=None)
     tabled, again = tx.tabled(decision.id), opened_again(tx, decision)
     return DecisionLine(
-        decision=told,
+        decision=decision,
         terms=terms,
         outcome=_outcome(tx, decision),
         dispute=dispute_on(tx, decision),
-        withheld=told is not decision,
         meeting=tabled.meeting if tabled is not None else "",
         agreed=tabled is not None and tabled.agreed,
         again=again[0].ref if again else "",

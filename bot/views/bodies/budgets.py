@@ -80,7 +80,9 @@ def _used(one: BudgetBrief, words: Words) -> list[str]:
     """The newest decisions first; that there are more is said."""
     newest = one.used[::-1][:MAX_USED]
     said = [
-        words.say("budget-used", ref=used.ref, title=own(used.title, NAME), amount=words.money(used.amount_pence or 0))
+        words.say("budget-used-withheld", ref=used.ref)
+        if used.amount_pence is None
+        else words.say("budget-used", ref=used.ref, title=own(used.title, NAME), amount=words.money(used.amount_pence))
         for used in newest
     ]
     more = len(one.used) - len(newest)

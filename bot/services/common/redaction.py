@@ -1,0 +1,142 @@
+"""The allow-list for confidential matters: which fields someone who may not read the matter can still see.
+
+`redact` empties every field that is not listed here, so a new field is hidden until someone lists it. Who may read a
+confidential matter is decided in `bot.services.people.confidence`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import MISSING, Field, fields, is_dataclass, replace
+from typing import Any, TypeVar, cast
+
+from bot.services.common.visibility import WITHHELD
+
+_T = TypeVar("_T")
+
+_PUBLIC_FIELDS = {
+    # Stored records.
+    "Decision": """
+        team id ref body decision_class money_class channel opened_by opened_at terms edition electorate_sha attempt
+        again_of corrected_as closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts
+        confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at
+    """,
+    "AgendaItem": """
+        team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
+        confidential
+    """,
+    "Conflict": """
+        team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked
+        raised_by
+    """,
+    "ItemConflict": """
+        team id body meeting item seat declared_by kind declared_at ruling ruled_by ruled_at asked raised_by
+    """,
+    "Denial": "team id meeting decision seat person said at",
+    "DutyDone": "team id body key name due_on person at needed undone_by undone_at",
+    "LodgedProxy": """
+        team id decision grantor holder holder_person instruction lodged_by lodged_at state answered_at mandate
+    """,
+    "Marked": "team id body item calls person marked_by at closed_by closed_at",
+    "Nomination": """
+        team id body decision seat person nominated_by nominated_at state answered_at mandate authority standing
+    """,
+    "Ratification": "team decision meeting ratified recorded_by at vote waits",
+    "RecordedVote": "team decision ballot seat person recorded_by received at objected_at withdrawn_at",
+    "Signature": "team decision person signed at",
+    "Statement": "team id decision seat person capacity kind at choice organisation ended",
+    "Step": "team decision kind seat person at choice",
+    "ViewShared": "team id meeting item seat person at",
+    # Read models.
+    "DecisionBrief": """
+        id ref body decision_class class_title opened_as channel opened_by opened_at closes_at zone state closed_at
+        terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
+        asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
+        taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
+        corrected_as withheld
+    """,
+    "DecisionLine": "decision terms outcome dispute withheld meeting agreed again signature ratification",
+    "ItemBrief": """
+        item put about minutes_of minutes_approved open_corrections minutes_sent ratification answered dispute
+        disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed
+    """,
+    "PutBrief": "decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few",
+    "Answered": "answer meeting vote finding people",
+    "ConflictBrief": """
+        id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by
+    """,
+    "Counted": "meeting seat person by how held_at answer about",
+    "Dispute": "seats stands refused ratifiable again overtaken denials fallen",
+    "InDispute": "decision noticed ended",
+    "Naming": "body people",
+    "Periods": "discussed_until extended veto_until unopposed sent_above",
+    "ReaderBrief": """
+        person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
+        counted reminds corrects
+    """,
+    "Replaced": "ref halted disputed",
+    "Room": "meeting there agreed presiding sent vouched objecting had_quorum",
+    "SeatBrief": """
+        seat title person alternate answered recused voted via cast_by since doubled not_counted organisations
+        awaits_alternate
+    """,
+    "TooFew": "decision_class votes needed",
+}
+PUBLIC_FIELDS: Mapping[str, frozenset[str]] = {name: frozenset(text.split()) for name, text in _PUBLIC_FIELDS.items()}
+"""The fields that stay visible, by class name. Names are used because most of the classes are in higher layers."""
+
+PUBLIC_CLASSES = frozenset({"Body", "Meeting", "Person", "Terms", "MeetingVote", "Outcome", "Outlook"})
+"""Classes that are kept whole. They describe the committee, or come from the rules engine, which only counts."""
+
+_EMPTY_BY_TYPE: Mapping[str, object] = {"str": "", "int": 0, "bool": False, "tuple": (), "frozenset": frozenset()}
+
+
+def redact(value: _T) -> _T:
+    """Return a copy of a record or read model with only its public fields, at every depth.
+
+    A hidden title becomes "A confidential matter". A dataclass that is not listed above has no public fields.
+    """
+    return cast("_T", _redact(value))
+
+
+def _redact(value: Any) -> Any:
+    if is_dataclass(value) and not isinstance(value, type):
+        return _redact_dataclass(value)
+    if type(value) in (tuple, list):
+        return type(value)(_redact(entry) for entry in value)
+    if isinstance(value, Mapping):
+        return {key: _redact(entry) for key, entry in value.items()}
+    return value
+
+
+def _redact_dataclass(record: Any) -> Any:
+    class_name = type(record).__name__
+    if class_name in PUBLIC_CLASSES:
+        return record
+    if class_name == "Finding":
+        # A finding is made of codes and numbers, except that some quote the title of an agenda item.
+        return replace(record, facts={**record.facts, "title": WITHHELD}) if "title" in record.facts else record
+    public = PUBLIC_FIELDS.get(class_name, frozenset())
+    values = {
+        field.name: _redact(getattr(record, field.name)) if field.name in public else empty_value(field)
+        for field in fields(record)
+        if field.init
+    }
+    return replace(record, **values)
+
+
+def empty_value(field: Field[Any]) -> object:
+    """Return the value that replaces a hidden field: its default, or else the empty value of its type."""
+    if field.name == "title":
+        return WITHHELD
+    if field.default is not MISSING:
+        return field.default
+    if field.default_factory is not MISSING:
+        return field.default_factory()
+    annotation = field.type.__name__ if isinstance(field.type, type) else str(field.type)
+    if annotation.endswith("| None"):
+        return None
+    type_name = annotation.partition("[")[0]
+    if type_name not in _EMPTY_BY_TYPE:
+        raise TypeError(f"Cannot hide the field {field.name!r}: give it a default, or list it in PUBLIC_FIELDS")
+    return _EMPTY_BY_TYPE[type_name]

@@ -1,0 +1,39 @@
+"""Follows the type annotations of dataclasses, so that a test can check every class that a read model can hold."""
+
+import ast
+import inspect
+import sys
+from dataclasses import fields, is_dataclass
+from functools import cache
+from importlib import import_module
+from typing import get_args, get_type_hints
+
+
+@cache
+def _namespace(module_name):
+    """Return a module's names, including those that it imports only under TYPE_CHECKING."""
+    module = sys.modules[module_name]
+    names = dict(vars(module))
+    for node in ast.walk(ast.parse(inspect.getsource(module))):
+        if isinstance(node, ast.ImportFrom):
+            for alias in node.names:
+                if (name := alias.asname or alias.name) not in names:
+                    names[name] = getattr(import_module(node.module), alias.name)
+    return names
+
+
+def _dataclasses_in(annotation):
+    if isinstance(annotation, type) and is_dataclass(annotation):
+        yield annotation
+    for argument in get_args(annotation):
+        yield from _dataclasses_in(argument)
+
+
+def nested_classes(cls):
+    """Return (field name, dataclass) for each dataclass that a field of `cls` can hold, alone or in a collection."""
+    hints = get_type_hints(cls, _namespace(cls.__module__))
+    return [(field.name, nested) for field in fields(cls) for nested in _dataclasses_in(hints[field.name])]
+
+
+def field_names(cls):
+    return {field.name for field in fields(cls)}
