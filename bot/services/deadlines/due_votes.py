@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
@@ -17,15 +17,17 @@ from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft
 from bot.services.decisions.vote_reminders import ask_to_vote, owe_reminders
 from bot.services.record.rules_input import build_record, load_facts
-from storage.facts import DecisionState
+from storage.facts import Decision, DecisionState
 
 if TYPE_CHECKING:
     from bot.rules.schema.rule_slots import MissedQuorumForm
-    from storage.facts import Decision
     from storage.transaction import Transaction
 
 EXTENDED = "extended"
 """The slot in which whoever still owes a vote is asked again."""
+
+_DRAFT_FIELDS = {field.name for field in fields(Draft)} & {field.name for field in fields(Decision)}
+"""The fields that a second vote copies from the first."""
 
 
 def close_due(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
@@ -75,11 +77,10 @@ def _vote_again(tx: Transaction, earlier: Decision, days: int) -> None:
     body = tx.body(earlier.body)
     if body is None:
         return
-    same = ("title", "text", "decision_class", "channel", "amount_pence", "zone", "reason", "plan_line", "opened_by")
-    kept = ("confidential", "consulted", "papers")
     closes = _after(tx, earlier, days)
     entered = f"{closes.astimezone(ZoneInfo(earlier.zone)):%Y-%m-%dT%H:%M}"
-    draft = Draft(**{name: getattr(earlier, name) for name in (*same, *kept)}, closes_at=closes, entered=entered)
+    copied = {name: getattr(earlier, name) for name in _DRAFT_FIELDS}
+    draft = replace(Draft(**copied, entered=entered), closes_at=closes)
     if (funding := tx.funding(earlier)) is not None:
         draft = replace(draft, budget=funding.budget or "", project=funding.project)
     decision = enter(tx, body, draft, tx.now(), attempt=earlier.attempt + 1, after=earlier.id)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Unpack
 
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from bot.rules.calendar.duties import Due
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Duty
+    from bot.services.duties.duty import Duty, DutyFields
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Meeting
 
@@ -44,14 +44,14 @@ def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterat
     if agenda_on > here.last and not house.stored:
         return
     ahead = meeting.held_at > here.now
-    since: dict[str, object] = {"since": house.sitting.called_at if house.stored else None}
+    since: DutyFields = {"since": house.sitting.called_at if house.stored else None}
     if ahead and anything_on(here.tx, house) and (missing := agenda_waits_for(here.tx, house)):
-        given = {"clause": here.terms.meetings.agenda.clause, **since}
-        yield here.about(meeting, "agenda", agenda_on, here.in_seats(missing), "meeting-agenda", **given)
+        fields: DutyFields = {"clause": here.terms.meetings.agenda.clause, **since}
+        yield here.about(meeting, "agenda", agenda_on, here.in_seats(missing), "meeting-agenda", **fields)
     agreed = agreed_to_stand_down(here.tx, house) if ahead and house.stored else frozenset()
     if agreed and (missing := tuple(seat for seat in stands_down(here.terms) if seat not in agreed)):
-        given = {"clause": here.terms.meetings.stand_down.clause, "due": meeting.held_at, **since}
-        yield here.about(meeting, "stand-down", held_on, here.in_seats(missing), "meeting-stand-down", **given)
+        fields = {"clause": here.terms.meetings.stand_down.clause, "due": meeting.held_at, **since}
+        yield here.about(meeting, "stand-down", held_on, here.in_seats(missing), "meeting-stand-down", **fields)
     if held_on <= here.today:
         yield from _begin(here, house, held_on)
 
@@ -63,7 +63,7 @@ def _begin(here: BodyThatDay, house: MeetingFacts, held_on: date) -> Iterator[Du
     if key in here.done:
         return
     kind = here.terms.meetings.kinds.get(meeting.kind)
-    run: dict[str, object] = {
+    run: DutyFields = {
         "key": key,
         "clause": "" if kind is None else kind.clause,
         "since": here.now,
@@ -78,14 +78,14 @@ def during(here: BodyThatDay, meeting: Meeting) -> Duty:
     """Running a meeting that is being held, and closing it."""
     house = here.house(meeting)
     people = (house.presider,) if house.presider else here.presiding
-    given = {"since": house.sitting.began_at or here.now, "helpers": here.running(house)}
-    return here.about(meeting, "run", date.max, people, "meeting-run", **given)
+    fields: DutyFields = {"since": house.sitting.began_at or here.now, "helpers": here.running(house)}
+    return here.about(meeting, "run", date.max, people, "meeting-run", **fields)
 
 
 def minutes_to_send(here: BodyThatDay, meeting: Meeting) -> Duty:
     """The draft goes to the members, where no clause says by when."""
-    given = {"since": meeting.held_at, "helpers": here.running(here.house(meeting))}
-    return here.about(meeting, MINUTES, date.max, here.secretariat, "meeting-minutes", **given)
+    fields: DutyFields = {"since": meeting.held_at, "helpers": here.running(here.house(meeting))}
+    return here.about(meeting, MINUTES, date.max, here.secretariat, "meeting-minutes", **fields)
 
 
 def from_before(here: BodyThatDay, following: Meeting | None) -> Iterator[Duty]:
@@ -96,12 +96,12 @@ def from_before(here: BodyThatDay, following: Meeting | None) -> Iterator[Duty]:
         yield _to_approve(here, meeting, following, name="minutes-approval-earlier")
 
 
-def _to_approve(here: BodyThatDay, meeting: Meeting, following: Meeting, **more: object) -> Duty:
+def _to_approve(here: BodyThatDay, meeting: Meeting, following: Meeting, /, **more: Unpack[DutyFields]) -> Duty:
     held, form = here.sittings.get(following.id), here.form(MINUTES)
     sits = held is not None and held.state is SittingState.SITTING
     act = "minutes-approval" if sits else "minutes-approval-later"
-    given = {"clause": "" if form is None else form.clause, **more}
-    return here.about(meeting, "minutes-approval", here.day(following.held_at), here.presiding, act, **given)
+    fields: DutyFields = {"clause": "" if form is None else form.clause, **more}
+    return here.about(meeting, "minutes-approval", here.day(following.held_at), here.presiding, act, **fields)
 
 
 def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Iterator[Duty]:
@@ -114,16 +114,16 @@ def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Ite
         yield _to_approve(here, meeting, following)
         to_members = form is None or form.to == MEMBERS
         if to_members and following.held_at > here.now and (silent := _unchecked(here, meeting)):
-            given = {"clause": clause, "due": following.held_at}
-            yield here.about(meeting, ACCURACY, on, silent, DUTY_DONE, **given)
+            fields: DutyFields = {"clause": clause, "due": following.held_at}
+            yield here.about(meeting, ACCURACY, on, silent, DUTY_DONE, **fields)
     release = here.form(RELEASE)
     if release is not None and sitting.minutes_approved_at is not None and sitting.released_at is None:
         on = here.day(sitting.minutes_approved_at) + timedelta(days=release.due.days_after or 0)
         yield here.about(meeting, RELEASE, on, here.who(release.owner), RELEASE, clause=release.clause)
     copying = copying_of(here.tx, here.house(meeting))
     if copying is not None and copying.due is not None and (copying.missing or not copying.recipients):
-        given = {"clause": copying.clause}
-        yield here.about(meeting, "minutes-copies", copying.due, here.secretariat, "minutes-copies", **given)
+        fields = {"clause": copying.clause}
+        yield here.about(meeting, "minutes-copies", copying.due, here.secretariat, "minutes-copies", **fields)
 
 
 def apologies_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | None:
@@ -137,16 +137,16 @@ def apologies_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | Non
     open_seats = [seat for seat in away if not _covered(here, house, seat)]
     if not open_seats:
         return None
-    given = {**at_meeting(meeting), "subject": meeting.id, "due": min(here.end(due.on), meeting.held_at)}
-    return here.of_terms(due, meeting.id, here.in_seats(open_seats), "meeting-cover", **given)
+    fields: DutyFields = {**at_meeting(meeting), "subject": meeting.id, "due": min(here.end(due.on), meeting.held_at)}
+    return here.of_terms(due, meeting.id, here.in_seats(open_seats), "meeting-cover", **fields)
 
 
 def chair_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | None:
     """The chair makes sure that somebody presides while away."""
     if chair_is_covered(here.tx, here.house(meeting)):
         return None
-    given = {**at_meeting(meeting), "subject": meeting.id, "due": min(here.end(due.on), meeting.held_at)}
-    return here.of_terms(due, meeting.id, here.who(due.owner), "meeting-cover", **given)
+    fields: DutyFields = {**at_meeting(meeting), "subject": meeting.id, "due": min(here.end(due.on), meeting.held_at)}
+    return here.of_terms(due, meeting.id, here.who(due.owner), "meeting-cover", **fields)
 
 
 def _covered(here: BodyThatDay, house: MeetingFacts, seat: str) -> bool:

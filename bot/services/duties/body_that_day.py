@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from functools import lru_cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Unpack
 from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import ladder_of
@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
     from bot.rules.calendar.duties import Due
     from bot.rules.schema.duty_slots import DutyForm
+    from bot.services.duties.duty import DutyFields
     from storage.facts import Body, Decision, Meeting
     from storage.transaction import Transaction
 
@@ -95,30 +96,34 @@ class BodyThatDay(BodyPeople):
         """The duty of this name, as the terms have it."""
         return next((duty for duty in self.terms.duties if duty.name == name), None)
 
-    def owed(self, name: str, /, about: str, on: date, owners: tuple[str, ...], act: str, **more: object) -> Duty:
-        """A duty that is due at the end of a local day. `more`: any other field of `Duty`."""
-        given: dict[str, object] = {
+    def owed(
+        self, name: str, /, about: str, on: date, owners: tuple[str, ...], act: str, **more: Unpack[DutyFields]
+    ) -> Duty:
+        """Build a duty that is due at the end of the local day `on`. Its key is `name:about`.
+
+        Without owners, it falls to the person presiding, or else to the secretariat.
+        """
+        fields: DutyFields = {
             "key": f"{name}:{about}",
             "name": name,
             "body": self.body.id,
             "subject": "",
             "title": "",
             "due": NO_DAY if on == date.max else self.end(on),
-            "on": on,
             "clause": "",
-            "owners": owners or self.presiding or self.secretariat,
-            "act": act,
             "ladder": ladder_of(self.terms, name),
             "zone": self.terms.time_zone,
             "words": self.terms.words,
         }
-        return Duty(**{**given, **more})  # type: ignore[arg-type]  # the names are those of Duty
+        fields.update(more)
+        return Duty(on=on, owners=owners or self.presiding or self.secretariat, act=act, **fields)
 
     def about(
-        self, meeting: Meeting, name: str, /, on: date, owners: tuple[str, ...], act: str, **more: object
-    ) -> Duty:  # fmt: skip
-        """A duty around a meeting that the terms have no slot for."""
-        return self.owed(name, meeting.id, on, owners, act, **{**at_meeting(meeting), "subject": meeting.id, **more})
+        self, meeting: Meeting, name: str, /, on: date, owners: tuple[str, ...], act: str, **more: Unpack[DutyFields]
+    ) -> Duty:
+        """Build a duty about a meeting that has no entry in the terms."""
+        fields: DutyFields = {**at_meeting(meeting), "subject": meeting.id, **more}
+        return self.owed(name, meeting.id, on, owners, act, **fields)
 
     def running(self, house: MeetingFacts) -> tuple[str, ...]:
         """Who can run a meeting: whoever presides there, the chair and the secretariat."""
@@ -143,14 +148,16 @@ class BodyThatDay(BodyPeople):
             stored=sitting is not None,
         )
 
-    def of_terms(self, due: Due, /, about: str, owners: tuple[str, ...], act: str, **more: object) -> Duty:
-        """A duty that the terms name, on the day that follows from them."""
+    def of_terms(self, due: Due, /, about: str, owners: tuple[str, ...], act: str, **more: Unpack[DutyFields]) -> Duty:
+        """Build a duty that the terms define, due on the day that they give."""
         form = self.form(due.name)
-        called = {"name": form.called, "title": form.title} if form is not None and form.title else {}
-        said = {"clause": due.clause, **called}
+        fields: DutyFields = {"clause": due.clause}
+        if form is not None and form.title:
+            fields |= {"name": form.called, "title": form.title}
         if form is not None and goes_up(self.terms, form.to):
-            said["asks"] = form.asks
-        return self.owed(due.name, about, due.on, owners, act, **{**said, **more})
+            fields["asks"] = form.asks
+        fields.update(more)
+        return self.owed(due.name, about, due.on, owners, act, **fields)
 
 
 @lru_cache(maxsize=2048)
@@ -163,13 +170,13 @@ def without_repeats(owed: Duty) -> Duty:
     return replace(owed, ladder=replace(owed.ladder, again=0))
 
 
-def at_meeting(meeting: Meeting) -> dict[str, object]:
-    """The fields of a duty that say which meeting it is about."""
+def at_meeting(meeting: Meeting) -> DutyFields:
+    """Return the fields that tie a duty to a meeting."""
     return {"meeting": meeting.id, "held_at": meeting.held_at}
 
 
-def on_decision(decision: Decision) -> dict[str, object]:
-    """The fields of a duty that say which decision it is about."""
+def on_decision(decision: Decision) -> DutyFields:
+    """Return the fields that tie a duty to a decision. A confidential decision is redacted for everyone."""
     decision = to_everybody(decision)
     return {
         "title": decision.title,

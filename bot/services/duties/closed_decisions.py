@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Duty
+    from bot.services.duties.duty import Duty, DutyFields
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, Meeting
 
@@ -109,8 +109,8 @@ def _since(
 ) -> Duty:
     """What is due some days after the close, or after it was asked for, where nothing names a day."""
     since = asked or decision.closed_at or decision.opened_at
-    said = {**on_decision(decision), "subject": decision.id, "clause": clause, "since": since}
-    return here.owed(_CALLED[act], decision.id, here.within(since), owners, act, **said)
+    fields: DutyFields = {**on_decision(decision), "subject": decision.id, "clause": clause, "since": since}
+    return here.owed(_CALLED[act], decision.id, here.within(since), owners, act, **fields)
 
 
 def _ratification(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Duty | None:
@@ -119,16 +119,20 @@ def _ratification(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Duty
     if meeting is None:
         return None
     rule = terms.ratification
+    fields: DutyFields = {
+        **on_decision(decision),
+        **at_meeting(meeting),
+        "subject": decision.id,
+        "since": meeting.held_at,
+        "clause": "" if rule is None else rule.clause,
+    }
     return here.owed(
         RATIFICATION,
         f"{decision.id}:{meeting.id}",
         here.day(meeting.held_at),
         recorders(here.tx, decision, terms),
         "ratify" if meeting.held_at <= here.now else "ratify-later",
-        **{**on_decision(decision), **at_meeting(meeting)},
-        subject=decision.id,
-        since=meeting.held_at,
-        clause="" if rule is None else rule.clause,
+        **fields,
     )
 
 
@@ -156,10 +160,15 @@ def on_approvals(here: BodyThatDay) -> Iterator[Duty]:
             terms = here.tx.terms_on(decision)
             rule = terms.deferral or terms.approval
             since = max(one.at, decision.closed_at or one.at)
-            said = {**on_decision(decision), "subject": decision.id, "clause": rule.clause if rule else ""}
+            fields: DutyFields = {
+                **on_decision(decision),
+                "subject": decision.id,
+                "clause": rule.clause if rule else "",
+                "since": since,
+            }
             owner = here.holders.get(one.seat) or one.person
             about = f"{decision.id}:{one.seat}"
-            yield here.owed(APPROVAL, about, here.within(since), (owner,), DUTY_DONE, **said, since=since)
+            yield here.owed(APPROVAL, about, here.within(since), (owner,), DUTY_DONE, **fields)
 
 
 def on_disputes(here: BodyThatDay) -> Iterator[Duty]:
@@ -169,9 +178,9 @@ def on_disputes(here: BodyThatDay) -> Iterator[Duty]:
         if failure is None or decision.state is not DecisionState.CLOSED or not goes_to_dispute(here.tx, decision):
             continue
         since = decision.closed_at or here.now
-        said = {**on_decision(decision), "subject": decision.id, "clause": failure.clause, "since": since}
+        fields: DutyFields = {**on_decision(decision), "subject": decision.id, "clause": failure.clause, "since": since}
         owners = here.who(failure.notice_by)
         if f"{NOTICE}:{decision.id}" not in here.done:
-            yield here.owed(NOTICE, decision.id, here.within(since), owners, DUTY_DONE, **said)
+            yield here.owed(NOTICE, decision.id, here.within(since), owners, DUTY_DONE, **fields)
         elif f"{END}:{decision.id}" not in here.done:
-            yield here.owed(END, decision.id, date.max, owners, DUTY_DONE, **said)
+            yield here.owed(END, decision.id, date.max, owners, DUTY_DONE, **fields)

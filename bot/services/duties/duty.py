@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict
 
 from bot.rules.days.ladder import Ladder
 from bot.rules.schema.duty_slots import OWN
@@ -94,6 +94,31 @@ class Duty:
     def concerns(self, person: str) -> bool:
         """Whether somebody owes it, or may do it as well."""
         return person in self.owners or person in self.helpers
+
+
+class DutyFields(TypedDict, total=False):
+    """The fields of `Duty` that a source of duties can set by keyword. See `BodyThatDay.owed`."""
+
+    key: str
+    name: str
+    body: str
+    subject: str
+    title: str
+    due: datetime
+    clause: str
+    ladder: Ladder
+    since: datetime | None
+    helpers: tuple[str, ...]
+    decision: str
+    ref: str
+    text: str
+    amount_pence: int | None
+    to_rule: ToRule | None
+    meeting: str
+    held_at: datetime | None
+    zone: str
+    words: Mapping[str, str]
+    asks: str
 
 
 def line_of(owed: Duty, *, team: str, person: str, day: date, kind: RungKind, late: bool) -> ToldLine:

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from bot.rules.calendar.duties import Due
     from bot.rules.schema.duty_slots import DutyForm
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Duty
+    from bot.services.duties.duty import Duty, DutyFields
     from storage.facts import Meeting, Sitting
 
 LAST = 3
@@ -176,8 +176,10 @@ def _made(
     here: BodyThatDay, meeting: Meeting, due: Due, owners: tuple[str, ...], act: str, *, at: datetime | None = None
 ) -> Duty:
     """A duty around a meeting; `at`: where it is due at a moment and not at the end of the day."""
-    more = {} if at is None else {"due": at}
-    return here.of_terms(due, meeting.id, owners, act, subject=meeting.id, **at_meeting(meeting), **more)
+    fields: DutyFields = {**at_meeting(meeting), "subject": meeting.id}
+    if at is not None:
+        fields["due"] = at
+    return here.of_terms(due, meeting.id, owners, act, **fields)
 
 
 _HOW: dict[str, Callable[[BodyThatDay, Meeting, Sitting | None, Due], Duty | None]] = {

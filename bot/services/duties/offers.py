@@ -10,7 +10,6 @@ from bot.services.bodies.handovers import seconders
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.items_ahead import asked_to_rule, too_late
 from bot.services.decisions.proposals import openers
-from bot.services.duties.body_that_day import at_meeting
 from bot.services.duties.meetings import LAST
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.unconfirmed_alternates import doubted
@@ -21,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Duty
+    from bot.services.duties.duty import Duty, DutyFields
     from storage.facts import Meeting
 
 OPEN = frozenset({SittingState.CALLED, SittingState.SITTING})
@@ -43,10 +42,10 @@ def on_offers(here: BodyThatDay) -> Iterator[Duty]:
 def _proposals(here: BodyThatDay) -> Iterator[Duty]:
     """What members propose waits for those who may open it."""
     for one in here.tx.proposals_open(here.body.id):
-        said = {"since": one.proposed_at, "subject": one.id, "title": one.title}
         clause = here.terms.channels[Channel.REMOTE].clause
+        fields: DutyFields = {"since": one.proposed_at, "subject": one.id, "title": one.title, "clause": clause}
         due = here.within(one.proposed_at)
-        yield here.owed("proposal", one.id, due, openers(here.tx, here.body), "proposal", **said, clause=clause)
+        yield here.owed("proposal", one.id, due, openers(here.tx, here.body), "proposal", **fields)
 
 
 def _has_begun(here: BodyThatDay, meeting: Meeting) -> bool:
@@ -94,7 +93,8 @@ def _rulings(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
             since=one.declared_at,
             subject=one.id,
             title=item.title if item.confidential is None else WITHHELD,
-            **at_meeting(meeting),
+            meeting=meeting.id,
+            held_at=meeting.held_at,
             clause=here.terms.conflicts.clause,
         )
 
@@ -114,7 +114,8 @@ def _sendings(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
                 since=one.at,
                 subject=one.id,
                 title=known.name if known else one.person,
-                **at_meeting(meeting),
+                meeting=meeting.id,
+                held_at=meeting.held_at,
                 clause="" if rule is None else rule.clause,
             )
 
@@ -126,8 +127,8 @@ def _changes(here: BodyThatDay) -> Iterator[Duty]:
         terms = terms_of(draft)
         people = () if terms is None else others(here.tx, draft, terms, draft.submitted_by or draft.started_by)
         on = here.within(draft.submitted_at)
-        said = {"subject": draft.id, "title": here.body.name, "since": draft.submitted_at}
-        yield here.owed("activate", draft.id, on, people, "activate", **said)
+        fields: DutyFields = {"subject": draft.id, "title": here.body.name, "since": draft.submitted_at}
+        yield here.owed("activate", draft.id, on, people, "activate", **fields)
     for one in here.tx.handovers(here.body.id):
-        said = {"subject": one.id, "title": here.body.name, "since": one.asked_at}
-        yield here.owed("second-person", one.id, here.within(one.asked_at), seconders(here.tx, one), "second", **said)
+        fields = {"subject": one.id, "title": here.body.name, "since": one.asked_at}
+        yield here.owed("second-person", one.id, here.within(one.asked_at), seconders(here.tx, one), "second", **fields)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Unpack
 
 from bot.services.duties.body_that_day import on_decision
 from bot.services.duties.duty import NO_DAY
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from bot.rules.days.ladder import Ladder
     from bot.rules.terms.parts import Terms
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Duty
+    from bot.services.duties.duty import Duty, DutyFields
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision
     from storage.transaction import Transaction
@@ -61,10 +61,10 @@ def _votes(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Du
     said = terms.consensus if facts.consenting else terms.ballots
     clause = "" if said is None else said.clause
     on, act = here.last_day(closes), act_owed(terms, facts)
-    alike = {**on_decision(decision), "since": decision.opened_at, "due": closes, "subject": decision.id}
-    alike |= {"clause": clause, "ladder": _ladder(here, terms, facts)}
+    fields: DutyFields = {**on_decision(decision), "since": decision.opened_at, "due": closes, "subject": decision.id}
+    fields |= {"clause": clause, "ladder": _ladder(here, terms, facts)}
     for seat, person in owing(terms, facts):
-        yield here.owed(name, f"{decision.id}:{seat}", on, (person,), act, **alike)
+        yield here.owed(name, f"{decision.id}:{seat}", on, (person,), act, **fields)
     if facts.objecting and (presiding := presider(here.tx, decision, terms)) is not None:
         yield _made(here, facts, "move-to-vote", (presiding.person,), closes, clause=clause, subject=decision.id)
 
@@ -109,11 +109,18 @@ def _by(here: BodyThatDay, facts: DecisionFacts, asked: datetime) -> datetime:
 
 
 def _made(
-    here: BodyThatDay, facts: DecisionFacts, act: str, owners: tuple[str, ...], due: datetime, **more: str
+    here: BodyThatDay,
+    facts: DecisionFacts,
+    act: str,
+    owners: tuple[str, ...],
+    due: datetime,
+    /,
+    *,
+    about: str = "",
+    **more: Unpack[DutyFields],
 ) -> Duty:
     """What is due at a moment; it is called as the act that settles it. `about`: the seat or offer in its key."""
     decision = facts.decision
-    about = more.pop("about", "")
     key = f"{decision.id}:{about}" if about else decision.id
-    said = {**on_decision(decision), "since": decision.opened_at, "due": due, "subject": about, **more}
-    return here.owed(act, key, here.last_day(due), owners, act, **said)
+    fields: DutyFields = {**on_decision(decision), "since": decision.opened_at, "due": due, "subject": about, **more}
+    return here.owed(act, key, here.last_day(due), owners, act, **fields)

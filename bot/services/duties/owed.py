@@ -1,4 +1,4 @@
-"""Everything that a body and its people owe: derived from terms, calendar, meetings and decisions, never kept."""
+"""Works out the open duties of a body from its terms, calendar, meetings and decisions. Duties are never stored."""
 
 from __future__ import annotations
 
@@ -23,52 +23,64 @@ if TYPE_CHECKING:
     from storage.facts import Body
     from storage.transaction import Transaction
 
-_WAYS = (by_calendar, by_meetings, on_open, on_closed, on_disputes, on_approvals, on_offers, on_petitions, about_people)
+_SOURCES = (
+    by_calendar,
+    by_meetings,
+    on_open,
+    on_closed,
+    on_disputes,
+    on_approvals,
+    on_offers,
+    on_petitions,
+    about_people,
+)
+"""The functions that yield duties. A test names any such function that cannot be reached from here."""
+
+_SETTLED_AUTOMATICALLY = (on_open, on_closed, on_offers, on_petitions)
+"""Sources with no duty that a person marks as done. `to_be_said` skips them to save their queries."""
 
 
 def owed_by(tx: Transaction, body: Body, now: datetime, until: datetime) -> tuple[Duty, ...]:
-    """Everything in a body that is open and due by `until` (aware), what is late always; in the order of the days."""
-    return tuple(one for one in _in_order(body_that_day(tx, body, now, until), _WAYS) if one.due <= until)
+    """Return the body's open duties that are due by `until`, including overdue ones, earliest first."""
+    return tuple(duty for duty in _in_order(body_that_day(tx, body, now, until), _SOURCES) if duty.due <= until)
 
 
 def to_do(tx: Transaction, body: Body, now: datetime, until: datetime, *, only: str = "") -> tuple[Duty, ...]:
-    """Everything in a body that is due by `until`, and what can be done already, whenever it is due.
+    """Return the body's duties that are due by `until` or can already be done.
 
-    `only`: whose duties are wanted; some of other people's may then be missing.
+    If `only` names a person, other people's duties may be left out.
     """
     here = body_that_day(tx, body, now, until)
     if only and only not in (*here.holders.values(), *here.presiding):
         here = replace(here, aside=only)
-    found = _in_order(here, _WAYS)
-    return tuple(one for one in found if one.due <= until or one.can_be_done(now))
+    return tuple(duty for duty in _in_order(here, _SOURCES) if duty.due <= until or duty.can_be_done(now))
 
 
 def to_be_said(tx: Transaction, body: Body, now: datetime, until: datetime) -> tuple[Duty, ...]:
-    """The duties due by `until`, or possible already, of which only a person can say that they are done."""
-    found = _in_order(
-        body_that_day(tx, body, now, until), (by_calendar, by_meetings, on_disputes, on_approvals, about_people)
-    )
-    return tuple(one for one in found if one.act == DUTY_DONE and (one.due <= until or one.can_be_done(now)))
+    """Return the duties that a person must mark as done, and that are due by `until` or can already be done."""
+    sources = tuple(source for source in _SOURCES if source not in _SETTLED_AUTOMATICALLY)
+    duties = _in_order(body_that_day(tx, body, now, until), sources)
+    return tuple(duty for duty in duties if duty.act == DUTY_DONE and (duty.due <= until or duty.can_be_done(now)))
 
 
-def _in_order(here: BodyThatDay, ways: tuple[Callable[[BodyThatDay], Iterator[Duty]], ...]) -> tuple[Duty, ...]:
-    return tuple(sorted((one for way in ways for one in way(here)), key=lambda one: (one.due, one.key)))
+def _in_order(here: BodyThatDay, sources: tuple[Callable[[BodyThatDay], Iterator[Duty]], ...]) -> tuple[Duty, ...]:
+    return tuple(sorted((duty for source in sources for duty in source(here)), key=lambda duty: (duty.due, duty.key)))
 
 
 def is_missed(owed: Duty, now: datetime) -> bool:
-    """Whether its day has passed, and only a person can say what became of it."""
+    """Return whether a duty is overdue and waits for a person to mark it as done."""
     return owed.act == DUTY_DONE and owed.due <= now
 
 
 def all_missed(among: Iterable[Duty], now: datetime) -> Mapping[tuple[str, ...], tuple[Duty, ...]]:
-    """All that was missed, the earliest first, by what it has in common with others (`Duty.sort`)."""
-    found: dict[tuple[str, ...], list[Duty]] = {}
-    for one in sorted(among, key=lambda one: one.on):
-        if is_missed(one, now):
-            found.setdefault(one.sort, []).append(one)
-    return {sort: tuple(missed) for sort, missed in found.items()}
+    """Group the missed duties into series (see `Duty.sort`), each with its earliest duty first."""
+    series: dict[tuple[str, ...], list[Duty]] = {}
+    for duty in sorted(among, key=lambda duty: duty.on):
+        if is_missed(duty, now):
+            series.setdefault(duty.sort, []).append(duty)
+    return {sort: tuple(missed) for sort, missed in series.items()}
 
 
 def missed_alike(owed: Duty, among: Iterable[Duty], now: datetime) -> tuple[Duty, ...]:
-    """All that was missed of the kind of a missed duty, with itself, the earliest first; nothing where it was not."""
+    """Return the series of missed duties that `owed` belongs to, or nothing if it was not missed."""
     return all_missed(among, now).get(owed.sort, ()) if is_missed(owed, now) else ()

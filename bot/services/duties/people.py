@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Duty
+    from bot.services.duties.duty import Duty, DutyFields
     from storage.facts import Meeting
 
 LONG = 3
@@ -37,10 +37,11 @@ TAKEN_UP = "member-taken-up"
 def about_people(here: BodyThatDay) -> Iterator[Duty]:
     """Duties that the record of seats, alternates, attendance and meetings asks for; and the actions of people."""
     for one in here.tx.actions_open(here.body.id):
-        given = {"subject": one.id, "title": one.words, "meeting": one.meeting, "since": one.entered_at}
+        fields: DutyFields = {"subject": one.id, "title": one.words, "meeting": one.meeting, "since": one.entered_at}
         on = date.fromisoformat(one.due) if one.due else date.max
         called = "action-earlier" if one.earlier else "action"
-        yield here.owed("action", one.id, on, (one.owner,), "action", name=called, **given)
+        fields["name"] = called
+        yield here.owed("action", one.id, on, (one.owner,), "action", **fields)
     yield from _sub_groups(here)
     if not here.aside:
         yield from _first_declarations(here)
@@ -53,8 +54,8 @@ def about_people(here: BodyThatDay) -> Iterator[Duty]:
 def _sub_groups(here: BodyThatDay) -> Iterator[Duty]:
     """On the last day of a sub-group whoever presides ends it, or gives it another."""
     for one in here.tx.sub_groups(here.body.id):
-        given = {"subject": one.id, "title": one.name, "clause": here.terms.membership.clause}
-        yield here.owed("sub-group-end", one.id, date.fromisoformat(one.ends_on), here.presiding, "sub-group", **given)
+        fields: DutyFields = {"subject": one.id, "title": one.name, "clause": here.terms.membership.clause}
+        yield here.owed("sub-group-end", one.id, date.fromisoformat(one.ends_on), here.presiding, "sub-group", **fields)
 
 
 def _begun(here: BodyThatDay) -> date | None:
@@ -89,8 +90,8 @@ def _first_declarations(here: BodyThatDay) -> Iterator[Duty]:
     current = {one.person for one in seated if one.state is AppointmentState.CURRENT}
     silent = tuple(person for person in here.members if person in current - heard)
     if silent:
-        given = {"subject": body, "title": here.body.name, "since": here.now}
-        yield here.owed("first-declaration", body, date.max, silent, "declare-first", **given)
+        fields: DutyFields = {"subject": body, "title": here.body.name, "since": here.now}
+        yield here.owed("first-declaration", body, date.max, silent, "declare-first", **fields)
 
 
 def _alternates(here: BodyThatDay) -> Iterator[Duty]:
@@ -111,8 +112,8 @@ def _alternates(here: BodyThatDay) -> Iterator[Duty]:
         if person is None or seat in named or seat not in wanted:
             continue
         on = max(begun, since.get(seat, begun)) + timedelta(days=form.due.days_in_post)
-        given = {"subject": here.body.id, "title": here.terms.seat(seat).title, "clause": form.clause}
-        yield here.owed("alternate", f"{seat}:{person}", on, (person,), "name-alternate", **given)
+        fields: DutyFields = {"subject": here.body.id, "title": here.terms.seat(seat).title, "clause": form.clause}
+        yield here.owed("alternate", f"{seat}:{person}", on, (person,), "name-alternate", **fields)
 
 
 def _vacancies(here: BodyThatDay) -> Iterator[Duty]:
@@ -124,9 +125,9 @@ def _vacancies(here: BodyThatDay) -> Iterator[Duty]:
         if here.holders.get(seat.id) is None:
             left = max(begun, since.get(seat.id, begun))
             on = left + timedelta(days=form.due.days_vacant)
-            given = {"subject": here.body.id, "title": seat.title, "clause": form.clause}
+            fields: DutyFields = {"subject": here.body.id, "title": seat.title, "clause": form.clause}
             owners = here.who(form.owner)
-            yield here.owed("vacancy", f"{seat.id}:{left.isoformat()}", on, owners, "appoint", **given)
+            yield here.owed("vacancy", f"{seat.id}:{left.isoformat()}", on, owners, "appoint", **fields)
 
 
 def _no_meeting(here: BodyThatDay) -> Iterator[Duty]:
@@ -134,8 +135,8 @@ def _no_meeting(here: BodyThatDay) -> Iterator[Duty]:
     last = here.day(here.meetings[-1].held_at) if here.meetings else _begun(here)
     if last is None or here.ahead or here.today <= (on := months_after(last, LONG)):
         return
-    given = {"subject": here.body.id, "title": here.body.name, "since": here.end(on)}
-    made = here.owed("no-meeting", last.isoformat(), on, here.presiding, "call-meeting", **given)
+    fields: DutyFields = {"subject": here.body.id, "title": here.body.name, "since": here.end(on)}
+    made = here.owed("no-meeting", last.isoformat(), on, here.presiding, "call-meeting", **fields)
     yield replace(made, ladder=replace(made.ladder, before=(), again=0))
 
 
@@ -154,8 +155,8 @@ def _gap(here: BodyThatDay) -> Iterator[Duty]:
     off = days_off(here.terms, here.end(latest))
     on = last_for_notice(here.terms, kind=rhythm.kind, held=latest, holidays=off) or latest
     caller = Actor.SECRETARIAT if Actor.SECRETARIAT in kind.called_by else next(iter(kind.called_by), Actor.CHAIR)
-    given = {"subject": here.body.id, "title": here.body.name, "clause": rhythm.clause}
-    made = here.owed("meeting-gap", latest.isoformat(), on, here.who(caller), "call-meeting", **given)
+    fields: DutyFields = {"subject": here.body.id, "title": here.body.name, "clause": rhythm.clause}
+    made = here.owed("meeting-gap", latest.isoformat(), on, here.who(caller), "call-meeting", **fields)
     yield replace(made, ladder=replace(made.ladder, again=0))
 
 
@@ -186,7 +187,7 @@ def _members(here: BodyThatDay) -> Iterator[Duty]:
         if f"{ASK_AFTER}:{key}" in here.done or since.get(seat, date.min) > here.day(last[0].held_at):
             continue
         others = tuple(one for one in here.presiding if one != person)
-        given = {
+        fields: DutyFields = {
             **at_meeting(last[-1]),
             "subject": here.body.id,
             "title": here.terms.seat(seat).title,
@@ -194,7 +195,7 @@ def _members(here: BodyThatDay) -> Iterator[Duty]:
         }
         on = here.within(last[-1].held_at)
         owners = others or tx.officers(here.body.id, SECRETARIAT)
-        yield here.owed(ASK_AFTER, key, on, owners, DUTY_DONE, **given)
+        yield here.owed(ASK_AFTER, key, on, owners, DUTY_DONE, **fields)
 
 
 def _taken_up(here: BodyThatDay) -> Iterator[Duty]:
@@ -208,9 +209,9 @@ def _taken_up(here: BodyThatDay) -> Iterator[Duty]:
         key = f"{seat}:{last[-1].id if last else ''}"
         if rule is None or here.holders.get(seat) is None or f"{TAKEN_UP}:{key}" in here.done:
             continue
-        given = {"subject": here.body.id, "title": here.terms.seat(seat).title, "clause": rule.clause}
+        fields: DutyFields = {"subject": here.body.id, "title": here.terms.seat(seat).title, "clause": rule.clause}
         on = here.within(last[-1].held_at if last else here.now)
-        yield here.owed(TAKEN_UP, key, on, here.presiding, DUTY_DONE, **given)
+        yield here.owed(TAKEN_UP, key, on, here.presiding, DUTY_DONE, **fields)
 
 
 def _noted(here: BodyThatDay) -> list[tuple[Meeting, dict[str, Came]]]:
@@ -241,6 +242,6 @@ def _places_in_attendance(here: BodyThatDay) -> Iterator[Duty]:
         if place in there or person in there or f"missed-meetings:{key}" in here.done:
             continue
         title = next((one.title for one in here.terms.attendees if one.id == place), place)
-        given = {**at_meeting(last), "subject": here.body.id, "title": title, "clause": form.clause}
+        fields: DutyFields = {**at_meeting(last), "subject": here.body.id, "title": title, "clause": form.clause}
         on = here.within(last.held_at)
-        yield here.owed("missed-meetings", key, on, here.who(form.owner), DUTY_DONE, **given)
+        yield here.owed("missed-meetings", key, on, here.who(form.owner), DUTY_DONE, **fields)

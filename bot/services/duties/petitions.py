@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from bot.services.duties.body_that_day import BodyThatDay
-    from bot.services.duties.duty import Duty
+    from bot.services.duties.duty import Duty, DutyFields
 
 
 def on_petitions(here: BodyThatDay) -> Iterator[Duty]:
@@ -20,14 +20,18 @@ def on_petitions(here: BodyThatDay) -> Iterator[Duty]:
     rule = here.terms.meetings.on_request
     for one in meetings_wanted(here.tx, here.body.id) if rule else ():
         since = one.enough_at or one.asked_at
-        said = {"subject": one.id, "title": one.title, "clause": rule.clause if rule else ""}
+        fields: DutyFields = {
+            "subject": one.id,
+            "title": one.title,
+            "clause": rule.clause if rule else "",
+            "since": since,
+        }
         last = last_day(here.terms, one)
         if last is None or here.today <= last or (rule and not rule.themselves):
             owners = callers(here.tx, here.body, here.terms)
-            yield here.owed(
-                "asked-meeting", one.id, last or here.within(since), owners, "call-asked", **said, since=since
-            )
+            yield here.owed("asked-meeting", one.id, last or here.within(since), owners, "call-asked", **fields)
         else:
             owners = tuple(dict.fromkeys(asking(here.tx, one).values()))
-            on, since = last + timedelta(days=here.terms.ladder.within), here.end(last)
-            yield here.owed("own-meeting", one.id, on, owners, "call-asked", **said, since=since)
+            on = last + timedelta(days=here.terms.ladder.within)
+            fields["since"] = here.end(last)
+            yield here.owed("own-meeting", one.id, on, owners, "call-asked", **fields)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.calendar.notice import short_notice
@@ -43,7 +43,6 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 AGREED, VOTE = "agreed", "vote"
-_AS_TYPED = ("title", "text", "decision_class", "amount", "plan_line", "budget", "project", "consulted", "money")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -118,15 +117,14 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
 
 
 def _as_opened(tx: Transaction, house: MeetingFacts, item: AgendaItem, command: PutDecision) -> OpenDecision:
-    """The decision as if it were opened in the channel, so that its words and its sum are read alike."""
+    """Convert a motion to the form for a vote between meetings, so that both are validated by the same code."""
+    shared = {field.name for field in fields(command)} & {field.name for field in fields(OpenDecision)}
     return OpenDecision(
-        **{name: getattr(command, name) for name in _AS_TYPED},
-        act=command.act,
+        **{name: getattr(command, name) for name in shared},
         body=house.body.id,
         channel=Channel.MEETING,
         under=f"{item.title}\n{item.words}",
         agreed=command.consensus == AGREED,
-        papers=command.papers,
         confidential=item.confidential or "",
         after=put_before(tx, item),
     )

@@ -1,4 +1,4 @@
-"""What stands in the form of a new decision that an earlier one fills in; and that it comes too late to correct one."""
+"""Pre-fills the form for a new decision from an earlier one, to reopen it or to correct a mistake."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ if TYPE_CHECKING:
 
 
 def to_open_again(about: DecisionBrief) -> dict[str, str]:
-    """The words and the amount of one that has ended."""
+    """Return the form values for reopening a decision. A confidential one stays so unless the field is cleared."""
     entered = {"title": about.title, "text": about.text, "class": about.decision_class, "plan_line": about.plan_line}
-    entered["papers"] = about.papers or ""
+    entered |= {"papers": about.papers or "", "confidential": about.confidential or ""}
     entered |= translation.entered(about)
     if about.amount_pence:
         entered["amount"] = f"{about.amount_pence // 100}.{about.amount_pence % 100:02}"
@@ -27,12 +27,11 @@ def to_open_again(about: DecisionBrief) -> dict[str, str]:
 
 
 def to_correct(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
-    """All that was sent to open it; the deadline only where the terms still give a vote as little time."""
+    """Return the form values as they were submitted. The deadline is kept only if the terms still allow it."""
     funding = about.funding
     entered = to_open_again(about) | {
         "reason": about.reason,
         "consulted": about.consulted or "",
-        "confidential": about.confidential or "",
         "budget": funding.budget if funding else "",
         "project": funding.project if funding else "",
     }
@@ -44,7 +43,7 @@ def to_correct(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
 
 
 def too_late(finding: Finding, about: DecisionBrief | None, words: Words) -> Block:
-    """Why it is not corrected; where only answers stand in the way, with the button that withdraws it."""
+    """Explain why a decision cannot be corrected, and offer to withdraw it if votes are the only obstacle."""
     page = pages.refusal(finding, about.terms if about else None, words)
     if about is not None and finding.code == "answers-are-in":
         row = buttons.about(about, "decision.withdraw", words.say("button-withdraw-decision"), words)

@@ -1,0 +1,113 @@
+"""A decision's fields are copied in several places. Each place must carry a field over, or be listed as leaving it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+
+from bot.handlers.decisions import opening as opening_handlers
+from bot.services.agenda import leftovers
+from bot.services.decisions.proposal import Draft, OpenDecision
+from bot.services.meetings.tabling import PutDecision
+from bot.services.record.frozen import text_digest
+from bot.views.votes import filling
+from storage.facts import AgendaItem, Decision
+from tests.services.bodies.test_budgets import enters
+from tests.services.running.test_missed_quorums import all_of, due, where_missed
+from tests.services.world import DEADLINE, PEOPLE
+from tests.type_graph import field_names
+
+TEXT_FIELDS = ("title", "text", "reason", "plan_line", "confidential", "consulted", "papers")
+"""Free text that has the same name on the form, in `Draft`, in `Decision` and in `DecisionBrief`."""
+SAMPLE = {name: f"Sample {name}" for name in (*TEXT_FIELDS, "project")}
+
+OTHER_FIELDS = {
+    OpenDecision: """
+        act body decision_class channel amount date time which zone budget project money under agreed after proposal
+        elsewhere title_there text_there
+    """,
+    Draft: "decision_class channel amount_pence closes_at entered zone budget project opened_by holders",
+    Decision: """
+        team id ref body decision_class channel opened_by opened_at terms text_sha electorate_sha amount_pence attempt
+        again_of closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts money_class
+        reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated
+    """,
+}
+
+
+def missing_from(record):
+    return [name for name in TEXT_FIELDS if getattr(record, name, None) != SAMPLE[name]]
+
+
+@pytest.fixture
+async def decision(world):
+    """Open a decision with every text field filled in."""
+    await enters(world)
+    decision_id = await world.opened(**SAMPLE)
+    return await world.look(lambda tx: tx.decision(decision_id))
+
+
+@pytest.mark.parametrize("cls", OTHER_FIELDS, ids=lambda cls: cls.__name__)
+def test_every_field_is_known_to_these_tests(cls):
+    differences = field_names(cls) ^ {*TEXT_FIELDS, *OTHER_FIELDS[cls].split()}
+    assert not differences, f"Add {differences} to TEXT_FIELDS if people type it, or else to OTHER_FIELDS"
+
+
+def test_the_handler_reads_every_field_from_the_submitted_form():
+    entered = defaultdict(str, SAMPLE)
+    submission = SimpleNamespace(act=None, view={}, all_entered=entered, entered=entered.__getitem__)
+    assert missing_from(opening_handlers._command(submission)) == []
+
+
+async def test_every_field_is_stored_and_reaches_the_card(world, decision):
+    assert missing_from(decision) == []
+    assert missing_from(await world.brief(decision.id, PEOPLE["gp"])) == []
+
+
+async def test_every_field_is_part_of_the_frozen_text(decision):
+    unhashed = {name for name in TEXT_FIELDS if text_digest(replace(decision, **{name: "x"})) == text_digest(decision)}
+    assert unhashed == {"confidential", "consulted"}
+
+
+async def test_a_second_vote_after_a_missed_quorum_has_every_field(world):
+    await where_missed(world, "again", days=7)
+    await due(world, await world.opened(**SAMPLE))
+    first, second = await all_of(world)
+    assert missing_from(second) == []
+    differing = {
+        name for name in field_names(Draft) & field_names(Decision) if getattr(first, name) != getattr(second, name)
+    }
+    assert differing == {"closes_at"}
+    assert (await world.brief(second.id, PEOPLE["gp"])).funding.project == SAMPLE["project"]
+
+
+async def test_the_form_for_a_correction_has_every_field(world, decision):
+    opening = SimpleNamespace(earliest_of={}, earliest=DEADLINE, zone=decision.zone)
+    entered = filling.to_correct(await world.brief(decision.id, PEOPLE["lead"]), opening)
+    assert {name: entered.get(name) for name in SAMPLE} == SAMPLE
+
+
+async def test_the_form_for_reopening_has_every_field_but_those_about_the_first_attempt(world, decision):
+    entered = filling.to_open_again(await world.brief(decision.id, PEOPLE["lead"]))
+    assert {name for name in TEXT_FIELDS if entered.get(name) != SAMPLE[name]} == {"reason", "consulted"}
+
+
+def test_a_motion_has_every_field_but_urgency_and_what_its_agenda_item_decides():
+    assert set(TEXT_FIELDS) - field_names(PutDecision) == {"reason", "confidential"}
+
+
+def test_a_deferred_agenda_item_keeps_every_field_that_its_proposer_wrote(monkeypatch):
+    passed = {}
+    monkeypatch.setattr(leftovers, "enter_item", lambda *_, **values: passed.update(values))
+    monkeypatch.setattr(leftovers, "last_tried", lambda *_: "")
+    monkeypatch.setattr(leftovers, "carry_invitations", lambda *_: None)
+    item = AgendaItem(**{name: name for name in field_names(AgendaItem)})
+    leftovers._enter_again(None, None, item, None, since=None)
+    not_copied = """
+        team id body meeting place kind proposed_by proposed_at late state decision note settled_at notified_at
+        left_off_by translated
+    """
+    assert {name for name in field_names(AgendaItem) if passed.get(name) != name} == set(not_copied.split())

@@ -1,0 +1,76 @@
+"""A function that yields duties is of no use unless something calls it: no reminder would ever be sent."""
+
+import inspect
+import pkgutil
+import re
+from importlib import import_module
+from types import CodeType
+
+from bot.services import duties
+from bot.services.duties import owed
+from bot.services.duties.duty import Duty, DutyFields
+from tests.type_graph import field_names
+
+
+def duty_builders():
+    """Yield each function of the package that takes a `BodyThatDay` and returns duties."""
+    for module_info in pkgutil.walk_packages(duties.__path__, f"{duties.__name__}."):
+        module = import_module(module_info.name)
+        for _, function in inspect.getmembers(module, inspect.isfunction):
+            hints = function.__annotations__
+            returns_duties = re.search(r"\bDuty\b", str(hints.get("return")))
+            if module is not owed and returns_duties and "BodyThatDay" in map(_type_name, hints.values()):
+                yield function
+
+
+def _type_name(hint):
+    return getattr(hint, "__name__", hint)
+
+
+def _names_used(code):
+    yield from code.co_names
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from _names_used(constant)
+
+
+def _functions_in(value, names):
+    if inspect.isfunction(value) and value.__module__.startswith(duties.__name__):
+        yield value
+    elif inspect.ismodule(value) and value.__name__.startswith(duties.__name__):
+        yield from (member for name, member in inspect.getmembers(value, inspect.isfunction) if name in names)
+    elif isinstance(value, dict | tuple):
+        for entry in value.values() if isinstance(value, dict) else value:
+            yield from _functions_in(entry, names)
+
+
+def reachable_from(sources):
+    """Return the sources and every function of the package that they refer to, at any depth."""
+    reached, waiting = set(), list(sources)
+    while waiting:
+        function = waiting.pop()
+        if function not in reached:
+            reached.add(function)
+            names = set(_names_used(function.__code__))
+            for name in names:
+                waiting += _functions_in(function.__globals__.get(name), names)
+    return reached
+
+
+def test_every_function_that_yields_duties_is_reached_from_the_list_of_sources():
+    builders = set(duty_builders())
+    assert builders >= set(owed._SOURCES)
+    unused = sorted(
+        f"{function.__module__}.{function.__name__}" for function in builders - reachable_from(owed._SOURCES)
+    )
+    assert not unused, f"Add to _SOURCES in {owed.__name__}, or call from a source: {unused}"
+
+
+def test_no_duty_that_a_person_marks_as_done_comes_from_a_skipped_source():
+    skipped = reachable_from(owed._SETTLED_AUTOMATICALLY)
+    assert [function.__name__ for function in skipped if "DUTY_DONE" in _names_used(function.__code__)] == []
+
+
+def test_every_field_of_a_duty_can_be_set_with_its_own_type():
+    expected = {name: Duty.__annotations__[name] for name in field_names(Duty) - {"on", "owners", "act"}}
+    assert {name: hint.__forward_arg__ for name, hint in DutyFields.__annotations__.items()} == expected
