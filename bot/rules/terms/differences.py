@@ -1,9 +1,13 @@
-"""What changes for a body when its terms do, clause by clause: members, readings, questions, duties, other parts."""
+"""Compares two versions of a body's terms and lists what would change, clause by clause.
+
+Every field of `Terms` is compared unless it is excluded here, at every depth.
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import fields, is_dataclass, replace
 from typing import NamedTuple
 
 from pydantic import BaseModel
@@ -12,18 +16,35 @@ from bot.rules.schema.basics import Said
 from bot.rules.schema.duty_slots import DutyForm
 from bot.rules.terms.filling import filled_with
 from bot.rules.terms.parts import Terms
+from bot.rules.terms.seats import Attendee, Seat
 
-PARTS = (
-    *("quorums", "quorum_by_channel", "ballots", "conflicts", "vacancies", "alternates", "stand_in", "proxies"),
-    *("consensus", "classes", "channels", "signature", "ratification", "deferral", "absence", "confirmation"),
-    *("tie", "failure", "meetings", "invitation"),
+_COMPARED_BY_ENTRY = frozenset({"readings", "seats", "attendees", "blanks", "duties"})
+_NOT_RULES = frozenset({"id", "title", "source", "titles", "agreed", "membership", "attendance", "clauses"})
+"""Fields that only name, translate or quote the document."""
+_DERIVED = frozenset(
+    {"seat_by_id", "seat_ids", "attendee_ids", "places", "voters", "units", "unit_ids", "leads", "told_apart"}
+    | {"casting_among", "source_bytes", "edition"}
 )
-"""Slots of which it is said only that something in them is otherwise."""
-_QUOTED = frozenset({"clause", "words", "reading"})
+"""Fields that follow from compared ones, or that record how the terms were read."""
+_COMPARED_WHOLE = tuple(
+    field.name for field in fields(Terms) if field.name not in _COMPARED_BY_ENTRY | _NOT_RULES | _DERIVED
+)
+_REPORTED_AS = {
+    "quorum_to_meet": "quorums",
+    "quorum_to_decide": "quorums",
+    "inquorate": "quorums",
+    "parent_blank": "parent",
+    "ladders": "ladder",
+}
+
+PARTS = tuple(name for name in _COMPARED_WHOLE if name not in _REPORTED_AS)
+"""The parts that are reported as changed without detail. Each needs a `terms-part-...` message in every language."""
+
+_QUOTATION_KEYS = frozenset({"clause", "words", "reading"})
 
 
 class Change(NamedTuple):
-    """One thing that is otherwise. `what`: a title, a reading in its own words, a question, or the name of a slot."""
+    """One difference. `what` is a title, the text of a reading, a question, or a name from `PARTS`."""
 
     kind: str
     clause: str
@@ -31,82 +52,100 @@ class Change(NamedTuple):
 
 
 def changes(before: Terms, after: Terms) -> tuple[Change, ...]:
-    """Everything that is otherwise, in the order of the clauses; what a new reading explains is said by it alone."""
-    read = tuple(_readings(before, after))
-    told = {one.clause for one in read if one.clause}
-    found = [*read, *_people(before, after), *_questions(before, after), *_duties(before, after)]
-    found += [one for one in _parts(before, after) if one.clause not in told]
-    return tuple(sorted(dict.fromkeys(found), key=lambda one: _order(one.clause)))
+    """List the differences in clause order. A new reading replaces the line for a changed part of the same clause."""
+    readings = tuple(_compare_readings(before, after))
+    explained = {change.clause for change in readings if change.clause}
+    differences = [
+        *readings,
+        *_compare_people(before, after),
+        *_find_new_questions(before, after),
+        *_compare_duties(before, after),
+        *(change for change in _compare_parts(before, after) if change.clause not in explained),
+    ]
+    return tuple(sorted(dict.fromkeys(differences), key=lambda change: _clause_sort_key(change.clause)))
 
 
-def _order(clause: str) -> tuple[tuple[int, int, str], ...]:
-    """Clauses by their numbers, 3.2 before 3.10, and what has none last."""
+def _clause_sort_key(clause: str) -> tuple[tuple[int, int, str], ...]:
+    """Sort 3.2 before 3.10, and changes without a clause last."""
     steps = [step for step in re.split(r"[.\s]+", clause) if step]
-    return tuple((0, int(s), "") if s.isdigit() else (1, 0, s) for s in steps) or ((2, 0, ""),)
+    return tuple((0, int(step), "") if step.isdigit() else (1, 0, step) for step in steps) or ((2, 0, ""),)
 
 
-def _readings(before: Terms, after: Terms) -> Iterator[Change]:
-    for name, one in after.readings.items():
+def _compare_readings(before: Terms, after: Terms) -> Iterator[Change]:
+    for name, reading in after.readings.items():
         earlier = before.readings.get(name)
-        if earlier is None or earlier.words != one.words:
-            yield Change("reading", one.clause, one.words)
+        if earlier is None or earlier.words != reading.words:
+            yield Change("reading", reading.clause, reading.words)
 
 
-def _people(before: Terms, after: Terms) -> Iterator[Change]:
-    clause, attendance = after.membership.clause, after.attendance.clause
-    yield from _titles("seat", clause, _named(before.seats), _named(after.seats))
-    yield from _titles("attendee", attendance, _named(before.attendees), _named(after.attendees))
+def _compare_people(before: Terms, after: Terms) -> Iterator[Change]:
+    # A change of office is reported once, as the part "offices".
+    old_seats, new_seats = ([replace(seat, office=None) for seat in terms.seats] for terms in (before, after))
+    yield from _compare_roles("seat", after.membership.clause, old_seats, new_seats)
+    yield from _compare_roles("attendee", after.attendance.clause, before.attendees, after.attendees)
 
 
-def _named(places: Iterable[object]) -> dict[str, str]:
-    return {getattr(one, "id", ""): str(getattr(one, "title", "")) for one in places}
+def _compare_roles(
+    kind: str, clause: str, before: Iterable[Seat | Attendee], after: Iterable[Seat | Attendee]
+) -> Iterator[Change]:
+    old, new = ({role.id: role for role in roles} for roles in (before, after))
+    for role in new.values():
+        if role.id not in old:
+            yield Change(f"{kind}-new", clause, str(role.title))
+        elif role != old[role.id]:
+            yield Change(f"{kind}-other", clause, str(role.title))
+    yield from (Change(f"{kind}-gone", clause, str(role.title)) for role in old.values() if role.id not in new)
 
 
-def _titles(kind: str, clause: str, before: Mapping[str, str], after: Mapping[str, str]) -> Iterator[Change]:
-    yield from (Change(f"{kind}-new", clause, title) for name, title in after.items() if name not in before)
-    yield from (Change(f"{kind}-gone", clause, title) for name, title in before.items() if name not in after)
+def _find_new_questions(before: Terms, after: Terms) -> Iterator[Change]:
+    """Yield the blanks that the body has not been asked to fill yet. A choice comes with its default answer."""
+    known = {blank.name for blank in before.blanks}
+    for blank in after.blanks:
+        if blank.name not in known:
+            default = filled_with(blank, (), {}) if blank.kind == "choice" else ""
+            yield Change("question", blank.clause, f"{blank.question} {default}".strip())
 
 
-def _questions(before: Terms, after: Terms) -> Iterator[Change]:
-    """Questions that the body has not been asked yet; how a doubtful point is read stands among the readings."""
-    known = {one.name for one in before.blanks}
-    for one in after.blanks:
-        if one.name not in known:
-            usual = filled_with(one, (), {}) if one.kind == "choice" else ""
-            yield Change("question", one.clause, f"{one.question} {usual}".strip())
+def _compare_duties(before: Terms, after: Terms) -> Iterator[Change]:
+    old, new = ({duty.name: duty for duty in terms.duties} for terms in (before, after))
+    for name, duty in new.items():
+        if name not in old:
+            yield Change("duty-new", duty.clause, _duty_title(duty))
+        elif _strip_quotations(old[name]) != _strip_quotations(duty):
+            yield Change("duty-other", duty.clause, _duty_title(duty))
+    yield from (Change("duty-gone", duty.clause, _duty_title(duty)) for name, duty in old.items() if name not in new)
 
 
-def _duties(before: Terms, after: Terms) -> Iterator[Change]:
-    earlier, later = ({one.name: one for one in terms.duties} for terms in (before, after))
-    for name, one in later.items():
-        if name not in earlier:
-            yield Change("duty-new", one.clause, _called(one))
-        elif _bare(earlier[name]) != _bare(one):
-            yield Change("duty-other", one.clause, _called(one))
-    yield from (Change("duty-gone", one.clause, _called(one)) for name, one in earlier.items() if name not in later)
-
-
-def _called(duty: DutyForm) -> str:
+def _duty_title(duty: DutyForm) -> str:
     return duty.title or duty.words or duty.name
 
 
-def _parts(before: Terms, after: Terms) -> Iterator[Change]:
-    for slot in PARTS:
-        earlier, later = getattr(before, slot), getattr(after, slot)
-        if _bare(earlier) != _bare(later):
-            said = later if isinstance(later, Said) else earlier
-            yield Change("part", said.clause if isinstance(said, Said) else "", slot)
+def _compare_parts(before: Terms, after: Terms) -> Iterator[Change]:
+    for name in _COMPARED_WHOLE:
+        old, new = _get_part(before, name), _get_part(after, name)
+        if _strip_quotations(old) != _strip_quotations(new):
+            clause = next((part.clause for part in (new, old) if isinstance(part, Said)), "")
+            yield Change("part", clause, _REPORTED_AS.get(name, name))
 
 
-def _bare(part: object) -> object:
-    """A part of the terms without what it quotes: other words for the same rule are no other rule."""
+def _get_part(terms: Terms, name: str) -> object:
+    if name == "ladders":
+        # The reminder schedule of a duty in the terms is compared with that duty.
+        duties = {duty.name for duty in terms.duties}
+        return {duty: ladder for duty, ladder in terms.ladders.items() if duty not in duties}
+    return getattr(terms, name)
+
+
+def _strip_quotations(part: object) -> object:
+    """Return a part without its clause numbers and quoted text, because rewording a rule does not change it."""
     if isinstance(part, BaseModel):
-        kept = {name: getattr(part, name) for name in type(part).model_fields if name not in _QUOTED}
-        return {name: _bare(one) for name, one in kept.items()}
-    if isinstance(part, Mapping):
-        return {name: _bare(one) for name, one in part.items()}
-    if isinstance(part, tuple) and not hasattr(part, "_fields"):
-        return tuple(_bare(one) for one in part)
-    if hasattr(part, "__dataclass_fields__"):
-        return {name: _bare(getattr(part, name)) for name in part.__dataclass_fields__ if name not in _QUOTED}
-    return part
+        names = list(type(part).model_fields)
+    elif is_dataclass(part):
+        names = [field.name for field in fields(part)]
+    elif isinstance(part, Mapping):
+        return {key: _strip_quotations(value) for key, value in part.items()}
+    elif isinstance(part, tuple):
+        return tuple(_strip_quotations(entry) for entry in part)
+    else:
+        return part
+    return {name: _strip_quotations(getattr(part, name)) for name in names if name not in _QUOTATION_KEYS}

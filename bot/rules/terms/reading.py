@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import fields, replace
 from typing import Any
 
 from pydantic import ValidationError
@@ -133,13 +133,9 @@ def _assemble(form: TermsForm, source: bytes, fill: Mapping[str, object], editio
     )
 
 
-_AS_WRITTEN = (
-    *("id", "title", "source", "parent", "parent_blank", "agreed", "time_zone", "holidays", "words", "titles"),
-    *("membership", "attendance", "invitation", "stand_in", "ballots", "conflicts", "vacancies", "alternates"),
-    *("proxies", "consensus", "channels", "signature", "ratification", "deferral", "approval", "absence"),
-    *("confirmation", "tie", "failure", "meetings", "duties", "guidance"),
-)
-"""Slots that need no working out."""
+_BUILT = frozenset({"seats", "attendees", "organisations", "offices", "classes", "ladder", "readings", "blanks"})
+_AS_WRITTEN = (TermsForm.model_fields.keys() & {field.name for field in fields(Terms)}) - _BUILT
+"""A key that `TermsForm` and `Terms` share is copied unchanged, unless `_assemble` builds it."""
 
 
 def _seats(form: TermsForm, fill: Mapping[str, object]) -> dict[str, Seat]:

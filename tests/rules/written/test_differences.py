@@ -1,16 +1,16 @@
 """What new terms change for a body is told clause by clause, and nothing is told that is the same."""
 
 import copy
+from dataclasses import fields
 
 import pytest
 
+from bot.rules.schema.basics import Said
 from bot.rules.terms.differences import PARTS, Change, changes
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import read_terms_data
 from bot.text import words
-from bot.text.words import Words
-
-SAY: Words = words()
+from bot.views.bodies.renewal import change_lines
 
 
 def after(change, name="cluster"):
@@ -73,5 +73,57 @@ def test_clauses_come_in_their_order():
     assert clauses.index("3.1.1") < clauses.index("3.2.4") < clauses.index("5.1") < clauses.index("")
 
 
-def test_every_part_has_a_name_that_people_know():
-    assert all(SAY.has(f"terms-part-{slot}") for slot in PARTS)
+@pytest.mark.parametrize("language", ["en", "cy"])
+def test_every_part_has_a_name_that_people_know(language):
+    assert [f"terms-part-{part}" for part in PARTS if not words(language).has(f"terms-part-{part}")] == []
+
+
+def set_first(key, **values):
+    return lambda data: data[key][0].update(values)
+
+
+@pytest.mark.parametrize(
+    ("change", "english", "welsh"),
+    [
+        (
+            lambda data: data.update(approval={"clause": "9", "words": "Partners may have to agree."}),
+            "Other rules for approval by a member’s organisation",
+            "Rheolau eraill ar gyfer cymeradwyaeth gan sefydliad aelod",
+        ),
+        (lambda data: data.update(guidance=[{"title": "Nolan principles"}]), "the guidance", "y canllawiau"),
+        (set_first("offices", seat="gp"), "who chairs", "pwy sy’n cadeirio"),
+        (set_first("seats", classes=["core", "clinical"]), "for a member: ", "gwahanol i aelod: "),
+        (set_first("attendees", title="Observer"), "for an attendee: Observer", "sy’n bresennol: Observer"),
+        (lambda data: data.update(time_zone="Europe/Dublin"), "the time zone", "y gylchfa amser"),
+        (lambda data: data.update(ladder={"of": {"action": {"before": [2]}}}), "when reminders", "pryd mae nodiadau"),
+        (
+            set_first(
+                "classes", seconded={"clause": "9", "words": "Three must ask.", "rule": {"count": "for", "at_least": 3}}
+            ),
+            "must support a request",
+            "gorfod cefnogi cais",
+        ),
+    ],
+)
+def test_a_change_is_shown_in_both_languages(change, english, welsh):
+    differences = after(change)
+    assert english in "\n".join(change_lines(differences, words("en")))
+    assert welsh in "\n".join(change_lines(differences, words("cy")))
+
+
+def test_a_new_duty_is_not_also_reported_as_a_new_reminder_schedule():
+    assert {change.kind for change in after(drops("duties", "missed-meetings"))} == {"duty-gone"}
+
+
+def test_every_field_of_the_terms_is_compared_or_deliberately_left_out():
+    terms = read_terms(read_terms_data("cluster"))
+    ignored = set()
+    for name in {field.name for field in fields(terms)} - {"readings", "seats", "attendees", "blanks", "duties"}:
+        changed = copy.copy(terms)
+        different = {"membership": Said(clause="0"), "attendance": Said(clause="0"), "ladders": {"new": 1}}
+        object.__setattr__(changed, name, different.get(name, object()))
+        if not changes(terms, changed):
+            ignored.add(name)
+    descriptive = {"id", "title", "source", "titles", "agreed", "membership", "attendance", "clauses"}
+    lookups = {"seat_by_id", "seat_ids", "attendee_ids", "places", "voters", "units", "unit_ids", "leads", "told_apart"}
+    assert ignored == descriptive | lookups | {"casting_among", "source_bytes", "edition"}
