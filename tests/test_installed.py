@@ -14,6 +14,7 @@ from urllib.request import urlopen
 import pytest
 
 from tests.commands import ROOT, WatchedProcess
+from tests.guided_vote import follow_guide
 from tests.waiting import TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.e2e
@@ -51,14 +52,11 @@ print([form for form in OF_PAPER if written(paper, form)])
 
 
 def works(quorate, folder):
-    """It finds the shipped terms and every revision of the database, and shows a rehearsal until it is told to end.
-
-    Its fonts and looks are there too: each kind of file can be written.
-    """
+    """Check that the package has its terms, migrations, manifest and fonts, and that its demo reaches ratification."""
     folder.mkdir()
     ours = ("PYTHON", "SLACK_", "QUORATE_", "DATABASE_")
     clean = {name: value for name, value in os.environ.items() if not name.startswith(ours)}
-    for words in (["lint", "cluster"], ["migrate"]):
+    for words in (["--version"], ["manifest"], ["lint", "cluster"], ["migrate"]):
         done = subprocess.run([quorate, *words], cwd=folder, env=clean, capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stdout + done.stderr
     assert (folder / "quorate.db").exists()
@@ -72,8 +70,10 @@ def works(quorate, folder):
     try:
         line = next((line for line in demo.stdout if "http://" in line), "")
         assert line, demo.stderr.read()
-        with urlopen(f"http://{line.partition('http://')[2].split()[0]}", timeout=TIMEOUT_SECONDS) as page:
+        url = f"http://{line.partition('http://')[2].split()[0]}"
+        with urlopen(url, timeout=TIMEOUT_SECONDS) as page:
             assert b"The rehearsal workspace" in page.read()
+        assert any("It may be carried out" in text for text in follow_guide(url))
         demo.send_signal(signal.SIGINT)
         _, err = demo.communicate(timeout=TIMEOUT_SECONDS)
     finally:
@@ -81,7 +81,7 @@ def works(quorate, folder):
     assert (demo.returncode, "Traceback" in err) == (0, False), err
 
 
-@pytest.mark.long
+@pytest.mark.e2e
 def test_installed_from_a_wheel_it_works_away_from_its_checkout(tmp_path, environment):
     source = tmp_path / "source"
     source.mkdir()
