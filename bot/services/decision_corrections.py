@@ -24,7 +24,7 @@ from bot.services.people.on_decision import offices
 from bot.services.record.owing_votes import reminder_key
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -46,7 +46,7 @@ class CorrectDecision:
     form: OpenDecision
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MistakeCorrected:
     """`was`: the reference of the one that was withdrawn."""

@@ -39,7 +39,7 @@ class StoredResult:
     recorded: bool = True
 
 
-def answerable(cls: type[C]) -> type[C]:
+def service_result(cls: type[C]) -> type[C]:
     """Register a frozen dataclass as a service result that the inbox can store.
 
     The class name is stored with each result, so never rename the class. Annotations are evaluated here, so the types
@@ -55,7 +55,7 @@ def answerable(cls: type[C]) -> type[C]:
     return cls
 
 
-answerable(Refusal)
+service_result(Refusal)
 
 
 def find_result(link: DbConnection, act: Act) -> StoredResult | None:
@@ -95,5 +95,5 @@ def _serialise(answer: Any) -> tuple[str, str]:
     name = type(answer).__name__
     cls, adapter = _ADAPTERS.get(name, (None, None))
     if adapter is None or cls is not type(answer):
-        raise TypeError(f"{name} is not answerable: decorate it")
+        raise TypeError(f"{name} cannot be stored in the inbox: decorate it with @service_result")
     return name, adapter.dump_json(answer).decode()

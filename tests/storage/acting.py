@@ -9,7 +9,7 @@ from typing import Any
 from bot.rules.facts.findings import Finding, Outcome, Refusal, Result
 from bot.rules.facts.record import Capacity, Channel, Choice
 from storage.facts import Act, Body, CastBallotFact, Decision, DecisionState, Elector, Person
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
 TEAM, BODY, DECISION = "T1", "B000000001", "D000000001"
@@ -37,7 +37,7 @@ class Cast:
     decision: str = DECISION
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BallotIn:
     ballot: str
@@ -47,7 +47,7 @@ class BallotIn:
     live: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClosedWith:
     votes: int

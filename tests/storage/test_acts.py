@@ -64,9 +64,9 @@ async def test_without_a_request_every_act_counts(voting, url):
 async def test_an_answer_that_cannot_be_kept_undoes_its_act(voting, url):
     def service(tx, _):
         tx.add_ballot(ballot(tx, "m1", "U1"))
-        return {"not": "answerable"}
+        return {"not": "registered"}
 
-    with pytest.raises(TypeError, match="not answerable"):
+    with pytest.raises(TypeError, match="dict cannot be stored in the inbox"):
         await voting.run(service, Do(act=act("U1", "r1")))
     assert count(url, "ballots") == 0
 

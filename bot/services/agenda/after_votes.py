@@ -15,7 +15,7 @@ from bot.services.people.at_meeting import refresh_panel
 from bot.services.people.in_body import roles_in
 from bot.services.record.outcomes import overtaken
 from storage.facts import Act, ItemKind, ItemState, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -30,7 +30,7 @@ class BringToMeeting:
     decision: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Brought:
     """`held_at`: when that meeting is (an ISO instant); "": none is planned that could take it, so nothing was done.

@@ -32,7 +32,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Act, Agreement, Consent, ItemKind, ItemState, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -54,7 +54,7 @@ class AddItem:
     confidential: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemAdded:
     """`late`: it waits for those who set the agenda."""
@@ -71,7 +71,7 @@ class AgreeAgenda:
     meeting: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgendaAgreed:
     """`missing`: seats whose agreement is still needed; none: the agenda is set."""
@@ -86,7 +86,7 @@ class LeaveOut:
     item: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LeftOut:
     item: str

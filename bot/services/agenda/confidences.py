@@ -19,7 +19,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.meeting_notices import show_as_over
 from storage.facts import Act, DecisionState, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -37,7 +37,7 @@ class KeepConfidential:
     reason: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kept:
     """`confidential`: whether it is so now."""

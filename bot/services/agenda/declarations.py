@@ -20,7 +20,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
 from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
 from storage.facts.around_meetings import NothingDeclared
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.record import MeetingVote
@@ -40,7 +40,7 @@ class DeclareNothing:
     meeting: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeclaredNothing:
     """`left`: how many seats have not answered yet."""

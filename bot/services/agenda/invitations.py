@@ -22,7 +22,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Act, Invitation, PersonKind, SittingState
 from storage.facts.around_meetings import InvitationChange, InvitationState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingQuery
@@ -43,7 +43,7 @@ class Invite:
     access: bool = False
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Invited:
     invitation: str
@@ -58,7 +58,7 @@ class TakeBack:
     invitation: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TakenBack:
     invitation: str

@@ -29,7 +29,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.confidence import item_told
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, ItemKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -49,7 +49,7 @@ class AddPaper:
     link: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaperAdded:
     item: str
@@ -64,7 +64,7 @@ class SendPapers:
     meeting: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PapersSent:
     """`late`: by so many days."""

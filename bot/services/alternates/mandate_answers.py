@@ -17,7 +17,7 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -35,7 +35,7 @@ class AnswerMandate:
     accept: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MandateAnswered:
     mandate: str
@@ -51,7 +51,7 @@ class EndMandate:
     mandate: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MandateEnded:
     mandate: str

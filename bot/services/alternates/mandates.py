@@ -20,7 +20,7 @@ from bot.services.people.at_meeting import days_off
 from bot.services.people.came import sent_enough
 from bot.services.people.on_decision import actor_without_seat
 from storage.facts import Act, Mandate, MandateKind, OfferState, PersonKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -59,7 +59,7 @@ class GiveStandingProxy:
     last: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MandateGiven:
     mandate: str

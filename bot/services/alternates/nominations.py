@@ -20,7 +20,7 @@ from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
 from bot.services.people.seats import signs_for
 from storage.facts import Act, Nomination, OfferState, PersonKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -38,7 +38,7 @@ class NominateAlternate:
     authority: bool | None = None
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AlternateNominated:
     nomination: str
@@ -59,7 +59,7 @@ class AnswerNomination:
     accept: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NominationAnswered:
     nomination: str

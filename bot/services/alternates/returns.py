@@ -13,7 +13,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.at_meeting import after_votes, load_meeting, refresh_panel
 from storage.facts import Act, DecisionState, Mandate, MandateKind, OfferState, Presence, PresenceState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -29,7 +29,7 @@ class AskToReturn:
     mandate: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReturnAsked:
     """`asked`: who presides, and is to give leave."""
@@ -47,7 +47,7 @@ class AnswerReturn:
     agree: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReturnAnswered:
     mandate: str

@@ -20,7 +20,7 @@ from bot.services.people.at_meeting import (
 )
 from storage.facts import Act, PresenceState, SittingState
 from storage.facts.around_meetings import Chairing
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
@@ -36,7 +36,7 @@ class NameStandIn:
     person: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StandInNamed:
     meeting: str

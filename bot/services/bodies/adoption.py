@@ -17,7 +17,7 @@ from bot.services.common.fields import CLOCKS_CHANGE, FieldErrors, check_words, 
 from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earlier
 from bot.services.people.places import offices_of
 from storage.facts import Act, Body, Meeting, PlaceKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Fact
@@ -62,7 +62,7 @@ class AdoptBody:
     since: Mapping[str, str] = field(default_factory=dict)
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Adopted:
     """`before`: it was there already, and was left as it is. `earlier`: what it brought in a workbook."""

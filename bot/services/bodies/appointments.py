@@ -35,7 +35,7 @@ from bot.services.people.places import in_charge, places_of, roles_in
 from bot.services.people.seats import is_signatory
 from bot.services.record.signatories import bar_to_naming
 from storage.facts import Act, AppointmentState, PlaceKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -77,7 +77,7 @@ class EndAppointment:
     asked_by: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Appointed:
     """`now`: it holds already; else from `since` on."""
@@ -90,7 +90,7 @@ class Appointed:
     now: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AppointmentEnded:
     appointment: str

@@ -19,7 +19,7 @@ from bot.services.people.places import roles_in, tell_those_in_charge
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import Body, Decision, Person
@@ -96,7 +96,7 @@ class MoveBody:
     channel: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BodyMoved:
     body: str
@@ -104,7 +104,7 @@ class BodyMoved:
     channel: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ChannelHeard:
     """`bodies`: how many meet in the channel."""

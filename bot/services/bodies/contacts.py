@@ -14,7 +14,7 @@ from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import offices_of, roles_in
 from storage.facts import Act, Contact
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -38,7 +38,7 @@ class KeepContact:
     agreed: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ContactKept:
     """`was`: the entry that this one replaces; `ended`: nobody takes its place."""

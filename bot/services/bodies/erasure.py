@@ -13,7 +13,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import bodies_for
 from bot.services.people.places import roles_in
 from storage.facts import Act
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -40,7 +40,7 @@ class Erase:
     instead: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WordsErased:
     body: str

@@ -11,7 +11,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import roles_in
 from storage.facts import Act
 from storage.facts.guidance import Guidance
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -30,7 +30,7 @@ class EnterGuidance:
     words: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GuidanceEntered:
     body: str

@@ -26,7 +26,7 @@ from bot.services.people.seats import signing_office
 from bot.services.record.signatories import naming_body
 from storage.facts import Act, PlaceKind
 from storage.facts.bodies import Handover, HandoverState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 Entry = Appoint | EndAppointment
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HandoverAsked:
     """`asked`: of whom one must agree; `leaving`: who loses the place."""
@@ -55,7 +55,7 @@ class AnswerHandover:
     agree: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HandoverAnswered:
     handover: str

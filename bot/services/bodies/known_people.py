@@ -9,7 +9,7 @@ from bot.rules.parsing.letters import beginning
 from bot.services.bodies.channels import person_left
 from bot.services.common.fields import clean_text
 from storage.facts import Act, Person, PersonKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.transaction import Transaction
@@ -27,7 +27,7 @@ class RememberPerson:
     keep_language: bool = True
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remembered:
     person: str

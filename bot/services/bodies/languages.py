@@ -12,7 +12,7 @@ from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import roles_in
 from storage.facts import Act, DecisionState, Person
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import Body
@@ -44,7 +44,7 @@ class ChooseLanguage:
     language: Language
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LanguageChosen:
     person: str
@@ -60,7 +60,7 @@ class SetChannelLanguage:
     language: ChannelLanguage
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ChannelLanguageSet:
     body: str

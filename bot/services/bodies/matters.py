@@ -14,7 +14,7 @@ from bot.services.people.confidence import item_told, marks_told
 from bot.services.people.in_body import bodies_for, body_asked, roles_in
 from storage.facts import Act, ItemKind
 from storage.facts.matters import Calls, Marked
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import AgendaItem, Body
@@ -47,7 +47,7 @@ class CloseMatter:
     note: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MatterKept:
     mark: str

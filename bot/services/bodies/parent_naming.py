@@ -15,7 +15,7 @@ from bot.services.people.parents import above, parent_here
 from bot.services.people.places import roles_in
 from storage.facts import Act, Body
 from storage.facts.between import ParentNamed
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.services.people.parents import Above
@@ -37,7 +37,7 @@ class NameParent:
     email: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NamedParent:
     body: str

@@ -18,7 +18,7 @@ from bot.services.decisions.proposals import may_open_some
 from bot.services.people.on_decision import doubled_seats
 from storage.facts import Act, Elector
 from storage.facts.practices import Practice
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -51,7 +51,7 @@ class EndPractice:
     practice: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Practised:
     """What was asked for was done."""

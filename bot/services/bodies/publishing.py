@@ -11,7 +11,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
 from storage.facts import Act
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import Body
@@ -27,7 +27,7 @@ class SetPublic:
     public: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PublicSet:
     body: str

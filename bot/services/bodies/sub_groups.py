@@ -15,7 +15,7 @@ from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
 from storage.facts import Act
 from storage.facts.matters import SubGroup
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import Body
@@ -43,7 +43,7 @@ class EndSubGroup:
     group: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SubGroupKept:
     """`ends_on`: empty where it has ended."""

@@ -14,7 +14,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.parsing.days import day_typed
 from bot.rules.parsing.letters import seen
 from bot.rules.parsing.sums import Unclear, sum_typed
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 TITLE_LIMIT = 150
 TEXT_LIMIT = 2_900
@@ -32,7 +32,7 @@ _EVERYBODY = re.compile(
 _LINES = re.compile(r"\r\n?|[\u0085\u2028\u2029]")
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FieldErrors:
     """What is wrong with a form, by the name of the command's field; nothing was recorded."""

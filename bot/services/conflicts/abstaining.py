@@ -20,7 +20,7 @@ from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_a
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import room_of
 from storage.facts import Act, Conflict, ItemConflict, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -42,7 +42,7 @@ class AskToAbstain:
     reason: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AskedToAbstain:
     about: str

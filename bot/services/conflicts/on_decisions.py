@@ -23,7 +23,7 @@ from bot.services.conflicts.ruling_effects import (
 from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presiding import presiding_over
 from storage.facts import Act, Conflict, DecisionState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -48,7 +48,7 @@ class DeclareConflict:
     votes: bool = False
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConflictDeclared:
     """`asked`: who was asked to rule, and as what; None where nobody is left who may. `ruling`: the member's own."""
@@ -69,7 +69,7 @@ class RuleOnConflict:
     ruling: Ruling
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConflictRuled:
     """`voided`: how many ballots the ruling made void."""

@@ -25,7 +25,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.on_decision import seats_of
 from storage.facts import Act, Conflict, DecisionState, ItemConflict, ItemKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import AgendaItem, Decision
@@ -43,7 +43,7 @@ class DeclareOnItem:
     votes: bool = False
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemConflictDeclared:
     """`asked`: who was asked to rule; None where nobody is left who may. `ruling`: the member's own."""
@@ -62,7 +62,7 @@ class RuleOnItem:
     ruling: Ruling
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemConflictRuled:
     conflict: str

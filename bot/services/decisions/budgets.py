@@ -16,7 +16,7 @@ from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.places import roles_in
 from bot.services.record.budgets import BudgetBrief, budgets_of
 from storage.facts import Act, Budget
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import date
@@ -43,7 +43,7 @@ class EnterBudget:
     less: bool = False
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BudgetEntered:
     """`left_pence`: what can be decided on now."""

@@ -20,7 +20,7 @@ from bot.services.record.facts import DecisionFacts
 from bot.services.record.outcomes import outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, Step, StepKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -40,7 +40,7 @@ class GiveCastingVote:
     choice: Choice
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CastingGiven:
     decision: str
@@ -59,7 +59,7 @@ class ConfirmResult:
     note: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Confirmed:
     decision: str

@@ -30,7 +30,7 @@ from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from storage.facts import Act, Decision, DecisionState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
@@ -53,7 +53,7 @@ class CloseEarly:
     decision: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Closed:
     """A summary of the announced result. The full outcome is stored with the decision."""
@@ -69,7 +69,7 @@ class Closed:
     closed_at: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NotDue:
     """Nothing was closed: the decision is missing, already closed, withdrawn, or not yet due."""

@@ -10,7 +10,7 @@ from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.on_decision import offices
 from storage.facts import Act, DecisionState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -23,7 +23,7 @@ class Disclose:
     decision: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Disclosed:
     decision: str

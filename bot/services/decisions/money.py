@@ -27,7 +27,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.votes.statements import speaker
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, MoneyWord
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -60,7 +60,7 @@ class TakeMoneyBack:
     reason: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MoneySaid:
     """`decision_class`: the one that judges it now; `closes_at`: an ISO instant, "" at a meeting."""

@@ -18,7 +18,7 @@ from bot.services.record.disputes import dispute_of
 from bot.services.record.outcomes import opened_again
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -38,7 +38,7 @@ class ObjectToVote:
     words: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Objected:
     """`voided`: the ballot counts no more; False where the decision had closed, or it had been replaced."""
@@ -57,7 +57,7 @@ class WithdrawObjection:
     decision: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectionWithdrawn:
     decision: str

@@ -35,7 +35,7 @@ from bot.services.record.frozen import build_opening_log_entry, electorate_diges
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.seconding import ToBeSeconded, await_seconders
 from storage.facts import Act, Decision, DecisionState, Elector
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Opened:
     """`closes_at`: an ISO instant."""
@@ -62,7 +62,7 @@ class WithdrawDecision:
     reason: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Withdrawn:
     decision: str

@@ -22,7 +22,7 @@ from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.rules_input import apply_denials, load_facts
 from storage.facts import Act, MinutesState
 from storage.facts.around_meetings import Denial, Denies
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding, Outcome
@@ -42,7 +42,7 @@ class Deny:
     words: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Denied:
     """`disputed`: the decision would not stand without those who say so."""

@@ -24,7 +24,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import roles_in
 from storage.facts import Act
 from storage.facts.proposals import Proposal
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -57,7 +57,7 @@ class ProposalQuery:
     proposal: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposed:
     """`asked`: who may open it."""
@@ -66,7 +66,7 @@ class Proposed:
     asked: tuple[str, ...]
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposalDeclined:
     proposal: str

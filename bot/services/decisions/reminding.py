@@ -16,7 +16,7 @@ from bot.services.people.on_decision import offices
 from bot.services.people.presiding import presider
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -36,7 +36,7 @@ class RemindNow:
     decision: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RemindedNow:
     """`people`: who is reminded, each once."""

@@ -24,7 +24,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.signatories import naming_of, to_be_signed
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, OfferState, Signature
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -50,7 +50,7 @@ class Sign:
     reason: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Signed:
     decision: str

@@ -17,7 +17,7 @@ from bot.services.record.awaited_rulings import missing_rulings
 from bot.services.record.owing_votes import owing, reminder_key, unused_proxies
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -41,7 +41,7 @@ class Remind:
     decision: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reminded:
     """How many people are owed a reminder in the slot that has come."""

@@ -26,7 +26,7 @@ from bot.services.read_models.report import began, kind_of, reports
 from bot.services.record.budgets import budgets_now
 from storage.facts import Act, DecisionState
 from storage.facts.between import Asks, SentUp
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -61,7 +61,7 @@ class SendUp:
     asks: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WentUp:
     """`to`: the body above; `here`: it is in this workspace, and has it; otherwise somebody sends it to `email`.

@@ -20,7 +20,7 @@ from bot.services.record.approvals import APPROVAL
 from bot.services.record.dispute_stage import END, NOTICE
 from storage.facts import Act
 from storage.facts.duties import DutyDone
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -53,7 +53,7 @@ class SayDutyDone:
     alike: bool = False
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DutySaidDone:
     done: str
@@ -69,7 +69,7 @@ class TakeBackDuty:
     done: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DutyTakenBack:
     done: str

@@ -21,7 +21,7 @@ from bot.services.people.places import roles_in
 from storage.canonical import canonical
 from storage.facts import Act, ActionPoint, Budget, Interest, InterestEnd, Meeting, MinutesState, Sitting, SittingState
 from storage.facts.earlier import EarlierDecision
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -43,7 +43,7 @@ class TakeEarlier:
     sheets: Mapping[str, Sequence[Sequence[str]]]
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EarlierTaken:
     """`taken`: how many rows of each sheet; `before`: how many were here already; `unknown`: sheets not used."""

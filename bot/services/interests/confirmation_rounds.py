@@ -14,7 +14,7 @@ from bot.services.interests.confirmations import PROMPT, outstanding, prompt_dat
 from bot.services.people.in_body import members, those_presiding
 from bot.services.people.terms_days import holds_since
 from storage.facts import Act, Round
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import date
@@ -33,7 +33,7 @@ class AskYearly:
     body: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AskedYearly:
     """How many members were asked, and how many confirmations whoever presides was told about."""

@@ -13,7 +13,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.people.in_body import members, roles_in, those_presiding
 from storage.facts import Act, Confirmation, Round
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -35,7 +35,7 @@ class ConfirmYearly:
     confirmed: bool = True
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearlyConfirmed:
     """`nothing`: with it, "nothing to declare" was recorded, because nothing had been declared."""

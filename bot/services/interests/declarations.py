@@ -16,7 +16,7 @@ from bot.services.interests.form import Declared, day_in, late, misplaced, read_
 from bot.services.interests.suggestions import suggest_interest
 from bot.services.people.in_body import roles_in
 from storage.facts import Act, Interest, InterestEnd
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -53,7 +53,7 @@ class ChangeInterest:
     changed_on: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InterestDeclared:
     """`suggested`: on how many open decisions it was suggested to the declarant at once.
@@ -78,7 +78,7 @@ class EndInterest:
     ends_on: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InterestEnded:
     interest: str

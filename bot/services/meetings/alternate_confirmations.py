@@ -33,7 +33,7 @@ from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, PresenceState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
@@ -52,7 +52,7 @@ class AnswerSending:
     attends: bool = False
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SendingAnswered:
     meeting: str

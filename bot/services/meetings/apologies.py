@@ -24,7 +24,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, MandateKind, OfferState, PresenceState, SittingState
 from storage.facts.around_meetings import ViewShared
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.transaction import Transaction
@@ -42,7 +42,7 @@ class ShareView:
     item: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ViewGiven:
     meeting: str

@@ -30,7 +30,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.meeting_notices import redraw_invited
 from storage.facts import Act, Presence, PresenceState, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -71,7 +71,7 @@ class NoteActing:
     person: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Noted:
     """What is on record now: how many seats are there, and which presides."""

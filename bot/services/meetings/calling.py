@@ -31,7 +31,7 @@ from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.petitions.meeting_requests import answer_with, asked_for
 from bot.services.record.ratification_meetings import name_next_meeting
 from storage.facts import Act, Meeting
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -65,7 +65,7 @@ class CallMeeting:
     """How many minutes, one of `LENGTHS`; empty: not said, and a calendar takes it to be an hour."""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingCalled:
     meeting: str

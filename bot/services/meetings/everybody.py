@@ -14,7 +14,7 @@ from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, sett
 from bot.services.people.at_meeting import lasts, load_meeting, refresh_panel, refuse_at, unfit_at
 from storage.facts import Act, ItemState, MandateKind, OfferState, PresenceState
 from storage.facts.around_meetings import NothingDeclared
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -40,7 +40,7 @@ class NobodyDeclares:
     meeting: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NobodyDeclared:
     """`seats`: how many were silent until now."""

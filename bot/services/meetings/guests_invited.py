@@ -13,7 +13,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import change, load_meeting, refuse_at, roles_at, tell_at, unfit_at
 from storage.facts import Act, PersonKind, PresenceState, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
@@ -32,7 +32,7 @@ class InviteGuest:
     name: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GuestInvited:
     meeting: str

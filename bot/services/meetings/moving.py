@@ -29,7 +29,7 @@ from bot.services.people.meeting_notices import noticed, take_back_notice
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act, MandateKind, OfferState
 from storage.facts.around_meetings import Moving
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -55,7 +55,7 @@ class MoveMeeting:
     reason: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingMoved:
     meeting: str

@@ -25,7 +25,7 @@ from bot.services.record.ratification_meetings import as_asked, days, may_be_ask
 from bot.services.record.ratification_votes import asked_at, hangs, judged_there, said_present, too_few, unruled_there
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, Ratification
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -61,7 +61,7 @@ class Ratify:
     """How declarations of interest were asked for, where that item has not been dealt with."""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ratified:
     """`waits`: what the meeting answered is kept, and hangs on a ruling that is asked for now."""
@@ -86,7 +86,7 @@ class PromptRatification:
     body: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Prompted:
     """How many decisions of the body the latest meeting is asked about."""

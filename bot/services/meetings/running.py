@@ -39,7 +39,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import decided_under, led_to
 from storage.facts import Act, ItemState, PresenceState, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -60,7 +60,7 @@ class SettleItem:
     note: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemSettled:
     """`following`: the item that is taken next; empty: none is left."""
@@ -77,7 +77,7 @@ class TakeItem:
     item: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemTaken:
     item: str
@@ -98,7 +98,7 @@ class CloseMeeting:
     taken: bool = False
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingClosed:
     meeting: str

@@ -23,7 +23,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.meeting_notices import noticed, show_as_over
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act, Agreement, Consent, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -39,7 +39,7 @@ class StandDown:
     reason: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StoodDown:
     """`missing`: seats whose agreement is still needed; none: the meeting is stood down."""

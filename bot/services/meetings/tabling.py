@@ -34,7 +34,7 @@ from bot.services.people.meeting_hours import not_the_hour
 from bot.services.record.dispute_stage import led_to_dispute, still_in_dispute
 from bot.services.record.outcomes import put_before
 from storage.facts import Act, ItemKind, ItemState, Tabled
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -71,7 +71,7 @@ class PutDecision:
     supported_by: tuple[str, ...] = ("",)
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecisionPut:
     """`result`: empty while the vote is open."""

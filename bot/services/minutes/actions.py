@@ -26,7 +26,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.confidence import item_told
 from storage.facts import Act, ActionPoint, SittingState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -57,7 +57,7 @@ class AddAction:
     keeps: bool = False
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionAdded:
     action: str
@@ -70,7 +70,7 @@ class FinishAction:
     action: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionFinished:
     action: str

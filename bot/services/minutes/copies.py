@@ -16,7 +16,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, MinutesState
 from storage.facts.around_meetings import CopyWay, MinutesCopy
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -41,7 +41,7 @@ class CopyMinutes:
     way: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesCopied:
     """`left`: how many still have no copy; `sending`: how many letters go out now."""
@@ -58,7 +58,7 @@ class ReleaseMinutes:
     meeting: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesReleased:
     meeting: str

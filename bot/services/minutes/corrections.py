@@ -18,7 +18,7 @@ from bot.services.minutes.minutes import approved_already
 from bot.services.people.at_meeting import load_meeting, members, refuse_at, retell_at, roles_at, tell_at, unfit_at
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, Correction, MinutesState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -44,7 +44,7 @@ class AmendNotes:
     elsewhere: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NotesAmended:
     meeting: str
@@ -58,7 +58,7 @@ class Correct:
     words: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Corrected:
     meeting: str
@@ -77,7 +77,7 @@ class AnswerCorrection:
     elsewhere: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CorrectionAnswered:
     meeting: str

@@ -26,7 +26,7 @@ from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, ItemKind, MinutesState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.transaction import Transaction
@@ -38,7 +38,7 @@ class SendMinutes:
     meeting: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesSent:
     meeting: str
@@ -53,7 +53,7 @@ class ApproveMinutes:
     meeting: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesApproved:
     meeting: str

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, unfit_at
 from storage.facts import Act
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -23,7 +23,7 @@ class WitnessRecord:
     meeting: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordWitnessed:
     meeting: str

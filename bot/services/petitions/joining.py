@@ -24,7 +24,7 @@ from bot.services.petitions.stopping import weigh_stop
 from bot.services.votes.petitions import back, enough, show, told_of
 from storage.facts import Act, DecisionState
 from storage.facts.petitions import Wanted
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -87,7 +87,7 @@ class Join:
     petition: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Joined:
     petition: str

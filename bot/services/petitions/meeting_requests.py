@@ -22,7 +22,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.votes.petitions import asking, back, begin_petition, enough, show, told_of, vacant_in
 from storage.facts import Act
 from storage.facts.petitions import Wanted
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import date
@@ -67,7 +67,7 @@ class WantedQuery:
     petition: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingAsked:
     petition: str

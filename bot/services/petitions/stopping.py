@@ -17,7 +17,7 @@ from bot.services.people.in_body import roles_in
 from bot.services.votes.petitions import asking, back, begin_petition, show, vacant_in
 from storage.facts import Act, DecisionState
 from storage.facts.petitions import Wanted
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -32,7 +32,7 @@ class AskToStop:
     decision: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StopAsked:
     petition: str

@@ -19,7 +19,7 @@ from bot.services.read_models.documents import OF_REGISTERS, Document, DocumentQ
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.report import may_read
 from storage.facts import Act, Body
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -39,7 +39,7 @@ class AskFile:
     tongue: Tongue = Tongue.MINE
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileAsked:
     """`message`: the key of the message that brings it."""

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.papers.kept import unpacked
 from storage.facts import Act
 from storage.facts.issued import Issued
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -35,7 +35,7 @@ class IssueFile:
     person: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileIssued:
     """`version`: how many different ones of this document there have been in this language."""

@@ -15,7 +15,7 @@ from bot.services.read_models.asking import AskFile, owe_file
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from storage.facts import Act
 from storage.facts.issued import Letterhead
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import Body
@@ -34,7 +34,7 @@ class KeepLetterhead:
     data: bytes = b""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LetterheadKept:
     """`shown`: the document that whoever gave it gets in it at once, if there is one yet."""

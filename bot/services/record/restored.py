@@ -10,7 +10,7 @@ from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import in_charge, roles_in
 from storage.facts import Act
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -38,7 +38,7 @@ class AcceptLoss:
     body: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LossAccepted:
     body: str

@@ -15,7 +15,7 @@ from bot.services.people.in_body import bodies_for, roles_in
 from bot.services.reminders.calendar_entries import entries_of
 from storage.facts import Act, PersonKind
 from storage.facts.feeds import Feed
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -60,7 +60,7 @@ class MakeFeed:
     body: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FeedMade:
     """`digest`: of the secret that is in force; a form sent twice has made another, which is not."""
@@ -76,7 +76,7 @@ class StopFeed:
     body: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FeedStopped:
     """`count`: how many addresses led somewhere."""

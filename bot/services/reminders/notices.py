@@ -16,7 +16,7 @@ from bot.services.people.clocks import clocks_of
 from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.reminders import Call, into_digest, not_gone, owed_now
 from storage.facts import Act, DecisionState, Notices, Person
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -43,7 +43,7 @@ class ChooseNotices:
     notices: Notices
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NoticesChosen:
     notices: str

@@ -24,7 +24,7 @@ from bot.services.setup.drafts import draft_of, terms_finding
 from bot.services.setup.offers import changes_of
 from bot.services.setup.people import ALL, first_days, told_days
 from storage.facts import Act, Body, Draft, DraftState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -40,7 +40,7 @@ class SubmitDraft:
     lint_errors: int = 0
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DraftSubmitted:
     """`asked`: the people of whom one is to activate it."""
@@ -56,7 +56,7 @@ class AnswerDraft:
     activate: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DraftAnswered:
     draft: str

@@ -18,7 +18,7 @@ from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import as_written, roles_in
 from storage.facts import Act, Draft, DraftState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Fact
@@ -41,7 +41,7 @@ class StartDraft:
     source: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DraftSaved:
     draft: str

@@ -21,7 +21,7 @@ from bot.services.people.room import not_in_the_room
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.periods import still_discussed
 from storage.facts import Act, CastBallotFact
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -44,7 +44,7 @@ class CastBallot:
     """The reason for a vote against, if the terms require one."""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BallotCast:
     """The voter's receipt. `ballot` is the reference to quote, and `closes_at` is an ISO 8601 timestamp."""

@@ -26,7 +26,7 @@ from bot.services.record.periods import still_discussed
 from bot.services.record.rules_input import load_facts
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, Said, Statement, Step, StepKind
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -46,7 +46,7 @@ class AnswerConsensus:
     words: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConsensusAnswered:
     statement: str
@@ -63,7 +63,7 @@ class MoveToVote:
     decision: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VoteOpened:
     """`asked`: how many members are asked to vote now."""

@@ -19,7 +19,7 @@ from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
 from storage.facts import Act, LodgedProxy, OfferState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -40,7 +40,7 @@ class GiveProxy:
     instruction: Choice | None
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProxyGiven:
     proxy: str
@@ -59,7 +59,7 @@ class AnswerProxy:
     accept: bool
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProxyAnswered:
     proxy: str
@@ -75,7 +75,7 @@ class RevokeProxy:
     proxy: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProxyRevoked:
     proxy: str

@@ -17,7 +17,7 @@ from bot.services.people.recusals import recusals_on
 from bot.services.record.periods import still_discussed
 from bot.services.votes.proxies import found_proxy
 from storage.facts import Act, OfferState, ProxyVote
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -35,7 +35,7 @@ class CastForProxy:
     choice: Choice
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProxyVoteCast:
     """The holder's receipt. `vote` is the reference to quote; `stands` False: a later tap had arrived before."""

@@ -18,7 +18,7 @@ from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.periods import still_discussed
 from bot.services.votes.ballots import validate_reason
 from storage.facts import Act, CastBallotFact, ReceivedBy, RecordedVote
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -39,7 +39,7 @@ class RecordVote:
     reason: str = ""
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VoteRecorded:
     decision: str

@@ -10,7 +10,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
 from bot.services.votes.petitions import back, begin_petition, own_seats, show, vacant_in
 from storage.facts.petitions import Wanted
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ToBeSeconded:
     """Its vote opens by itself once enough members support it."""

@@ -15,7 +15,7 @@ from bot.services.people.on_decision import Right, not_confirmed, right_to_vote
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from storage.facts import Act, Said, Statement
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -54,7 +54,7 @@ class ShareViews:
     words: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Stated:
     """`statement` "": an earlier one was taken back."""

@@ -12,7 +12,7 @@ from bot.services.common.messages import notify
 from bot.services.people.on_decision import right_to_vote
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
-from storage.queries.inbox import answerable
+from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import Decision
@@ -85,7 +85,7 @@ class TypedWords:
     thread: str
 
 
-@answerable
+@service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Nudged:
     refs: tuple[str, ...]
