@@ -1,39 +1,115 @@
-"""What must be seen to hold whatever goes wrong: each invariant, the tests that hold it, the line that gives it.
+"""Fault tests: the invariants that must hold whatever fails.
 
-Taking the line away makes the test fail; that was tried, one line at a time, for those marked *.
+Each entry names an invariant, its tests and the code that enforces it. Test modules cite the invariants by number.
+An asterisk marks code whose relevant line was removed, one line at a time, to confirm that a test then fails.
+`tests/docs/test_invariants.py` checks that every file and name below exists.
 
-| invariant | held by | the line whose removal is seen |
-|---|---|---|
-| I1 acknowledged is stored | test_kill, test_atomic (a commit that fails) | * storage/sqlite.py: endings are told after COMMIT |
-| I2 counted as recorded | test_race (votes of the close = live ballots of those acknowledged) | * storage/decisions.py: lock_decision; * ruling_effects.py: tell("ballot-void") |
-| I3 nothing else counted | test_kill (one event a ballot), test_race (none behind the close) | * ballots.py: tx.log("slack:ballot:cast") |
-| I4 eligible casters only | tests/services/test_voting, test_conflicts, test_alternates, test_returning |
-  * ballots.py: right_to_vote, may_cast; * standing.py: accepted alternates, seats of the frozen electorate;
-  * rules/rights.py: barred |
-| I5 one seat, one vote | test_repeats, test_race, test_kill; tests/storage/test_constraints | * storage/ballots.py: void_ballots(superseded) |
-| I6 no vote after the end | test_race | * ballots.py: untimely("ballot", ...) |
-| I7, I21 closed once | test_race (two replicas), test_replicas (three, one killed); tests/services/test_closing | * closing.py: the state asked after the lock |
-| I8 closed after an absence | test_deadlines; test_absence; test_cli (database away and back) | * sweep.py: Alarm;
-  * sweep.py: a step that fails ends no round; * store.py: due, in order; * delivery.py: run() outlives a failed round |
-| I9 sound outcome | tests/rules (test_decide, test_stages, test_conditions, test_early_close, proof) | * decide.py: gaps, no
-  quorum, an open blank, too many recused, too early; * comparing.py: rounding; * stages.py: the signature |
-| I10 once or thrice the same | test_repeats | * storage/inbox.py: recall; * storage/ballots.py: the taps compared |
-| I11 act, event and messages together | test_atomic | * sqlite.py: ROLLBACK TO act; * ballots.py: tell("receipt") |
-| I12 one message | test_lost_answers, test_delivery, test_looking; tests/stories/test_slack_faults | * sending.py: _look before a
-  repeat, and the redrawing of what was found, and nothing posted when the lease is lost; * _is_before: how far back |
-| what cannot be sent is told, and loses nothing else | test_undeliverable | * unsent.py: SHUT_OUT, faulty |
-| what surely was not sent is sent later, a reminder too | outgoing/test_passing | unsent.py: `unsent`; sending.py: tried_at |
-| what holds no more is drawn again, though it was on its way | outgoing/test_redrawn | queries/outbox.py: _again |
-| I13 reminders at most once | test_lost_answers, test_delivery, test_replicas | * storage/outbox.py: "taken";
-  * asking.py: nothing to who owes nothing |
-| Slack's pace: a message a second in a conversation, and its Retry-After | test_delivery, outgoing/test_pace, test_crowd | * delivery.py: _rest;
-  * unsent.py: rest of `_postpone`, Hold.asked |
-| I1 through a failover, and where a server only reads or falls silent | hosts/test_failover; tests/storage/database/test_failing_servers |
-  * server_line.py: _while_answered; * postgres.py: ReadOnlySqlTransaction is a loss |
-| I22 clocks of hosts | hosts/test_clocks | * store.py: a claim goes by the database's time; * sqlite.py: pace |
-| who watches over it learns of it | hosts/test_readiness | * server.py: /readyz writes, /healthz looks at the rounds |
-| I18 no secret out | test_secrets, tests/test_cli | * settings.py: errors without their value |
+I1. An acknowledged action is stored.
+    Tests: `tests/faults/test_kill.py`, `tests/faults/test_atomic.py`
+    * `storage/database/sqlite.py::_commit_batch` returns results only after COMMIT.
 
-What I10 does not say: acts of different kinds by one person (a vote, and an alternate sent) that arrive swapped are taken
-as they arrive, because a form carries no time of its own.
+I1 also holds through a failover, and when the server is read-only or stops responding.
+    Tests: `tests/faults/hosts/test_failover.py`, `tests/storage/database/test_failing_servers.py`
+    * `storage/database/server_connection.py::_with_timeout` gives up on a silent server.
+    * `storage/database/postgres.py::_CONNECTION_ERRORS` treats a read-only server as lost.
+
+I2. Every acknowledged ballot is counted, unless it was superseded, or voided with notice to the voter.
+    Tests: `tests/faults/test_race.py`
+    * `storage/queries/decisions.py::lock_decision` keeps voting and closing apart.
+    * `bot/services/conflicts/ruling_effects.py` sends the `ballot-void` message.
+
+I3. Nothing else is counted. Each ballot has one audit event, and none comes after the close.
+    Tests: `tests/faults/test_kill.py`, `tests/faults/test_race.py`
+    * `bot/services/votes/ballots.py::_log_and_notify` logs the ballot.
+
+I4. Only eligible people vote.
+    Tests: `tests/services/votes/test_voting.py`, `tests/services/conflicts/test_conflicts.py`,
+    `tests/services/alternates/test_alternates.py`, `tests/services/alternates/test_returning.py`
+    * `bot/services/people/on_decision.py::right_to_vote` needs a seat in the frozen electorate or an accepted nomination.
+    * `bot/rules/conduct/votes.py::may_cast` applies the terms when a ballot is cast.
+    * `bot/rules/decision/rights.py::is_barred` excludes recused voters from the count.
+
+I5. A seat has one vote.
+    Tests: `tests/faults/test_repeats.py`, `tests/faults/test_race.py`, `tests/faults/test_kill.py`,
+    `tests/storage/test_constraints.py`
+    * `storage/queries/ballots.py::add_ballot` supersedes the earlier ballot.
+
+I6. No vote is accepted after the deadline.
+    Tests: `tests/faults/test_race.py`
+    * `bot/services/votes/ballots.py::cast_ballot` calls `bot/services/common/permissions.py::check_timing`.
+
+I7, I21. A decision closes once, however many replicas run and even if one is killed.
+    Tests: `tests/faults/test_race.py`, `tests/faults/test_replicas.py`, `tests/services/decisions/test_closing.py`
+    * `bot/services/decisions/closing.py::close_decision` checks the state after taking the lock.
+
+I8. Deadlines that pass during an outage are handled afterwards, in order.
+    Tests: `tests/faults/test_deadlines.py`, `tests/faults/test_absence.py`, `tests/test_cli_running.py`
+    * `storage/store.py::due` returns the earliest deadline first.
+    - `bot/scheduler.py::Scheduler` runs the periodic jobs.
+    * `bot/jobs.py` carries on after a step fails.
+    * `bot/delivery/outbox.py::run` survives a failed iteration.
+
+I9. The outcome follows from the terms.
+    Tests: `tests/rules/decision/test_decide.py`, `tests/rules/decision/test_stages.py`,
+    `tests/rules/decision/test_conditions.py`, `tests/rules/forecast/test_early_close.py`, `tests/rules/proof/`
+    * `bot/rules/decision/sufficiency.py::find_missing_facts` detects a record that cannot be decided.
+    * `bot/rules/decision/outcome.py::_find_obstacle` checks the quorum, unfilled blanks and the limit on recusals.
+    * `bot/rules/decision/outcome.py::_decide_by_vote` does not let a decision carry too early.
+    * `bot/rules/facts/comparing.py` rounds thresholds.
+    * `bot/rules/decision/stages.py::apply_approvals` waits for a required signature.
+
+I10. Requests are idempotent, even when repeated or reordered.
+    Tests: `tests/faults/test_repeats.py`
+    * `storage/queries/inbox.py::find_result` deduplicates requests.
+    * `storage/queries/ballots.py::add_ballot` compares click times.
+    The exception is different kinds of action by one person, such as voting and sending an alternate. These are applied
+    in order of arrival, because a form submission has no timestamp of its own.
+
+I11. A change, its audit event and its outbox messages are stored together or not at all.
+    Tests: `tests/faults/test_atomic.py`
+    * `storage/database/sqlite.py::_run_in_savepoint` rolls back a failed service call.
+    * `bot/services/votes/ballots.py::_log_and_notify` queues the receipt in the same transaction.
+
+I12. Each message is posted once.
+    Tests: `tests/faults/test_lost_answers.py`, `tests/faults/test_delivery.py`, `tests/faults/test_looking.py`,
+    `tests/stories/test_slack_faults.py`
+    * `bot/delivery/sending.py::send` searches for an earlier attempt, updates it if found, and posts only under a lease.
+    * `bot/delivery/sending.py::_reaches_before` decides how far back to search.
+
+I13. A reminder is sent at most once, and only to someone who still has to act.
+    Tests: `tests/faults/test_lost_answers.py`, `tests/faults/test_delivery.py`, `tests/faults/test_replicas.py`
+    * `storage/queries/claiming.py::_LEASE` moves a claimed reminder to the state `taken`.
+    - `bot/services/decisions/vote_reminders.py::asked_to_vote` chooses the recipients.
+
+I18. No secret appears in a log, in the database or on the terminal.
+    Tests: `tests/faults/test_secrets.py`, `tests/test_cli.py`
+    * `bot/settings.py::read_settings` reports errors without their values.
+
+I22. A wrong host clock neither duplicates nor delays a message.
+    Tests: `tests/faults/hosts/test_clocks.py`
+    * `storage/store.py::claim` uses the database's time.
+    * `storage/database/sqlite.py::pace` keeps advancing when the clock is set back.
+
+An undeliverable message is reported, and does not block or lose any other.
+    Tests: `tests/faults/test_undeliverable.py`
+    * `bot/delivery/retries.py::handle_error_response` keeps messages while Slack rejects the app.
+    * `bot/delivery/retries.py::handle_render_error` dead-letters a message that cannot be rendered.
+
+A message that definitely was not sent is retried, even if it is a reminder.
+    Tests: `tests/faults/outgoing/test_passing.py`
+    - `storage/queries/outbox.py::postpone` restores `tried_at` after such an attempt.
+
+A message that goes out of date while in flight is rendered again.
+    Tests: `tests/faults/outgoing/test_redrawn.py`
+    - `storage/queries/outbox.py::REDRAW_VALUES` increments its version.
+
+Delivery respects Slack's rate limits: one message a second per conversation, and Retry-After.
+    Tests: `tests/faults/test_delivery.py`, `tests/faults/outgoing/test_pace.py`, `tests/faults/test_crowd.py`
+    * `bot/delivery/outbox.py::_hold_channel` spaces messages out.
+    * `bot/delivery/retries.py::_postpone` holds back the recipient.
+    * `bot/delivery/gate.py::record_rate_limit` pauses the workspace.
+
+Health checks tell the operator when votes cannot be recorded or the app is stuck.
+    Tests: `tests/faults/hosts/test_readiness.py`
+    * `bot/web/server.py::Health` commits a write for `/readyz`, and checks background work for `/healthz`.
 """
