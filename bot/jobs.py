@@ -66,7 +66,7 @@ async def check_bodies(store: Store, cooldown: timedelta = NO_COOLDOWN) -> None:
     while True:
         now = await store.now()
         await _close_due_votes(store, now)  # After downtime, no one must be reminded of a vote that is already over.
-        due = await store.to_look_at(now, rest=cooldown, most=BATCH_SIZE)
+        due = await store.bodies_to_check(now, rest=cooldown, most=BATCH_SIZE)
         bodies = [body for body in due if checks[body] < MAX_CHECKS]
         if not bodies:
             return
