@@ -7,7 +7,7 @@ from typing import Any, get_args
 from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue, models_json_schema
 from pydantic_core import core_schema
 
-from bot.cases import act_form, values
+from bot.cases import act_form, form
 from bot.terms import schema as of_terms
 from bot.terms.schema import DIALECT, as_text, untitled
 
@@ -24,7 +24,7 @@ _ACTOR: JsonSchemaValue = {
     ],
     "description": f"A seat, a place in attendance, or {', '.join(act_form.ROLES)}.",
 }
-_WRITTEN = {"date": f"^{values.DAY.pattern}$", "date-time": f"^{values.LOCAL.pattern}$"}
+_WRITTEN = {"date": f"^{form.DAY.pattern}$", "date-time": f"^{form.LOCAL.pattern}$"}
 """How a day and a moment are written: a moment without an offset, by the body's clock."""
 
 

@@ -12,8 +12,7 @@ from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
-from bot.views.meeting_messages import AT_MEETINGS
-from bot.views.messages import KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
+from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
 
 if TYPE_CHECKING:

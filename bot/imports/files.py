@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING, Any
 
 from bot.imports.days import iso_day
 from bot.imports.rows import MAX_CELLS, as_text
+from bot.rules.parsing.encodings import decode_text
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
 
 LARGEST = 2_000_000
 UNPACKED = 50_000_000
-_MARKED = ((b"\xef\xbb\xbf", "utf-8-sig"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
 _OLD = b"\xd0\xcf\x11\xe0"
 """How a workbook of before 2007 begins, and every one with a password."""
 LOWEST = 5_000
@@ -91,16 +91,13 @@ def _said(value: object) -> str:
 
 
 def _decoded(data: bytes) -> str:
-    """Text with or without a mark; what is no UTF-8 is what Windows calls ANSI."""
+    """Decode a text file, replacing undecodable bytes. Refuse a file that is too large or is not text."""
     if len(data) > LARGEST:
         raise UnreadableError("too-large")
     if data.startswith(_OLD):
         raise UnreadableError("old")
-    marked = next((name for mark, name in _MARKED if data.startswith(mark)), "")
-    if not marked and data[1::2][:50].count(0) > len(data[1::2][:50]) // 2:
-        marked = "utf-16-le"
     try:
-        text = data.decode(marked or "utf-8")
+        text = decode_text(data)
     except UnicodeDecodeError:
         text = data.decode("cp1252", errors="replace")
     if text.count("\x00") > len(text) // 50:

@@ -24,7 +24,7 @@ from bot.slack_simulator.frontend.hands import Hands
 from bot.slack_simulator.frontend.hub import Hub
 from bot.slack_simulator.frontend.player import Player
 from bot.slack_simulator.frontend.routes import FrontendRoutes
-from bot.slack_simulator.frontend.timeline_routes import TimelineRoutes
+from bot.slack_simulator.frontend.timeline import TimelineRoutes
 from bot.slack_simulator.payloads import Payloads
 from bot.slack_simulator.signed import encode, sign
 from bot.slack_simulator.sockets import Sockets

@@ -1,40 +1,15 @@
-"""Text as people save and copy it: whichever letters a program wrote it in, and what a page or a chat put into it."""
+"""Clean up YAML that was pasted from a web page or a chat: code fences, invisible characters, tabs, curly quotes."""
 
 from __future__ import annotations
 
-import codecs
 import re
 import unicodedata
 
-_MARKS = (
-    (codecs.BOM_UTF8, "utf-8"),
-    (codecs.BOM_UTF32_LE, "utf-32-le"),
-    (codecs.BOM_UTF16_LE, "utf-16-le"),
-    (codecs.BOM_UTF16_BE, "utf-16-be"),
-)
 _FENCE = re.compile(r"[ \t]*(?:```|~~~)[\w.+-]*[ \t]*")
 _UNSEEN = re.compile("[\u200b\u2060\ufeff\u200e\u200f\u202a-\u202e\u2066-\u2069\u00ad]")
 _BLANKS = re.compile("[\u00a0\u2007\u202f]")
 _TAB = re.compile(r" *\t")
 TAB = "begins with a tab: put blanks in its place"
-
-
-def decoded(raw: bytes) -> str:
-    """The text of a file saved as UTF-8, as UTF-16 (Unicode) or as Windows-1252 (ANSI), with or without its mark.
-
-    UnicodeDecodeError: it is none of these, and no text.
-    """
-    for mark, encoding in _MARKS:
-        if raw.startswith(mark):
-            return raw.removeprefix(mark).decode(encoding)
-    if raw[:1] and raw[1:2] == b"\0":
-        return raw.decode("utf-16-le")
-    if raw[:1] == b"\0":
-        return raw.decode("utf-16-be")
-    try:
-        return raw.decode("utf-8")
-    except UnicodeDecodeError:
-        return raw.decode("cp1252")
 
 
 def copied(text: str) -> str:

@@ -12,7 +12,8 @@ import yaml
 
 from bot.rules.facts.problems import MAX_PROBLEMS, Problem
 from bot.rules.facts.problems import Path as Way
-from bot.terms.saved import TAB, copied, decoded, tabbed, unquoted
+from bot.rules.parsing.encodings import decode_text
+from bot.terms.saved import TAB, copied, tabbed, unquoted
 
 NO_TEXT = "is no text that can be read: save it as UTF-8"
 LARGEST = 1024 * 1024
@@ -207,7 +208,7 @@ def read_file(path: Path) -> str:
     try:
         with path.open("rb") as file:
             raw = file.read(2 * LARGEST + 3)
-        text = decoded(raw)
+        text = decode_text(raw)
         if len(raw) > 2 * LARGEST + 2 or len(text.encode("utf-8", "surrogatepass")) > LARGEST:
             raise ReadingError(str(path), [(0, Problem((), f"is larger than {LARGEST // 1024} KiB"))])
     except OSError as error:

@@ -1,9 +1,9 @@
-"""The render table: every kind of outbox message, and the function that renders it."""
+"""Map every kind of outbox message to the function that renders it."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from bot.views.bodies import changes, channels, handovers, matters, renewal, restored
 from bot.views.components.blocks import Message
@@ -14,10 +14,21 @@ from bot.views.duties import pages as duty_pages
 from bot.views.duties import sending
 from bot.views.duties.digest import digest
 from bot.views.duties.unsigned import unsigned
-from bot.views.meeting_messages import AT_MEETINGS, Render
 from bot.views.meetings import (
+    agenda,
+    alternate_confirmations,
+    apologies,
+    attendance,
+    declarations,
+    invitations,
     item_conflicts,
+    meeting,
+    moving,
+    standing_down,
+    tomorrow,
 )
+from bot.views.minutes import actions as points
+from bot.views.minutes import copy_forms, corrections, drafted, letters
 from bot.views.papers import files
 from bot.views.people import mandates, missed, yearly
 from bot.views.votes import (
@@ -43,6 +54,54 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.reminders.digests import DigestBrief
     from bot.text import Words
+
+Render = Callable[[Any, Mapping[str, object], "Words"], "Message | None"]
+"""A renderer takes the recipient's brief (if any), the message's data and `Words`. None means nothing to send."""
+
+
+def _require_meeting(renderer: Callable[[MeetingBrief, Mapping[str, object], Words], Message | None]) -> Render:
+    """Wrap the renderer of a message about a meeting, so that it renders nothing if the meeting is missing."""
+
+    def render_with_names(about: MeetingBrief | None, data: Mapping[str, object], words: Words) -> Message | None:
+        return None if about is None else renderer(about, data, words.naming(about.held))
+
+    return render_with_names
+
+
+AT_MEETINGS: Mapping[str, Render] = {
+    "meeting-notice": _require_meeting(meeting.notice),
+    "meeting-panel": _require_meeting(meeting.panel),
+    "meeting-stood-down": _require_meeting(standing_down.stood_down),
+    "stand-down-asked": _require_meeting(standing_down.stand_down_asked),
+    "alternate-noted": _require_meeting(alternate_confirmations.noted),
+    "alternate-confirmed": _require_meeting(alternate_confirmations.confirmed),
+    "agenda": _require_meeting(agenda.agenda),
+    "agenda-asked": _require_meeting(agenda.agenda_asked),
+    "item-left-out": _require_meeting(agenda.item_left_out),
+    "invited": _require_meeting(invitations.invited),
+    "invited-to-all": _require_meeting(invitations.invited_to_all),
+    "invitation-ended": _require_meeting(invitations.ended),
+    "guest-by-hand": _require_meeting(invitations.by_hand),
+    "meeting-moved": _require_meeting(moving.moved),
+    "meeting-tomorrow": _require_meeting(tomorrow.tomorrow),
+    "declare-asked": _require_meeting(declarations.declare_asked),
+    "absent-asked": _require_meeting(apologies.absent_asked),
+    "chair-absent": _require_meeting(apologies.chair_absent),
+    "stand-in-named": _require_meeting(apologies.stand_in_named),
+    "view-given": _require_meeting(apologies.view_given),
+    "minutes-released": _require_meeting(copy_forms.released),
+    "copies-refused": _require_meeting(letters.refused),
+    "meeting-over": _require_meeting(drafted.over),
+    "minutes-ready": _require_meeting(drafted.ready),
+    "minutes-draft": _require_meeting(drafted.draft),
+    "minutes-correction": _require_meeting(corrections.correction),
+    "minutes-corrected": _require_meeting(corrections.answered),
+    "minutes-redrafted": _require_meeting(corrections.redrafted),
+    "minutes-approved": _require_meeting(drafted.approved),
+    "action-given": _require_meeting(points.action_given),
+    "chair-handed": _require_meeting(attendance.chair_handed),
+}
+"""Messages about a meeting. The meeting is looked up when the message is sent."""
 
 
 def _require_decision(renderer: Callable[[DecisionBrief, Mapping[str, object], Words], Message | None]) -> Render:

@@ -24,9 +24,17 @@ def saved(book):
     return written.getvalue()
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"])
 def test_the_letters_in_which_windows_saves_make_no_difference(encoding):
     assert cells(TEXT.encode(encoding)) == [("Swydd", "Enw"), ("Optometreg", "Siân Maddocks")]
+
+
+def test_utf_16_without_a_byte_order_mark_may_begin_with_a_welsh_letter():
+    assert text_of("Ŵyr,Enw".encode("utf-16-le")) == "Ŵyr,Enw"
+
+
+def test_a_byte_that_no_encoding_knows_is_replaced():
+    assert text_of(b"Si\xe2n,\x81") == "Siân,\ufffd"
 
 
 def test_a_workbook_gives_its_longest_table_with_days_and_merged_cells():

@@ -5,7 +5,7 @@ from collections import Counter
 from bot.handlers import ACTIONS, VERBS
 from bot.text import words
 from bot.views.components.help import ALIASES, FIRST, GROUPS, IN_WELSH, MEANT, first, page
-from bot.views.duties.home_places import PAGES
+from bot.views.duties.home import PAGES
 from tests.text.written import parsed
 from tests.views.reading import buttons
 

@@ -10,8 +10,7 @@ from bot.rules.facts.record import Choice
 from bot.services.duties.home import HomePlace, Instructed
 from bot.terms.reading import load_terms
 from bot.text import words
-from bot.views.duties.home import home
-from bot.views.duties.home_places import doors, places
+from bot.views.duties.home import doors, home, places
 from tests.views import briefs as b
 from tests.views.duty_briefs import page, waiting
 from tests.views.reading import buttons, read

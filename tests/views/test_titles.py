@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Finding
 from bot.services.duties.home import HomePlace
 from bot.text import tongues, words
 from bot.views.components import pages as pages_views
-from bot.views.duties.home_places import places
+from bot.views.duties.home import places
 from bot.views.messages import render
 from bot.views.votes import decision_forms
 from bot.views.votes import explanation as pages

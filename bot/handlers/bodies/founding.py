@@ -1,12 +1,13 @@
-"""Setting a body up in steps that can be left and taken up again; changing its terms; activation by a second person."""
+"""Set up a body in resumable steps, change its terms, and have a second person activate it."""
 
 from __future__ import annotations
 
+import asyncio
 from dataclasses import replace
 
-from bot.handlers.bodies.founding_people import PEOPLE
 from bot.handlers.bodies.founding_steps import (
     after,
+    list_view,
     look_ahead,
     look_at,
     put,
@@ -15,13 +16,15 @@ from bot.handlers.bodies.founding_steps import (
     under,
     view_of,
 )
-from bot.handlers.bodies.questions import VIEWS as QUESTIONS
 from bot.handlers.bodies.written_terms import read
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.uploaded_files import NotHandedOverError, file_in, read_file
+from bot.imports.files import LARGEST, UnreadableError, text_of
 from bot.rules.facts.findings import Refusal
 from bot.rules.lint.remarks import Grade
 from bot.services.common.fields import FieldErrors
+from bot.services.imports.rosters import NOBODY
 from bot.services.read_models.drafts import DraftQuery, DraftsQuery, bodies_in_charge_of, draft_brief, my_drafts
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks
@@ -39,8 +42,13 @@ from bot.services.setup.drafts import (
     start_draft,
     unreadable_text,
 )
+from bot.services.setup.listed import TakeList, take_list
+from bot.services.setup.people import NameOfficers, SeatPeople, SetFirstDays, name_officers, seat_people, set_first_days
+from bot.terms.asked.first_terms import first_terms
+from bot.terms.asked.questions import Answers, understood
 from bot.terms.reading import SHIPPED, read_terms_data, terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
+from bot.text import plainly
 from bot.views.bodies import setup
 from bot.views.bodies.review import is_looking, submitted
 from bot.views.components import pages
@@ -48,6 +56,9 @@ from bot.views.people.members import which_body
 
 SECOND = {OWN: "own", ASKED: "questions"}
 """The step that comes after the first, for a body whose terms do not come with Quorate."""
+
+EMPTY = {"person": NOBODY, "place": NOBODY, "day": ""}
+"""What a doubt is answered with whose field was left empty."""
 
 
 async def start(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -133,6 +144,19 @@ async def paste(desk: HandlerContext, tap: Interaction) -> Answer:
     return await after(desk, tap, await desk.run(choose_terms, command), "blanks")
 
 
+async def write_first_terms(desk: HandlerContext, tap: Interaction) -> Answer:
+    """The first terms, as `quorate new-terms` writes them; in the language in which the questions were read."""
+    said = await desk.words(tap)
+    usual = {name: said.say(f"asked-{name}.usual") for name in ("name", "members")}
+    found = understood(under(tap, "asked"), usual)
+    if not isinstance(found, Answers):
+        return await after(desk, tap, FieldErrors(errors={f"asked.{name}": one for name, one in found.items()}), "")
+    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
+    data = read_yaml(first_terms(found, said), "terms").data
+    command = as_kept(brief.draft if brief else None, tap.act, tap.value, source=ASKED, terms=data)
+    return await after(desk, tap, await desk.run(choose_terms, command), "people")
+
+
 async def fill(desk: HandlerContext, tap: Interaction) -> Answer:
     command = FillBlanks(act=tap.act, draft=tap.value, values=under(tap, "fill"))
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
@@ -140,6 +164,49 @@ async def fill(desk: HandlerContext, tap: Interaction) -> Answer:
     answer = await after(desk, tap, await desk.run(fill_blanks, command), step)
     look_ahead(desk, await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value)))
     return answer
+
+
+async def submit_people(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Who was chosen for each place, and a list of people: pasted, or in a file, which goes before it."""
+    listed = tap.entered("roster")
+    if (file := file_in(tap)) is not None:
+        try:
+            listed = await asyncio.to_thread(text_of, await read_file(desk, file, LARGEST))
+        except (UnreadableError, NotHandedOverError) as error:
+            key = f"list-file-{error.why}" if isinstance(error, UnreadableError) else "file-not-read"
+            return {"response_action": "errors", "errors": {"file": plainly((await desk.words(tap)).say(key))}}
+    command = SeatPeople(
+        act=tap.act,
+        draft=tap.value,
+        seats=under(tap, "seats"),
+        attendees=under(tap, "attendees"),
+        roster=listed,
+    )
+    return await after(
+        desk, tap, await desk.run(seat_people, command), "list" if command.roster.strip() else "officers"
+    )
+
+
+async def submit_people_list(desk: HandlerContext, tap: Interaction) -> Answer:
+    """The list as it was understood, with what was answered to each doubt; new ones are asked in the same form."""
+    said = {name: value or EMPTY[name.partition(".")[0]] for name, value in tap.all_entered.items()}
+    result = await desk.run(take_list, TakeList(act=tap.act, draft=tap.value, said=said))
+    if isinstance(result, FieldErrors) and (view := await list_view(desk, tap, tap.value, said)) is not None:
+        return {"response_action": "update", "view": view}
+    return await after(desk, tap, result, "officers")
+
+
+async def submit_officers(desk: HandlerContext, tap: Interaction) -> Answer:
+    here = {office: tuple(filter(None, people.split(","))) for office, people in under(tap, "officers").items()}
+    above = {"parent": tap.entered("parent"), "name": tap.entered("above_name"), "email": tap.entered("above_email")}
+    command = NameOfficers(act=tap.act, draft=tap.value, officers=here, outside=under(tap, "outside"), above=above)
+    return await after(desk, tap, await desk.run(name_officers, command), "days")
+
+
+async def submit_first_days(desk: HandlerContext, tap: Interaction) -> Answer:
+    """From which day on each of them has been in post."""
+    command = SetFirstDays(act=tap.act, draft=tap.value, days=under(tap, "since"))
+    return await after(desk, tap, await desk.run(set_first_days, command), "review")
 
 
 async def later(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -199,6 +266,13 @@ async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+QUESTION_VIEWS = {"setup.questions": write_first_terms}
+PEOPLE = {
+    "setup.people": submit_people,
+    "setup.list": submit_people_list,
+    "setup.officers": submit_officers,
+    "setup.days": submit_first_days,
+}
 ACTIONS = {
     "setup.new": begin,
     "setup.resume": resume,
@@ -213,7 +287,7 @@ ACTIONS = {
 VIEWS = {
     "setup.terms": choose,
     "setup.own": paste,
-    **QUESTIONS,
+    **QUESTION_VIEWS,
     "setup.blanks": fill,
     **PEOPLE,
     "setup.review": send,

@@ -22,10 +22,9 @@ from bot.services.setup.listed import ListQuery, listed
 from bot.terms.reading import SHIPPED, load_terms
 from bot.text import Words
 from bot.views.bodies import setup
-from bot.views.bodies.first_days import first_days
 from bot.views.bodies.listed import listed as as_understood
-from bot.views.bodies.questions import questions
 from bot.views.bodies.review import review
+from bot.views.bodies.setup import first_days, questions
 from bot.views.components import pages
 from storage.facts import Draft
 

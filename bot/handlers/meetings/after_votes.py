@@ -11,7 +11,7 @@ from bot.services.meetings.dates import DatesQuery, where_to_call
 from bot.services.read_models.register import BriefQuery, brief
 from bot.views.components import pages
 from bot.views.components.blocks import note
-from bot.views.votes.to_meeting import brought
+from bot.views.meetings.after_votes import brought
 
 
 async def bring(desk: HandlerContext, tap: Interaction) -> Answer:

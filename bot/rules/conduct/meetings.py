@@ -1,4 +1,4 @@
-"""Is this act in order? What chairs, signatories and secretariats do around meetings and decisions."""
+"""Check acts by chairs, signatories and secretaries around meetings and decisions against the terms."""
 
 from __future__ import annotations
 
@@ -179,3 +179,18 @@ def in_time_to_ratify(rule: RatificationForm, decided_on: date | None, held_on: 
         return IN_ORDER
     last = "" if latest is None else latest.isoformat()
     return not_met("not-ratified-yet", rule, earliest=earliest.isoformat(), latest=last)
+
+
+def may_take_chair(terms: Terms, seat: str) -> bool:
+    """Whoever holds an office for it always; of the others, where the terms name some, only these."""
+    said = terms.meetings.chair_absent
+    if said is None or said.who is None or seat in terms.may_preside:
+        return True
+    one, who = terms.seat(seat), said.who
+    return (
+        (who.votes is None or one.votes is who.votes)
+        and who.office is None
+        and (not who.classes or not set(who.classes).isdisjoint(one.classes))
+        and (not who.organisations or not set(who.organisations).isdisjoint(one.organisations))
+        and (not who.seats or seat in who.seats)
+    )

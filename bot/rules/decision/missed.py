@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
 from bot.rules.facts.record import Channel, Record
-from bot.rules.schema.absence_slots import MissedForm
+from bot.rules.schema.meeting_slots import MissedForm
 from bot.rules.terms.parts import Terms
 
 

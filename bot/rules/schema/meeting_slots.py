@@ -1,24 +1,61 @@
-"""The part of the form that is about meetings: their kinds, their notice, standing down, closing."""
+"""The schema for meetings: kinds, notice, members' requests, cancellation, closing and repeated absence."""
 
 from __future__ import annotations
 
 from collections.abc import Container
 from datetime import date
-from typing import Annotated, Literal
+from typing import Annotated, Literal, Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
 from bot.rules.days.dates import WEEKDAYS, DaysOff
-from bot.rules.schema.absence_slots import MissedForm
-from bot.rules.schema.basics import Actor, Id, IdOrBlank, Office, Positive, Said, Slot, TimeOfDay, Weekday
+from bot.rules.schema.basics import Actor, Id, IdOrBlank, Office, Positive, Said, Slot, Small, TimeOfDay, Weekday
 from bot.rules.schema.period_slots import NoticeForm
-from bot.rules.schema.rule_slots import WhoForm
-from bot.rules.schema.support_slots import MeetingOnRequest
+from bot.rules.schema.rule_slots import RuleForm, WhoForm
 
 _DAY_OF_YEAR = r"^((0[13578]|1[02])-(0[1-9]|[12]\d|3[01])|(0[469]|11)-(0[1-9]|[12]\d|30)|02-(0[1-9]|[12]\d))$"
 """A month and a day that some year has."""
 _DAY = r"^[12]\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$"
 """A day of one year only."""
+
+
+class MeetingOnRequest(RuleForm):
+    """So many members have a meeting of this `kind` called. In the `rule`, `for` counts those who ask for it.
+
+    Whoever may call it has `within_days` from the day on which enough had asked; from then on, any of those who asked
+    may call it themselves. 0: they may at once. Left out: they never may.
+    `themselves: false`: it is due by then, and stays with whoever may call it.
+    """
+
+    kind: Id
+    within_days: Small | None = None
+    themselves: bool = True
+    days: Literal["calendar", "working"] = "calendar"
+
+
+class MissedForm(Said):
+    """What follows once a member has missed so much, each of it running.
+
+    `meetings`: they neither came nor sent anybody; `without_word`: nor did they send apologies; `votes`: they answered
+    none between meetings, and came to no meeting since. `then`: they are `not-counted` until they answer or come; they
+    have `no-vote` until they come to a meeting; or it is `taken-up` by the body, which whoever presides sees to.
+    """
+
+    meetings: Positive | None = None
+    without_word: Positive | None = None
+    votes: Positive | None = None
+    then: Literal["not-counted", "no-vote", "taken-up"]
+
+    @model_validator(mode="after")
+    def _one(self) -> Self:
+        if sum(one is not None for one in (self.meetings, self.without_word, self.votes)) != 1:
+            raise ValueError("must say exactly one of: meetings, without_word, votes")
+        return self
+
+    @property
+    def number(self) -> int:
+        """How many, of whatever it is."""
+        return self.meetings or self.without_word or self.votes or 0
 
 
 class MeetingKind(NoticeForm):

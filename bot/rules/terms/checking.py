@@ -1,4 +1,4 @@
-"""Checks that the parts of written terms fit together: every name that is used exists, every condition makes sense."""
+"""Check that the parts of written terms fit together: every name exists and every condition makes sense."""
 
 from __future__ import annotations
 
@@ -16,12 +16,17 @@ from bot.rules.parsing.usual_days import read_usual
 from bot.rules.schema.after_slots import RatificationForm
 from bot.rules.schema.basics import BlankRef, Said
 from bot.rules.schema.form import TermsForm
-from bot.rules.schema.rule_slots import ConditionForm, QuorumForm, RuleForm
+from bot.rules.schema.rule_slots import ConditionForm, QuorumForm, RuleForm, WhoForm
 from bot.rules.schema.slots import SeatForm
-from bot.rules.terms.checking_putting import putting_problems
-from bot.rules.terms.checking_rules import duty_problems, parts_of, rule_problems, unknown, weight_problems
+from bot.rules.terms.checking_rules import (
+    duty_problems,
+    parts_of,
+    rule_problems,
+    unknown,
+    weight_problems,
+    who_problems,
+)
 from bot.rules.terms.choosing import answer_problems, place_in
-from bot.rules.terms.groups import group_problems
 from bot.rules.terms.growing import growth_problems
 from bot.rules.terms.supporting import support_problems, support_rules
 from bot.rules.terms.titles import title_problems
@@ -242,3 +247,42 @@ def _channels(form: TermsForm) -> Iterator[Problem]:
                 yield Problem((*path, "early_close", "when"), "nothing is certain while ballots.may_change is true")
             if one.needs_ratification and form.ratification is None:
                 yield Problem(path, "needs ratification, but the terms say nothing about it")
+
+
+def putting_problems(form: TermsForm) -> Iterator[Problem]:
+    """Kinds of meetings and classes that are not there, and notice that nobody could give."""
+    for index, kind in enumerate(form.classes):
+        yield from _kinds(form, ("classes", index, "at_meetings"), kind.at_meetings)
+        others = [one.id for one in form.classes if one is not kind]
+        if (first := kind.only_after) is not None and first not in others:
+            yield Problem(
+                ("classes", index, "only_after"), "is no other class of decisions", first, near(first, others)
+            )
+    yield from _kinds(form, ("meetings", "missed_kinds"), form.meetings.missed_kinds)
+    for name, one in form.meetings.kinds.items():
+        least = one.hours / 24 if one.hours else one.days if one.days is not None else (one.notice or 0) + 1
+        if one.at_most_days is not None and one.at_most_days < least:
+            yield Problem(("meetings", "kinds", name, "at_most_days"), "is less than the notice that is needed")
+
+
+def _kinds(form: TermsForm, path: Path, names: tuple[str, ...]) -> Iterator[Problem]:
+    known = form.meetings.kinds
+    return (Problem(path, "is not a kind of meeting", one, near(one, known)) for one in names if one not in known)
+
+
+def group_problems(form: TermsForm) -> Iterator[Problem]:
+    """Names that these terms do not have, and groups of organisations' votes that are no organisations."""
+    for index, kind in enumerate(form.classes):
+        yield from who_problems(form, ("classes", index, "voters"), kind.voters)
+    yield from who_problems(form, ("tie", "who"), form.tie.who)
+    if form.meetings.chair_absent is not None:
+        yield from who_problems(form, ("meetings", "chair_absent", "who"), form.meetings.chair_absent.who)
+    if form.ballots.unit == "organisation" and form.tie.who is not None and _of_seats(form.tie.who):
+        yield Problem(_TIE, "votes are organisations' here, so only organisations can narrow them")
+
+
+_TIE: Path = ("tie", "who")
+
+
+def _of_seats(who: WhoForm) -> bool:
+    return bool(who.votes is not None or who.office or who.classes or who.seats)

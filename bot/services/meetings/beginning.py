@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.taking_the_chair import may_take_chair
+from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.invitations import retell_invited

@@ -1,14 +1,14 @@
-"""What a person does at the desk: says something, presses a button, types a command, opens the home tab."""
+"""What a simulated user does: post a message, press a button, type a command or open the Home tab."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 
 from bot.slack_simulator.api.chat import MAX_TEXT_LENGTH, compose
 from bot.slack_simulator.blocks.elements import elements_of
 from bot.slack_simulator.deliveries import Answer, Deliveries
 from bot.slack_simulator.errors import DeskError, Json, SlackError
-from bot.slack_simulator.frontend.own_commands import INVITE, invite
 from bot.slack_simulator.payloads import Payloads
 from bot.slack_simulator.stage import Stage
 from bot.slack_simulator.workspace.inputs import HOLDS, KEPT, Raw, fill, settle
@@ -21,6 +21,32 @@ FAILURES = {
     "connection_failed": ("dispatch_failed", "failed because the app could not be reached"),
     "http_error": ("dispatch_failed", "failed because the app answered with an error"),
 }
+
+INVITE = "/invite"
+LINKED = re.compile(r"<@(\w+)(?:\|[^>]*)?>")
+
+
+def invite(stage: Stage, person: Person, place: Channel, words: str) -> None:
+    """Bring whoever is named into the channel: the app by its name too. DeskError says what is wrong."""
+    if place.is_im or person.id not in place.members:
+        raise DeskError("not_in_channel", f"Only members of a channel can use {INVITE} in it.")
+    named = _named(stage, words)
+    if not named:
+        raise DeskError("user_not_found", f"Whom? For example: {INVITE} @{stage.world.app.name}")
+    for user in named:
+        if user not in place.members:
+            stage.world.join(place, user)
+
+
+def _named(stage: Stage, words: str) -> list[str]:
+    world = stage.world
+    linked = [user for user in LINKED.findall(words) if user in world.people]
+    names = {world.app.name: world.app.bot_user}
+    for one in world.people.values():
+        if one.kind != "deactivated":
+            names |= {one.name: one.id, one.real_name: one.id}
+    typed = words.casefold()
+    return linked or [user for name, user in names.items() if f"@{name.casefold()}" in typed]
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""The desk: a person's hands and eyes in the rehearsal, as JSON over HTTP for the page and for tests."""
+"""JSON routes through which the browser page and the tests act as a user of the simulated workspace."""
 
 from __future__ import annotations
 
@@ -6,7 +6,9 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+from urllib.parse import urljoin
 
+import aiohttp
 from aiohttp import web
 
 from bot.slack_simulator.errors import DeskError, Json
@@ -14,7 +16,6 @@ from bot.slack_simulator.fault_injection import presets
 from bot.slack_simulator.frontend import picture
 from bot.slack_simulator.frontend.acts import Acts
 from bot.slack_simulator.frontend.clock import Clock
-from bot.slack_simulator.frontend.faults import Faults
 from bot.slack_simulator.frontend.forms import Forms, Outcome
 from bot.slack_simulator.frontend.hub import Hub
 from bot.slack_simulator.stage import Stage
@@ -26,6 +27,30 @@ PAGE = Path(__file__).parent.parent / "page"
 POLICY = "default-src 'self'; style-src 'self'; img-src 'self' data:; base-uri 'none'; frame-ancestors 'none'"
 HERE = frozenset({"127.0.0.1", "localhost", "[::1]"})
 Answering = Callable[[web.Request], Awaitable[Json]]
+
+SECONDS = 20.0
+
+
+@dataclass(frozen=True, slots=True)
+class Faults:
+    """The door to them stands beside that of the bot's clock."""
+
+    clock: Clock
+
+    async def ask(self, order: Json | None = None) -> Json:
+        """{"faults": [{"id", "label", "hint"}], "fault": the one that is on}. With an order {"fault"}: after it."""
+        if self.clock.url is None or self.clock.session is None:
+            return {"faults": [], "fault": ""}
+        method, timeout = "GET" if order is None else "POST", aiohttp.ClientTimeout(total=SECONDS)
+        url = urljoin(self.clock.url, "faults")
+        try:
+            async with self.clock.session.request(method, url, json=order, timeout=timeout) as response:
+                answer: Json = await response.json()
+        except (aiohttp.ClientError, TimeoutError, ValueError) as why:
+            raise DeskError("no_faults", "The bot does not answer, or has nothing that can be broken.") from why
+        if "error" in answer:
+            raise DeskError("invalid_fault", str(answer["error"]))
+        return answer
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,10 +7,9 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, person
-from bot.views.bodies.first_days import told_days
 from bot.views.bodies.renewal import change_lines
 from bot.views.bodies.review import blank_line, channel_lines
-from bot.views.bodies.setup import office_title
+from bot.views.bodies.setup import office_title, told_days
 from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
     TEXT_IN_MESSAGE,

@@ -11,9 +11,9 @@ from bot.services.setup.blanks import told_blanks
 from bot.services.setup.people import ALL, told_days
 from bot.text import Words, body_words, own, person, stress
 from bot.text.naming import facts_in_words
-from bot.views.bodies.first_days import told_days as days_in_words
 from bot.views.bodies.renewal import change_lines
 from bot.views.bodies.setup import CHANGING, STEPS, office_title
+from bot.views.bodies.setup import told_days as days_in_words
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, actions, bullets, button, context, divider, paragraph, rich
 

@@ -1,11 +1,14 @@
-"""The forms in which a body is set up, step by step: its terms, its blanks, its people, its officers."""
+"""The forms for setting up a body, step by step: terms, blanks, people, officers and start dates."""
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.services.people.on_decision import SECRETARIAT
-from bot.text import Words, body_words, own
+from bot.services.setup.people import ALL, Post, posts
+from bot.terms.asked.questions import CHOICES, MAX_NAME_LENGTH, MAX_SUM_LENGTH, NUMBERS, QUESTIONS, SAME, SUM, USUAL
+from bot.text import Words, body_words, own, person
 from bot.views.bodies.parents import OUTSIDE, fields
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, context, header, paragraph, rich
@@ -14,7 +17,7 @@ from bot.views.components.languages import channel_languages
 from storage.facts import DraftState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
 
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.blanks import Blank
@@ -30,6 +33,12 @@ MAX_PLACES = 70
 """Seats and places that one form shows; the rest of a larger body come by the roster."""
 NO_ORGANISATION = "none"
 NAME, KEY, VALUE, AGREED = 100, 20, 300, 300
+
+MAX_HOLDERS = 90
+"""Holders that one form shows; the day of the others comes by the roster, or is the one given for all."""
+
+QUORUMS, DAYS = range(2, 31), (1, 2, 3, 5, 7, 10, 14, 21, 28)
+"""The numbers that can be chosen besides the usual answers."""
 
 
 def beginning(drafts: Sequence[Draft], words: Words) -> Block:
@@ -238,3 +247,63 @@ def _modal(brief: DraftBrief, name: str, blocks: list[Block], words: Words) -> B
 
 def _field(name: str, words: Words) -> Field:
     return question(name, f"setup-{name}", words)
+
+
+def first_days(brief: DraftBrief, words: Words) -> Block:
+    """A day for everybody, and one of their own for whoever began on another; none given is the day it goes live."""
+    since = brief.draft.since
+    hint = words.say("setup-since-all.hint")
+    everybody = Field(name=f"since.{ALL}", label=words.say("setup-since-all"), hint=hint, optional=True)
+    asked = [form.day(everybody, entered=str(since.get(ALL, "")))]
+    for post in list(posts(brief.draft, brief.terms))[:MAX_HOLDERS] if brief.terms else ():
+        name, label = brief.names.get(post.person, ""), place_of(post, words)
+        label = words.say("colon", label=label, said=own(name, 60)) if name else label
+        field = Field(name=f"since.{post.name}", label=label, optional=True)
+        asked.append(form.day(field, entered=str(since.get(post.name, ""))))
+    return step(brief, "days", asked, words)
+
+
+def told_days(given: Iterable[Sequence[object]], usual: object, words: Words) -> list[str]:
+    """Who has been in post since which day, and from when on everybody else.
+
+    `given`: (place, person, whether it is an office, ISO day) each; `usual`: the ISO day of the others, if any.
+    """
+    said = []
+    for place, who, office, day in given:
+        title = office_title(str(place), words) if office else own(str(place), 100)
+        facts = {"place": title, "person": person(str(who)), "day": words.day(date.fromisoformat(str(day)))}
+        said.append(words.say("first-day-line", **facts))
+    others = words.day(date.fromisoformat(str(usual))) if usual else ""
+    if others:
+        return [*said, words.say("first-day-all", day=others, own=len(said))]
+    return [*said, words.say("first-day-live", own=len(said))]
+
+
+def place_of(post: Post, words: Words) -> str:
+    """The place by its title, an office by its name."""
+    return office_title(post.place, words) if post.office else own(post.place, 120)
+
+
+def questions(brief: DraftBrief, words: Words) -> Block:
+    """All of them in one form, each with its usual answer."""
+    return asking(
+        brief, "questions", [_question(name, brief, words) for name in (*QUESTIONS[:6], SUM, *QUESTIONS[6:])], words
+    )
+
+
+def _question(name: str, brief: DraftBrief, words: Words) -> Block:
+    field = question(f"asked.{name}", f"asked-{name}", words, optional=name in {"chair", SUM})
+    if name in CHOICES:
+        return form.chosen(field, _choices(name, words), entered=USUAL[name])
+    usual = words.say(f"asked-{name}.usual") if words.has(f"asked-{name}.usual") else ""
+    entered = brief.draft.name or usual if name == "name" else usual
+    most = {"name": MAX_NAME_LENGTH, SUM: MAX_SUM_LENGTH}.get(name, PART)
+    return form.typed(field, entered=entered, lines=name == "members", most=most)
+
+
+def _choices(name: str, words: Words) -> Iterator[tuple[str, str]]:
+    for choice in CHOICES[name]:
+        yield choice, words.say(f"asked-{'vote' if name == 'money' and choice != SAME else name}.{choice}")
+    if name in NUMBERS:
+        for number in QUORUMS if name == "quorum" else DAYS:
+            yield str(number), words.say(f"asked-{name}.number", count=number)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.taking_the_chair import may_take_chair
+from bot.rules.conduct.meetings import may_take_chair
 from bot.services.meetings.attendance import guest_key
 from bot.text import Words, body_words, own, person, title_of
 from bot.views.components import form

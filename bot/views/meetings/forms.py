@@ -18,9 +18,9 @@ from bot.views.decisions.rule import class_needs
 from bot.views.meetings.before_vote import before_putting, dispute_line, recused_line
 from bot.views.meetings.items import declared_on, item_title
 from bot.views.meetings.meeting import which
+from bot.views.meetings.motions import supporters_asked
 from bot.views.meetings.partners_away import partners_away
 from bot.views.meetings.recalled import missing_lines
-from bot.views.votes.motions import supporters_asked
 
 if TYPE_CHECKING:
     from bot.rules.schema.slots import ConsensusForm

@@ -1,33 +1,49 @@
-"""The minutes of a meeting and its actions, and the note of what was decided: one tree for every kind of file."""
+"""Build a meeting's minutes, action list and note of decisions as format-independent documents."""
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
-from bot.papers import Bullets, Heading, Para, Run
-from bot.text import own, person
+from bot.papers import Bullets, Heading, Para, Run, Table
+from bot.services.common.visibility import WITHHELD
+from bot.text import holder_of, own, person, title_of
+from bot.views.decisions.conflicts import interests
+from bot.views.decisions.consulted import who_was
+from bot.views.decisions.funding import left_of
+from bot.views.decisions.hindrances import denied, ended_as, in_few_words, way_out
+from bot.views.decisions.money import all_said
+from bot.views.decisions.result import told_once
+from bot.views.decisions.tallies import agreed_there, ballots, ratified_how, with_needed
 from bot.views.meetings.items import declared_on, item_title, state_of_item
+from bot.views.meetings.motions import supporters
 from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.who_is_there import doubts, quorum_line
 from bot.views.papers.corrected import corrections, put_right
-from bot.views.papers.decided import amount_line, put_parts, ratified_parts
-from bot.views.papers.declared import declarations, views_shared
-from bot.views.papers.head import also_here, by_name, held, paper_of
+from bot.views.papers.head import also_here, as_of, by_name, held, paper_of
 from bot.views.papers.in_short import in_short
 from bot.views.papers.present import taken, there_in_short, who_was_there
 from bot.views.papers.runs import labelled, runs, typed
-from bot.views.papers.tables import actions, money
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from datetime import datetime
+
     from bot.papers.paper import Paper, Part, Runs
-    from bot.services.read_models.items import ItemBrief
+    from bot.rules.terms.parts import Terms
+    from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.record.disputes import Dispute
     from bot.text import Words
+    from storage.facts import ActionPoint, Decision
 
 REASON = 500
 SPACE = Run(words=" ")
 PLACES = {"there": "present", "discussed": "items"}
 """What a letterhead calls the places of these sections."""
+
+TITLE, LOOKED_AT = 150, 500
 
 
 def minutes(brief: MeetingBrief, words: Words) -> Paper:
@@ -185,3 +201,198 @@ def _stood_down(brief: MeetingBrief, words: Words) -> list[Part]:
         Para(runs=runs(words.say("paper-stood-down"), words)),
         Para(runs=typed(brief.sitting.reason, words), look="note"),
     ]
+
+
+def declarations(brief: MeetingBrief, words: Words) -> list[str]:
+    """A line for each item on which somebody declared; then who had nothing, and who was there and did not answer."""
+    said = [
+        words.say("declared-at-item", item=item_title(one, words), declared=declared)
+        for one in brief.items
+        if (declared := declared_on(one, brief, words))
+    ]
+    for key, seats in (("nothing-declared", brief.around.nothing), ("unanswered", brief.around.unanswered)):
+        if seats:
+            who = words.listing([holder_of(brief.terms, seat, words) for seat in seats])
+            said.append(f"{words.say(key, seats=who)}.")
+    return said
+
+
+def views_shared(brief: MeetingBrief, words: Words) -> list[Part]:
+    """What members who were away wanted to be said, on an item or on all of the agenda, once the meeting is over."""
+    if brief.sitting.state != "closed":
+        return []
+    items = {one.item.id: one for one in brief.items}
+    parts: list[Part] = []
+    for view in brief.around.views:
+        about = items.get(view.item)
+        if (view.item and about is None) or (about is not None and about.item.title == WITHHELD):
+            continue
+        on = words.say("view-on-all") if about is None else item_title(about, words)
+        facts = {"who": person(view.person), "seat": title_of(brief.terms, view.seat), "item": on}
+        parts.append(Para(runs=runs(words.say("view-minuted", **facts), words)))
+        parts.append(Para(runs=typed(view.words, words), look="note"))
+    return parts
+
+
+def put_parts(put: PutBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """A decision that was put to the meeting."""
+    later = _came_later(put.disputed_at, brief)
+    dispute = None if later else put.dispute
+    if put.outcome is None:
+        result = words.say("result-withdrawn") if not put.is_open else words.say("paper-vote-open")
+    else:
+        result = ended_as(put.outcome, dispute, words)
+    lines = [way_out(dispute, words), _how(put, dispute, brief.terms, words), *_its_own(put, brief.terms, words)]
+    lines = [supporters(put, brief, words), *lines, amount_line(put.decision, words)]
+    if put.looked_at:
+        lines.append(words.say("minutes-looked-at", said=own(put.looked_at, LOOKED_AT)))
+    if on_money := all_said(put.money, brief.terms, put.decision.decision_class, words):
+        lines.append(f"{words.say('money-back-label')} {on_money}")
+    if said := interests(put.conflicts, put.nominations, brief.terms, words, put.decision.closed_at):
+        lines.append(f"{words.say('declared-label')} {words.listing(said)}.")
+    parts = _decision(result, put.decision, lines, words)
+    if later and put.outcome is not None:
+        now = f"{ended_as(put.outcome, put.dispute, words)} {way_out(put.dispute, words)}".strip()
+        parts.append(Para(runs=runs(words.say("minutes-since", said=now), words)))
+    return parts
+
+
+def ratified_parts(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """What the meeting said to a decision that was taken before it; nothing while it has said nothing."""
+    answer, about, terms = one.answer, one.about, brief.terms
+    if answer is None or about is None:
+        return []
+    lines = [ratified_how(answer, terms, words)]
+    if answer.note:
+        lines.append(words.say("ratified-note", note=own(answer.note, LOOKED_AT)))
+    if answer.vote is not None and answer.vote.recused:
+        seats = words.listing(holder_of(terms, seat, words) for seat in answer.vote.recused)
+        lines.append(f"{words.say('item-recused', seats=seats)}.")
+    since = ""
+    fell = one.dispute is not None and one.dispute.fallen == answer.meeting
+    if one.dispute is not None and (fell or not one.dispute.stands):
+        way = way_out(one.dispute, words)
+        disputed = denied(one.dispute, terms, words) if fell else words.say("minutes-disputed", way=way)
+        later = _came_later(one.disputed_at, brief)
+        since = words.say("minutes-since", said=disputed) if later else ""
+        lines += [] if later else [disputed]
+    lines.append(amount_line(about, words))
+    result = words.say("paper-ratified" if answer.ratified else "paper-not-ratified")
+    return [*_decision(result, about, lines, words), *([Para(runs=runs(since, words))] if since else [])]
+
+
+def _decision(result: str, decision: Decision, lines: list[str], words: Words) -> list[Part]:
+    """Result and title, how it came about, its reference; then the words that were decided on."""
+    title = own(words.called(decision.title), TITLE)
+    said = [f"{title}.", *lines, who_was(decision.consulted, words), words.say("paper-reference", ref=decision.ref)]
+    lead = Run(words=f"{words.say('paper-result', result=result)} ", bold=True)
+    parts: list[Part] = [Para(runs=(lead, *runs(" ".join(filter(None, said)), words)), look="decision")]
+    if decision.text.strip():
+        parts += [
+            Para(runs=runs(words.say("minutes-decided-on"), words)),
+            Para(runs=typed(decision.text, words), look="note"),
+        ]
+    return parts
+
+
+def _came_later(disputed_at: datetime | None, brief: MeetingBrief) -> bool:
+    """Approved minutes stay as they were approved; what came after stands apart."""
+    approved = brief.sitting.minutes_approved_at
+    return approved is not None and disputed_at is not None and disputed_at > approved
+
+
+def amount_line(decision: Decision, words: Words) -> str:
+    """Its sum; nothing where it has none."""
+    pence = decision.amount_pence
+    return words.say("minutes-amount", amount=words.money(pence)) if pence else ""
+
+
+def _how(put: PutBrief, dispute: Dispute | None, terms: Terms, words: Words) -> str:
+    outcome = put.outcome
+    if outcome is None or outcome.present is None:
+        return ""
+    if put.agreed:
+        return agreed_there(outcome, dispute, terms, words)
+    return with_needed(ballots(outcome, words), outcome, words)
+
+
+def _its_own(put: PutBrief, terms: Terms, words: Words) -> list[str]:
+    """The quorum of this very decision, whoever left after it; and who gave the casting vote."""
+    found = put.outcome.findings if put.outcome is not None else ()
+    return [words.finding(one, terms) for one in told_once(found) if one.code in ("quorum-heads", "casting-vote")]
+
+
+def actions(brief: MeetingBrief, words: Words) -> list[Part]:
+    """Those of this meeting, then those of earlier ones that were still open."""
+    found = sorted(brief.actions, key=lambda one: (one.entered_at, one.id))
+    rows = tuple(_action(one, brief, words) for one in (*found, *brief.minuted.earlier))
+    if not rows:
+        return [Para(runs=runs(words.say("paper-actions-none"), words))]
+    heads = tuple(words.say(f"paper-action-{name}") for name in ("number", "what", "who", "due", "how"))
+    return [Table(about=words.say("paper-actions-about"), columns=heads, widths=(9, 41, 20, 17, 13), rows=rows)]
+
+
+def _action(one: ActionPoint, brief: MeetingBrief, words: Words) -> tuple[Runs, ...]:
+    due = words.short_day(date.fromisoformat(one.due)) if one.due else ""
+    said = typed(one.words, words)
+    if one.position:
+        said = (*said, *runs(f" {words.say('action-kept')}", words))
+    if one.earlier:
+        said = (*said, *runs(f" ({words.say('status-before')})", words))
+    number = brief.minuted.numbers.get(one.id, "")
+    return (
+        runs(number, words),
+        said,
+        runs(person(one.owner), words),
+        runs(due, words),
+        runs(_stands(one, brief, words), words),
+    )
+
+
+def _stands(one: ActionPoint, brief: MeetingBrief, words: Words) -> str:
+    """As it was when the paper became what it is: drawn again later, it says the same."""
+    at = as_of(brief)
+    if one.done_at is not None and one.done_at <= at:
+        return words.say("paper-action-done")
+    late = bool(one.due) and one.due < at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
+    return words.say("paper-action-late" if late else "paper-action-open")
+
+
+def money(brief: MeetingBrief, words: Words) -> list[Part]:
+    """The financial log: what was decided, ratified or told; what is left; what was added at the close."""
+    rows = tuple(_money(about, how, words) for about, how in _about_money(brief, words))
+    parts: list[Part] = []
+    if rows:
+        heads = tuple(words.say(f"paper-money-{name}") for name in ("ref", "what", "sum", "how"))
+        about = words.say("paper-money-about")
+        parts.append(Table(about=about, columns=heads, widths=(20, 38, 14, 28), rows=rows, figures=(2,)))
+    else:
+        parts.append(Para(runs=runs(words.say("paper-money-none"), words)))
+    parts += [Para(runs=runs(said, words)) for said in left_of(brief.budgets, words)]
+    if brief.sitting.financial_log:
+        parts.append(Para(runs=runs(words.say("paper-money-added"), words)))
+        parts.append(Para(runs=typed(brief.sitting.financial_log, words), look="note"))
+    return parts
+
+
+def _about_money(brief: MeetingBrief, words: Words) -> Iterator[tuple[Decision, str]]:
+    for put in brief.money:
+        yield put.decision, in_few_words(put.outcome, put.dispute, words) if put.outcome is not None else ""
+    for one in brief.items:
+        about, how = one.about, _taken_before(one, words)
+        if about is not None and how and (about.amount_pence or about.said_money):
+            yield about, how
+
+
+def _taken_before(one: ItemBrief, words: Words) -> str:
+    """What the log says of a decision from before the meeting; nothing where the meeting has not dealt with it."""
+    if one.item.kind == "noting":
+        return words.say("paper-money-alone") if one.item.state in ("accepted", "done") else ""
+    return words.say("paper-ratified") if one.answer is not None and one.answer.ratified else ""
+
+
+def _money(about: Decision, how: str, words: Words) -> tuple[Runs, ...]:
+    pence = about.amount_pence
+    amount = words.money(pence) if pence else words.say("paper-money-unnamed")
+    title = own(words.called(about.title), TITLE)
+    return (runs(about.ref, words), runs(title, words), runs(amount, words), runs(how, words))

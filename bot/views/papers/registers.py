@@ -1,23 +1,42 @@
-"""The registers of a body as a book of tables: decisions, what is to be ratified, and the versions of its terms."""
+"""Build a body's registers as tables: decisions, ratifications, terms, interests, attendance and deputies."""
 
 from __future__ import annotations
 
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from bot.text import own
-from bot.views.papers.books import NAME, TITLE, book, clause, days, how, sheet, status, title_of_line
-from bot.views.papers.register_people import acting, attendance, interests
+from bot.services.common.visibility import Readers
+from bot.services.people.came import Came
+from bot.services.registers.taking_part import PartLine
+from bot.text import body_words, own, title_of
+from bot.views.components.earlier import marked
+from bot.views.papers.books import NAME, REASON, TITLE, book, clause, days, how, sheet, status, title_of_line
 
 if TYPE_CHECKING:
     from bot.papers import Book, Sheet
-    from bot.papers.sheets import Value
+    from bot.papers.sheets import Kind, Value
+    from bot.services.interests.register import DeclaredOn
+    from bot.services.registers.acting import ActingLine
     from bot.services.registers.decisions import DecisionLine
+    from bot.services.registers.interests import InterestLine
     from bot.services.registers.registers import Registers, ToRatify
     from bot.text import Words
     from storage.facts.earlier import EarlierDecision
 
 AGREED = 300
+
+HUNDRED = 100
+INTERESTS: tuple[tuple[str, int, Kind], ...] = (
+    ("name", 22, "text"), ("seat", 34, "text"), ("kind", 20, "text"), ("interest", 40, "text"),
+    ("organisation", 28, "text"), ("from", 14, "date"), ("until", 14, "date"), ("declared-on", 14, "date"),
+    ("confirmed-on", 15, "date"), ("rulings", 40, "text"),
+)  # fmt: skip
+INTERESTS_FOR = {
+    Readers.MEMBERS: range(len(INTERESTS)),
+    Readers.OUTSIDE: (0, 1, 9),
+    Readers.PUBLIC: range(8),
+}
+"""Which of these columns each reader gets: outside the body the rulings alone, in public no rulings."""
 
 
 def registers(found: Registers, words: Words) -> Book:
@@ -130,3 +149,125 @@ def _terms(found: Registers, words: Words) -> Sheet:
         words,
         said=words.say("terms-said"),
     )  # fmt: skip
+
+
+def interests(found: Registers, words: Words) -> Sheet:
+    """Nothing to declare and no declaration yet are different things, and the second is the one to look for."""
+    places = INTERESTS_FOR[found.asked.readers]
+    rows = (_interest(one, found, words) for one in found.interests or ())
+    return sheet(
+        "interests",
+        [INTERESTS[place] for place in places],
+        (tuple(row[place] for place in places) for row in rows),
+        found.asked,
+        words,
+        said=words.say(f"interests-said-{found.asked.readers}", day=words.plain_day(found.asked.last)),
+    )  # fmt: skip
+
+
+def _interest(one: InterestLine, found: Registers, words: Words) -> tuple[Value, ...]:
+    made, asked = one.interest, found.asked
+    declared = made.declared_at if made is not None else one.by.nothing if one.by is not None else None
+    confirmed = one.by.confirmed_at if one.by is not None else None
+    if made is not None:
+        kind: str | None = words.say(f"conflict-kind-{made.kind}")
+    elif one.nothing:
+        kind = words.say("interest-kind-nothing")
+    else:
+        kind = None if one.declared else words.say("interest-not-yet")
+    earlier = made.earlier if made is not None else one.nothing and one.by is not None and one.by.nothing_before
+    kind = marked(kind, earlier, words) if kind else None
+    rulings = "; ".join(_ruling(on, found, words) for on in one.rulings)
+    return (
+        _name(one.person, found, words),
+        _seats(one.seats, found, words),
+        kind,
+        own(made.nature, REASON) if made is not None else None,
+        own(made.organisation, TITLE) or None if made is not None else None,
+        made.starts_on if made is not None else None,
+        made.ends_on if made is not None else None,
+        asked.day(declared) if declared is not None else None,
+        asked.day(confirmed) if confirmed is not None else None,
+        rulings or None,
+    )
+
+
+def _ruling(on: DeclaredOn, found: Registers, words: Words) -> str:
+    """cluster-2026-7: may speak, but not vote."""
+    where = on.ref or words.say(
+        "ruling-at-meeting", day=words.plain_day(found.asked.day(on.held_at or found.asked.now))
+    )
+    said = words.say(f"declared-{on.made.ruling}", **body_words(found.asked.terms))
+    return words.say("colon", label=where, said=said)
+
+
+def attendance(found: Registers, words: Words) -> Sheet:
+    return sheet(
+        "attendance",
+        (
+            ("name", 22, "text"), ("seat", 40, "text"), ("meetings", 12, "count"), ("came", 8, "count"),
+            ("alternate-came", 16, "count"), ("apologies", 12, "count"), ("neither", 12, "count"),
+            ("seat-filled", 13, "share"), ("votes-asked", 14, "count"), ("voted", 10, "count"),
+        ),
+        (_part(one, found, words) for one in found.attendance or ()),
+        found.asked,
+        words,
+        said=words.say("attendance-said", days=days(found.asked, words)),
+    )  # fmt: skip
+
+
+def _part(one: PartLine, found: Registers, words: Words) -> tuple[Value, ...]:
+    came = [one.came.get(how, 0) for how in (Came.MEMBER, Came.ALTERNATE, Came.APOLOGIES, Came.NEITHER)]
+    filled = (came[0] + came[1]) * HUNDRED // one.meetings if one.meetings else None
+    seat = _seats((one.seat,), found, words)
+    return (_name(one.person, found, words), seat, one.meetings, *came, filled, one.asked, one.voted)
+
+
+def acting(found: Registers, words: Words) -> Sheet:
+    return sheet(
+        "acting",
+        (
+            ("seat", 28, "text"), ("member", 18, "text"), ("as", 10, "text"), ("who", 18, "text"),
+            ("for-what", 18, "text"), ("instruction", 12, "text"), ("given-on", 13, "date"), ("status", 11, "text"),
+        ),
+        (_acts(one, found, words) for one in found.acting or ()),
+        found.asked,
+        words,
+        said=words.say("acting-said", days=days(found.asked, words)),
+    )  # fmt: skip
+
+
+def _acts(one: ActingLine, found: Registers, words: Words) -> tuple[Value, ...]:
+    said = words.say(f"acts-as-{one.kind}", **body_words(found.asked.terms))
+    free = words.say("proxy-instruction-free")
+    instruction = (words.say(f"choice-{one.choice}") if one.choice else free) if one.told else None
+    return (
+        _seats((one.seat,), found, words),
+        _name(one.member, found, words),
+        said,
+        own(found.names.get(one.person, ""), NAME) or said,
+        _for_what(one, words),
+        instruction,
+        found.asked.day(one.given_at),
+        words.say(f"offer-{one.state}"),
+    )
+
+
+def _for_what(one: ActingLine, words: Words) -> str:
+    if one.ref:
+        return one.ref
+    if one.meeting is not None:
+        return words.say("acts-at-meeting", day=words.plain_day(one.meeting))
+    if one.last is not None:
+        first = words.plain_day(one.first) if one.first is not None else ""
+        last = words.plain_day(one.last)
+        return words.say("acts-between", first=first, last=last) if first else words.say("acts-until", last=last)
+    return words.say("acts-always")
+
+
+def _name(person: str, found: Registers, words: Words) -> str:
+    return own(found.names.get(person, ""), NAME) or words.say("not-a-member")
+
+
+def _seats(seats: tuple[str, ...], found: Registers, words: Words) -> str | None:
+    return ", ".join(words.called(title_of(found.asked.terms, seat)) for seat in seats) or None

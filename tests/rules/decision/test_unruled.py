@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.cases.answers import record_of
-from bot.cases.circumstances import facts_of
+from bot.cases.explained import facts_of
 from bot.cases.reading import read_case_file
 from bot.cases.run import check
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide

@@ -11,7 +11,7 @@ from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.agenda.agenda import LeaveOut, leave_out
 from bot.services.meetings.beginning import Begin, begin
 from bot.text import words
-from bot.views.votes.to_meeting import brought
+from bot.views.meetings.after_votes import brought
 from storage.facts import ItemKind
 from tests.services.meeting_world import LEAD, agree, attended, put
 from tests.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused

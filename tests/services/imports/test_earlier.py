@@ -24,8 +24,8 @@ from bot.services.registers.registers import registers
 from bot.text import words
 from bot.views.decisions.register import register
 from bot.views.meetings.items import item_title
+from bot.views.papers.minutes import actions
 from bot.views.papers.registers import registers as drawn_up
-from bot.views.papers.tables import actions
 from tests.services.duties.owing import owed
 from tests.services.meeting_world import HELD, gathered, look
 from tests.services.world import MEETING, PEOPLE, SECRETARY, Query

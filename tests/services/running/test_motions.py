@@ -18,7 +18,7 @@ from bot.services.petitions.joining import Join, join
 from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
 from bot.text import words
 from bot.views.meetings import forms
-from bot.views.papers.decided import put_parts
+from bot.views.papers.minutes import put_parts
 from storage.facts import ItemState
 from tests.docs.test_phrases import committee
 from tests.services import meeting_world as m

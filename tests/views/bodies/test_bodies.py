@@ -12,8 +12,8 @@ from bot.services.read_models.drafts import remarks_on
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.terms.reading import load_terms
 from bot.views.bodies import setup as founding
-from bot.views.bodies.first_days import first_days
 from bot.views.bodies.review import review, submitted
+from bot.views.bodies.setup import first_days
 from bot.views.messages import RENDER
 from bot.views.people import contacts, members
 from storage.facts import PlaceKind
