@@ -1,3 +1,7 @@
-"""What is kept, and the transaction around one act."""
+"""Persistence on SQLite or PostgreSQL: transactions, the audit log, the inbox and the outbox.
+
+Start with `store`, which runs each service in one transaction, and `transaction`, which is all that a service sees of
+the database. SQL belongs in this package only.
+"""
 
 import bot  # noqa: F401  it finds modules of earlier versions, also those of this package

@@ -1,1 +1,4 @@
-"""`quorate doctor`: a look at all that the program stands on, each trouble with its mend."""
+"""The checks of `quorate doctor`: the database, the Slack workspace and the public address.
+
+Each problem is reported with its fix. Start with `run`.
+"""

@@ -1,1 +1,4 @@
-"""The proof that a body's record was not changed: what an auditor is given, and the program that checks it."""
+"""The audit bundle: a body's log and the data behind it, packaged with a program that verifies them.
+
+`bundle` writes the file, and `one_file` joins the modules of `verifier` into the auditor's `verify.py`.
+"""

@@ -1,1 +1,5 @@
-"""Tables as people bring them, pasted or in a file: rows, columns by their headings, names, addresses and days."""
+"""Parse tables that people paste or upload: text, CSV and Excel files, with their headings, names and dates.
+
+Nothing here reads the database. Matching the rows to people and seats belongs in `bot.services.imports`. Start with
+`rows`.
+"""

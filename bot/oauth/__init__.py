@@ -1,1 +1,4 @@
-"""The app in many workspaces: how it gets there, and with which token each of them is spoken to."""
+"""Installation in several workspaces: the OAuth flow, and the storage, encryption and rotation of tokens.
+
+`routes` serves the installation pages, and `accounts` supplies the token for each workspace.
+"""

@@ -1,4 +1,8 @@
-"""Documents as trees of words, without any look: each writer makes its own kind of file of the same tree."""
+"""The format-independent document model: `paper` for text and `sheets` for tables.
+
+`bot.views.papers` builds these documents and `bot.writers` turns them into files. This package knows nothing of
+committees, styling or Slack.
+"""
 
 from bot.papers.paper import Bullets, Heading, Paper, Para, Part, Run, Table
 from bot.papers.sheets import Book, Chart, Column, Sheet

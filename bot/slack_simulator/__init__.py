@@ -1,4 +1,8 @@
-"""A workspace that stands for Slack, in which a body practises before it goes live."""
+"""A simulated Slack workspace with a browser interface, used by the demo and the tests.
+
+The bot connects to it as it would to Slack, over HTTP or Socket Mode. It must not import the bot's own layers. Start
+with `server`.
+"""
 
 from bot.slack_simulator.server import SlackSimulator
 

@@ -1,0 +1,4 @@
+"""Load terms of reference from YAML. The shipped terms, their JSON Schema and public holidays are also here.
+
+Start with `reading`. Interpreting the terms belongs in `bot.rules.terms`, which does no I/O.
+"""

@@ -1,4 +1,7 @@
-"""The words that people read, in their own language."""
+"""Localisation: the English and Welsh message catalogues, and the formatting of dates, amounts and findings.
+
+User-facing sentences belong in the Fluent files under `en` and `cy`. Views get them through `Words`.
+"""
 
 from bot.text.catalogue import CatalogueError
 from bot.text.clean import clean, cut, escape, one_line, width

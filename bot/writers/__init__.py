@@ -1,4 +1,7 @@
-"""Makes a file of a paper or of a book of tables; each kind loads what it needs when it is first asked for."""
+"""Turn a `bot.papers` document into a file: Word, PDF, HTML, email, Excel, CSV or JSON.
+
+Writers know file formats and nothing about committees. Each format's libraries are imported on first use.
+"""
 
 from __future__ import annotations
 

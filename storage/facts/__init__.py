@@ -1,4 +1,7 @@
-"""What is kept, as plain facts: one import for those that most of the code needs."""
+"""The dataclasses that queries return and accept. The most used are re-exported here.
+
+They contain no SQL. Their table definitions belong in `storage.tables`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The way from any earlier set of tables to this program's, with the data in them."""
+"""Alembic migrations that upgrade any earlier database to the current schema and keep its data.
+
+This module runs them. The revisions are in `versions`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The tables: which columns each kind of fact has, and what the database itself holds true of them."""
+"""The SQLModel table definitions, with their constraints and indexes.
+
+They describe the schema only: queries use SQLAlchemy Core, not the ORM. A change here needs a new revision in
+`storage.migrations`.
+"""
 
 from storage.tables.acting import Mandates, ProxyVotes
 from storage.tables.around import (

@@ -1,4 +1,4 @@
-"""What people type or paste, read in one place for each kind of word.
+"""Parsers for what people type, paste or upload, in English and Welsh: dates, amounts, addresses and references.
 
-What can mean one thing only is taken; what can mean two is left to whoever typed it.
+A parser accepts input that has only one possible meaning. It never guesses between two.
 """

@@ -1,1 +1,4 @@
-"""What a body is asked for as tables: its decisions, its money, its people, over some time."""
+"""Queries for a body's exported tables: decisions, spending, interests, attendance and deputies.
+
+Each is limited to what its reader may see. Start with `registers`. The layout belongs in `bot.views.papers`.
+"""

@@ -1,1 +1,5 @@
-"""Documents that can leave the program as a file: what each of them says, as a tree of words."""
+"""Build the content of downloadable documents: agendas, minutes, notices, reports and registers.
+
+The results are `bot.papers` objects, which `bot.writers` turns into files. Start with `documents`, which lists them
+all.
+"""

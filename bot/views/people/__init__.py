@@ -1,0 +1,1 @@
+"""Views about members: the membership list, interests, deputies, attendance and personal settings."""

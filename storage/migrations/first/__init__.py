@@ -1,1 +1,1 @@
-"""The first revision's tables and triggers, written out: what was released never changes with the program."""
+"""The tables and triggers of the first revision, frozen so that later changes to the models cannot alter it."""
