@@ -34,6 +34,13 @@ def _more_than(most: int, counts: dict[str, int]) -> str:
     return "".join(f"\n{name}: {count}, at most {most}" for name, count in counts.items() if count > most)
 
 
+def test_every_package_has_a_docstring():
+    inits = sorted({path.with_name("__init__.py") for path in SOURCES})
+    assert inits
+    missing = [_name(path) for path in inits if not (path.exists() and ast.get_docstring(_tree(path)))]
+    assert not missing, "Add a docstring that says what belongs in each of these packages."
+
+
 def test_importing_the_rules_loads_neither_slack_nor_sql():
     code = "import sys, bot.rules.engine.decide; print([m for m in ('slack_sdk', 'slack_bolt', 'sqlalchemy', 'aiohttp', 'yaml') if m in sys.modules])"
     done = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
