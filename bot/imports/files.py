@@ -96,6 +96,8 @@ def _decoded(data: bytes) -> str:
         raise UnreadableError("too-large")
     if data.startswith(_OLD):
         raise UnreadableError("old")
+    if data.startswith(b"\x00"):  # binary, though it might decode as big-endian UTF-16
+        raise UnreadableError("no-table")
     try:
         text = decode_text(data)
     except UnicodeDecodeError:

@@ -24,7 +24,7 @@ def saved(book):
     return written.getvalue()
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"])
 def test_the_letters_in_which_windows_saves_make_no_difference(encoding):
     assert cells(TEXT.encode(encoding)) == [("Swydd", "Enw"), ("Optometreg", "Siân Maddocks")]
 
