@@ -1,4 +1,4 @@
-"""Taking the agenda item by item, and closing a meeting; its minutes stand beside this."""
+"""Take a meeting through its agenda item by item, and close it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a body had before Quorate is taken in as it is written, with a mark, and never counted again."""
+"""Importing the records that a body kept before it used Quorate: they are stored as written and never recounted."""
 
 from __future__ import annotations
 
@@ -6,13 +6,17 @@ import io
 import zipfile
 from datetime import date, timedelta
 
+import pytest
+
 from bot.cli.replay import PastQuery, history
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as check
+from bot.imports.earlier import MAX_LINES, lines_in
 from bot.services.common.fields import FieldErrors
 from bot.services.common.visibility import Readers
-from bot.services.imports.earlier import doubts_in_order
-from bot.services.imports.taking_in import TakeEarlier, take_earlier
+from bot.services.imports.earlier import EarlierReader, doubts_in_order
+from bot.services.imports.known import KnownPeople
+from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earlier
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import ActionFinished, AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, approve_minutes
@@ -22,6 +26,7 @@ from bot.services.registers.asked import Asked
 from bot.services.registers.earlier import EarlierQuery, earlier_shown
 from bot.services.registers.registers import registers
 from bot.text import words
+from bot.views.bodies.earlier import taken as shown
 from bot.views.decisions.register import register
 from bot.views.meetings.items import item_title
 from bot.views.papers.minutes import actions
@@ -192,3 +197,53 @@ async def test_what_was_brought_can_be_erased(world):
     (shown,) = await world.ask(earlier_shown, EarlierQuery, "U04", words="hub")
     assert shown.title == "Open the hub on [erased]"
     assert (await take(world)).taken == {}, "the same workbook brings nothing back"
+
+
+@pytest.mark.parametrize(("decided", "code"), [("50000", None), ("50000.01", "earlier-overspent")])
+async def test_no_more_can_have_been_decided_than_was_given(world, decided, code):
+    head, row = WORKBOOK["Budgets"]
+    answer = await take(world, Budgets=[head, [*row[:-1], decided]])
+    found = [one.code for one in answer.errors.values()] if isinstance(answer, FieldErrors) else [None]
+    assert found == [code]
+
+
+@pytest.mark.parametrize("cell", ["n/a", "-", "nil", "Dim", "TBC"])
+async def test_a_cell_that_says_there_is_none_is_empty_and_so_not_enough_where_it_is_needed(world, cell):
+    head = WORKBOOK["Decisions"][0]
+    taken = await take(world, Decisions=[head, ["Meet in Pontypridd", "3 February 2026", "", "", cell]])
+    assert taken.taken["decisions"] == 1
+    answer = await take(world, Decisions=[head, ["Meet in Pontypridd", cell, "", "", ""]])
+    assert [one.code for one in answer.errors.values()] == ["earlier-cell-missing"]
+
+
+@pytest.mark.parametrize(("length", "fits"), [(1_000, True), (1_001, False)])
+async def test_the_link_to_minutes_may_be_as_long_as_any_place(world, length, fits):
+    link = "https://example.org/".ljust(length, "m")
+    answer = await take(world, Minutes=[["Date", "Link"], ["12 May 2026", link]])
+    assert isinstance(answer, EarlierTaken) is fits
+
+
+async def test_a_question_mark_is_no_sum(world):
+    head = WORKBOOK["Decisions"][0]
+    answer = await take(world, Decisions=[head, ["Meet in Pontypridd", "3 February 2026", "", "", "?"]])
+    assert [one.code for one in answer.errors.values()] == ["amount-not-a-number"]
+
+
+@pytest.mark.parametrize("total", ["Total", "Total:", "Cyfanswm"])
+def test_a_row_that_adds_up_the_others_is_left_out_and_a_budget_of_that_name_is_not(total):
+    head, row = WORKBOOK["Budgets"]
+    found = lines_in({"Budgets": [head, row, [total, "", "", "", "50000", "12500"], [total, *row[1:]]]})
+    assert [one.row for one in found.lines] == [2, 4]
+
+
+@pytest.mark.parametrize(("rows", "codes"), [(MAX_LINES, []), (MAX_LINES + 1, ["earlier-sheet-long"])])
+def test_a_sheet_with_more_rows_than_are_taken_in_at_once_is_named(rows, codes):
+    reader = EarlierReader(KnownPeople(()), date(2026, 12, 1))
+    reader.read(lines_in({"Minutes": [["Date", "Link"], *[["1 May 2026", "here"]] * (rows - 1)]}))
+    assert [one.code for one in reader.doubts.values()] == codes
+
+
+@pytest.mark.parametrize(("before", "said"), [(0, "nothing in the workbook"), (1, "was here already")])
+def test_an_empty_workbook_is_told_from_one_that_was_taken_in_before(before, said):
+    result = EarlierTaken(body="B1", taken={}, before=before, unknown=())
+    assert said in shown(result, words())
