@@ -111,8 +111,17 @@ def test_a_change_is_shown_in_both_languages(change, english, welsh):
     assert welsh in "\n".join(change_lines(differences, words("cy")))
 
 
-def test_a_new_duty_is_not_also_reported_as_a_new_reminder_schedule():
-    assert {change.kind for change in after(drops("duties", "missed-meetings"))} == {"duty-gone"}
+@pytest.mark.parametrize(
+    ("change", "kind"),
+    [
+        (drops("duties", "missed-meetings"), "duty-gone"),
+        (lambda data: data["duties"].append({**data["duties"][0], "name": "copy", "title": "A copy"}), "duty-new"),
+        (set_first("duties", ladder={"before": [30]}), "duty-other"),
+        (lambda data: data["blanks"].append({"name": "venue", "clause": "5", "question": "Where?"}), "question"),
+    ],
+)
+def test_a_change_to_a_duty_or_a_blank_is_reported_once(change, kind):
+    assert [difference.kind for difference in after(change)] == [kind]
 
 
 def test_every_field_of_the_terms_is_compared_or_deliberately_left_out():
