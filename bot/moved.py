@@ -90,7 +90,9 @@ def old_name(module: str, name: str) -> Any:
         raise AttributeError(f"{module}.{name} is gone: {location.removeprefix(GONE).strip()}")
     new_module, _, new_name = location.partition(":")
     value = getattr(import_module(new_module), new_name or name)
-    warnings.warn(f"{module}.{name} is now {new_module}.{new_name or name}", DeprecationWarning, stacklevel=2)
+    is_wrapper = new_module.startswith("bot.compat.")
+    advice = "kept only for existing programs" if is_wrapper else f"now {new_module}.{new_name or name}"
+    warnings.warn(f"{module}.{name} is {advice}", DeprecationWarning, stacklevel=2)
     return value
 
 

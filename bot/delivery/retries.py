@@ -12,7 +12,7 @@ import structlog
 from slack_sdk.errors import SlackApiError
 
 from bot.clock import Clock
-from bot.delivery.gate import Gate
+from bot.delivery.gate import Gate, Hold
 from bot.delivery.slack_answers import Meaning, code_of, failed_before_sending, meaning_of, seconds_to_wait, status_of
 from bot.services.bodies.channels import LATE, NOT_DRAWN, Undelivered, undelivered
 from storage.facts import Act, OutboxMessage
@@ -143,6 +143,11 @@ class RetryPolicy:
     refused = handle_error_response
     no_answer = handle_no_response
     faulty = handle_render_error
+    uncertain = _handle_uncertain
+
+    @property
+    def hold(self) -> Hold:
+        return self.gate.hold("")
 
 
 def _now() -> float:

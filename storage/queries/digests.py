@@ -95,17 +95,17 @@ class DigestQueries(NextCheckQueries):
         self._own(line.team)
         self._link.change(_ADD, **{name: getattr(line, name) for name in _given})
 
-    def told_in(self, body: str, first: date, owed_since: date) -> tuple[ToldLine, ...]:
+    def told_in(self, body: str, first: date, owed_since: date | None = None) -> tuple[ToldLine, ...]:
         """The lines of one body in everybody's digests, from a day on; from an earlier day on those told as owed."""
-        return self._all(LINES, _OF_BODY, body=body, first=first, owed_since=owed_since)
+        return self._all(LINES, _OF_BODY, body=body, first=first, owed_since=owed_since or first)
 
     def settled_lines(self, person: str, first: date, last: date) -> tuple[ToldLine, ...]:
         """What was settled after somebody's digests of some days were sent, by when it was due."""
         return self._all(LINES, _SETTLED, person=person, first=first, last=last)
 
-    def show_line(self, number: int, shown: Shown, *, late: bool) -> None:
-        """As what a line is to stand from now on."""
-        changes = {"shown": shown, "late": late}
+    def show_line(self, number: int, shown: Shown, *, late: bool | None = None) -> None:
+        """Set how a digest line is shown. Without `late`, that flag is left as it is."""
+        changes = {"shown": shown} if late is None else {"shown": shown, "late": late}
         LINES.update(self._link, self.team, number, changes)  # type: ignore[arg-type]  # its column is a number
 
     def standing(self, key: str) -> Standing | None:

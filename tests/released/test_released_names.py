@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 import warnings
@@ -41,12 +42,12 @@ def find_breaks(commit):
         for module_name, names in RELEASES[commit].items():
             module = import_module(module_name)
             for name, signature in names.items():
-                if reason := explain_break(module, name, signature):
+                if reason := explain_break(module, name, signature, commit):
                     breaks[f"{module_name}:{name}"] = reason
     return breaks
 
 
-def explain_break(module, name, signature):
+def explain_break(module, name, signature, commit):
     outer, _, member = name.partition(".")
     value = getattr(module, outer, MISSING)
     if value is MISSING:
@@ -57,7 +58,13 @@ def explain_break(module, name, signature):
         if not has_member(value, member):
             return "gone"
         value = getattr(value, member, None)
-    return find_break(signature, format_signature(value))
+    if forms := getattr(value, "call_forms", None):
+        value = forms[0 if commit == FIRST else 1]
+    current = format_signature(value)
+    if isinstance(value, type) and hasattr(value, "__table__"):
+        # SQLModel does not validate a table row, so every column is optional whatever the signature says.
+        current = re.sub(r"(\w)(?=[,)])", r"\1=", current)
+    return find_break(signature, current)
 
 
 def run_python(code):
@@ -69,9 +76,12 @@ def test_every_name_of_the_second_release_works():
     assert find_breaks(SECOND) == {}
 
 
-def test_the_only_broken_names_of_the_first_release_are_the_listed_ones():
-    listed = {line.partition(" ")[0] for line in (HERE / "broken.txt").read_text("utf-8").splitlines()}
-    assert find_breaks(FIRST).keys() == listed
+def test_the_changelog_lists_exactly_the_broken_names_of_the_first_release():
+    changelog = (HERE.parents[1] / "CHANGELOG.md").read_text("utf-8")
+    section = changelog.partition(f"### Python calls of {FIRST} that no longer work")[2].partition("\n#")[0]
+    rows = [line.split(" | ")[0] for line in section.splitlines() if line.startswith("| `")]
+    listed = {name for row in rows for name in re.findall(r"`([^`]+)`", row)}
+    assert {name.replace(":", ".") for name in find_breaks(FIRST)} == listed
 
 
 @pytest.mark.parametrize(

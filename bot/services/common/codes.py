@@ -183,6 +183,7 @@ MEETING_TIMES: Mapping[str, str] = {
     "meeting-over": "The meeting has been closed, or was stood down. Facts: held_at, state (closed, stood-down).",
     "meeting-not-begun": "The meeting has not begun. Facts: held_at.",
     "meeting-begun": "The meeting has begun already.",
+    "no-apologies-sent": "The person has sent no apologies to withdraw. Only bot.compat gives this.",
     "meeting-not-yet": "A meeting begins at about the time in its notice. Facts: held_at, begins_at (the earliest).",
     "before-its-time": "It has begun early, and deals with nothing before the hour in its notice. Facts: held_at.",
     "meeting-long-past": "Its time is so long past that nothing is decided at it any more. Facts: held_at.",

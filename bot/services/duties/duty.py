@@ -95,6 +95,15 @@ class Duty:
         """Whether somebody owes it, or may do it as well."""
         return person in self.owners or person in self.helpers
 
+    # Names from earlier releases.
+    @property
+    def declared_by(self) -> str:
+        return self.to_rule.name if self.to_rule else ""
+
+    @property
+    def seat(self) -> str:
+        return self.to_rule.seat if self.to_rule else ""
+
 
 class DutyFields(TypedDict, total=False):
     """The fields of `Duty` that a source of duties can set by keyword. See `BodyThatDay.owed`."""

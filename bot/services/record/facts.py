@@ -194,6 +194,19 @@ class DecisionFacts:
         )
         return tuple(sorted(voting, key=lambda proxy: (proxy.lodged_at, proxy.id)))
 
+    # Names from earlier releases.
+    @property
+    def seconds(self) -> frozenset[str]:
+        return self.acted_in_second_seat
+
+    @property
+    def unsure(self) -> frozenset[str]:
+        return self.presence_unsure
+
+    @property
+    def came(self) -> tuple[Denial, ...]:
+        return self.denials
+
 
 def is_casting_vote_disowned(facts: DecisionFacts) -> bool:
     """Return whether the casting vote came from an alternate whom the member did not send, or sent only to attend."""

@@ -214,7 +214,11 @@ def test_the_page_prints_the_table_as_it_is():
 
 def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other():
     services = Path(bot.services.__file__).parent
-    files = (*services.rglob("*.py"), *(services.parent / "terms/asked").glob("*.py"))
+    files = (
+        *services.rglob("*.py"),
+        *(services.parent / "terms/asked").glob("*.py"),
+        services.parent / "compat/services.py",
+    )
     sources = [path.read_text() for path in files if path.stem != "codes"]
     given = {code for source in sources for node in ast.walk(ast.parse(source)) for code in _codes(node)}
     measured = {f"{name}-{end}" for name in ("title", "text", "reason", "name") for end in ("empty", "too-long")}

@@ -1,0 +1,50 @@
+"""Constants of the first release, with their old values. The product no longer reads any of them."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.rules.days.ladder import RungKind
+
+MAX_DECISIONS_SCANNED = 200
+MAX_CLOSED_DECISIONS_SCANNED = 100
+MAX_HOME_DECISIONS_SCANNED = 50
+MAX_WAITING_DECISIONS_SCANNED = 100
+MAX_PAST_MEETINGS_SCANNED = 3
+MAX_DUTY_AGE = timedelta(days=1200)
+GUEST_ITEMS_AHEAD = 2
+MAX_MINUTED_TEXT_LENGTH, MAX_TITLE_LENGTH, MAX_NATURE_LENGTH = 2900, 150, 500
+
+PLACE_COLUMN, PERSON_COLUMN, EMAIL_COLUMN = range(3)
+PLACE_HEADINGS = frozenset({"place", "seat", "sedd"})
+
+FORBIDDEN_ERRORS = frozenset({"missing_scope", "not_allowed_token_type"})
+UNCERTAIN_ERRORS = frozenset(
+    {"fatal_error", "internal_error", "service_unavailable", "request_timeout", "team_added_to_org"}
+)
+MESSAGE_GONE_ERRORS = frozenset({"message_not_found", "cant_update_message", "edit_window_closed"})
+SHUT_OUT_ERRORS = FORBIDDEN_ERRORS | {
+    *("token_revoked", "account_inactive", "invalid_auth", "not_authed", "token_expired"),
+    *("org_login_required", "ekm_access_denied", "team_access_not_granted"),
+}
+
+DIGEST_REASONS = {RungKind.CHAIR: "digest-why-chair", RungKind.SECRETARIAT: "digest-why-secretariat"}
+HOME_ACTS = frozenset(
+    {
+        *("duty-done", "agenda-item", "meeting-declare", "meeting-cover", "minutes-approval", "minutes-copies"),
+        *("minutes-release", "call-meeting", "name-alternate", "appoint"),
+    }
+)
+SETUP_ACTS = ("activate", "go-on-setting-up", "go-on-changing")
+OFFER_ACTS = ("answer-mandate", "answer-mandate-proxy", "vote-proxy")
+INTEREST_ACTS = ("confirm-membership", "confirm-declarations", "declare-first", "rule-on-item")
+MEETING_BUTTONS = {
+    "meeting-agenda": ("agenda.show", "button-agenda"),
+    "meeting-stand-down": ("meeting.agree-stand-down", "button-agree-stand-down"),
+    "meeting-alternate": ("alternate.sent", "button-alternate-sent"),
+    "meeting-deputy": ("alternate.sent", "button-alternate-sent"),
+    "meeting-begin": ("meeting.run", "button-run"),
+    "meeting-run": ("meeting.run", "button-run"),
+    "meeting-minutes": ("minutes.send", "button-send-minutes"),
+    "action": ("action.done", "button-done"),
+}

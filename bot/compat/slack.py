@@ -1,0 +1,43 @@
+"""Old calls into delivery and the handlers."""
+
+from __future__ import annotations
+
+import asyncio
+
+from slack_sdk.errors import SlackApiError
+
+from bot.clock import Clock
+from bot.compat.calls import old_constructor_of, old_form_of
+from bot.compat.constants import UNCERTAIN_ERRORS
+from bot.delivery.gate import Gate, Hold
+from bot.delivery.retries import RetryPolicy
+from bot.delivery.slack_answers import SERVER_ERROR, code_of, status_of
+from bot.handlers.bodies.founding_steps import remarks_in_time as current_remarks_in_time
+from bot.handlers.core.context import ANSWER_SECONDS
+from bot.rules.lint.remarks import Remark
+from bot.services.read_models.drafts import remarks_on
+from storage.facts import Draft
+from storage.store import Store
+
+
+def is_faint(error: SlackApiError) -> bool:
+    """Check whether an error leaves it uncertain what Slack did."""
+    return code_of(error) in UNCERTAIN_ERRORS | {""} or status_of(error) >= SERVER_ERROR
+
+
+def _has_hold(*args: object, **_kwargs: object) -> bool:
+    return any(isinstance(argument, Hold) for argument in args)
+
+
+@old_constructor_of(RetryPolicy, when=_has_hold)
+def Unsent(store: Store, clock: Clock, hold: Hold | None = None) -> RetryPolicy:
+    return RetryPolicy(store, clock, Gate(_holds={"": hold or Hold()}))
+
+
+@old_form_of(current_remarks_in_time)
+async def remarks_in_time(draft: Draft) -> tuple[Remark, ...] | None:
+    """Lint a draft's terms. Return None if that takes longer than Slack waits."""
+    try:
+        return await asyncio.wait_for(asyncio.to_thread(remarks_on, draft), ANSWER_SECONDS)
+    except TimeoutError:
+        return None
