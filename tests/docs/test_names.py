@@ -13,7 +13,7 @@ from tests.docs.pages import PAGES, ROOT, Place, cells, found, lines_of, no, pro
 
 DOCS = ROOT / "docs"
 COMMANDS = next(one for one in _parser()._actions if isinstance(one, argparse._SubParsersAction)).choices
-TARGETS = set(re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
+TARGETS = set(re.findall(r"^([a-z0-9-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
 SETTINGS = {name.upper(): field.default for name, field in Settings.model_fields.items()}
 FILES = (".py", ".yaml", ".yml", ".toml", ".md", ".ftl", ".json", ".lock")
 ELSEWHERE = {
