@@ -1,4 +1,4 @@
-"""The command `quorate`, started as somebody starts it."""
+"""Run the `quorate` command in a process of its own, as a user would."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def start(tmp_path, *words, **settings):
 
 
 def run(tmp_path, *words, **settings):
-    """The command in a process of its own, forked off where its modules are loaded: its status and what it said."""
+    """Run a command in a process from the fork server. Return its exit status, output and error output."""
     said = [tmp_path / "out", tmp_path / "err"]
     process = CONTEXT.Process(target=_command, args=(words, environment_of(tmp_path, **settings), said))
     process.start()

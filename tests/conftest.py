@@ -7,18 +7,16 @@ import pytest
 import structlog
 from hypothesis import settings
 
-pytest_plugins = ["tests.tiers"]
+pytest_plugins = ["tests.tiers", "tests.log_guard"]
 
 # No deadline, because a busy machine is not a bug, and the same examples on every run.
 settings.register_profile("repeatable", deadline=None, derandomize=True)
 settings.load_profile("repeatable")
 
 # By default structlog prints each traceback with all its local variables, which takes up to a second.
-structlog.configure(
-    processors=[
-        *structlog.get_config()["processors"][:-1],
-        structlog.dev.ConsoleRenderer(colors=False, exception_formatter=structlog.dev.plain_traceback),
-    ]
+LOG_PROCESSORS = (
+    *structlog.get_config()["processors"][:-1],
+    structlog.dev.ConsoleRenderer(colors=False, exception_formatter=structlog.dev.plain_traceback),
 )
 SWITCH_INTERVAL = sys.getswitchinterval()
 
@@ -36,7 +34,8 @@ def pytest_collection():
 
 
 @pytest.fixture(autouse=True)
-def restore_switch_interval():
-    """A bot that starts makes Python switch threads far more often, which would slow down all later tests."""
-    yield
+def reset_process_settings():
+    """Undo what an earlier test's bot set for the whole process. Its short switch interval slows other tests down."""
+    structlog.reset_defaults()
+    structlog.configure(processors=list(LOG_PROCESSORS))
     sys.setswitchinterval(SWITCH_INTERVAL)

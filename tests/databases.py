@@ -15,15 +15,15 @@ import psycopg
 
 from storage.store import open_store
 from tests.postgres import PostgresServer
-from tests.tiers import forbid_in_quick_tier
+from tests.tiers import forbid_postgres_in_quick_tier
 
 _numbers = count()
 _SETTINGS = ("autovacuum = off", "full_page_writes = off", "checkpoint_timeout = '1h'")
-"""What a server does for the sake of years: hundreds of databases that nobody opens again would keep it busy with it."""
+"""Turn off maintenance, which would keep the server busy with hundreds of databases that are never opened again."""
 
 
 def sqlite_url(tmp_path: Path, *, migrated: bool = True) -> str:
-    """A SQLite file in a test's own folder, with the tables in it."""
+    """Create a SQLite database in the test's folder and return its URL."""
     path = tmp_path / f"quorate-{next(_numbers)}.db"
     if migrated:
         shutil.copy(_sqlite_template(), path)
@@ -31,18 +31,19 @@ def sqlite_url(tmp_path: Path, *, migrated: bool = True) -> str:
 
 
 def postgres_url(*, migrated: bool = True) -> str:
-    """A database of its own on the run's server, with the tables in it."""
+    """Create a database on this worker's PostgreSQL server and return its URL."""
+    forbid_postgres_in_quick_tier()
     template = _postgres_template() if migrated else "template0"
     return _create(f"t{next(_numbers)}", template)
 
 
 def new_database(kind: str, tmp_path: Path) -> str:
-    """One or the other, by its name."""
+    """Create a migrated database: SQLite if `kind` is "sqlite", otherwise PostgreSQL."""
     return sqlite_url(tmp_path) if kind == "sqlite" else postgres_url()
 
 
 def copy_of(url: str, tmp_path: Path) -> str:
-    """Another database that holds the same; nobody may have that one open."""
+    """Copy a database, which must not be open, and return the copy's URL."""
     if url.startswith("sqlite"):
         path = tmp_path / f"quorate-{next(_numbers)}.db"
         shutil.copy(url.removeprefix("sqlite:///"), path)
@@ -52,14 +53,14 @@ def copy_of(url: str, tmp_path: Path) -> str:
 
 @cache
 def run_folder() -> Path:
-    """A folder that goes with the run."""
+    """Return a temporary folder that is removed when the test run ends."""
     folder = Path(tempfile.mkdtemp(prefix="quorate-tests-"))
     atexit.register(_remove, folder)
     return folder
 
 
 def _remove(folder: Path) -> None:
-    """By a process of its own: a worker of a test run is not given the time to delete gigabytes of databases."""
+    """Remove a folder in a separate process, because an xdist worker is not given time to delete gigabytes."""
     subprocess.Popen(["rm", "-rf", str(folder)], start_new_session=True)
 
 
@@ -78,7 +79,7 @@ def _server() -> PostgresServer:
     atexit.register(_remove, server.folder)
     server.create(*_SETTINGS)
     server.start()
-    atexit.register(server.kill)  # not politely: a worker of a test run is not given the time for it
+    atexit.register(server.kill)  # an xdist worker is not given time for a clean shutdown
     return server
 
 
@@ -91,7 +92,7 @@ def _postgres_template() -> str:
 
 
 def _create(name: str, template: str) -> str:
-    forbid_in_quick_tier("postgres")
+    forbid_postgres_in_quick_tier()
     with psycopg.connect(_server().url(), autocommit=True) as connection:
         connection.execute(f'CREATE DATABASE "{name}" TEMPLATE "{template}"')
     return _server().url(name)

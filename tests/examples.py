@@ -1,4 +1,4 @@
-"""Many examples for one test: a few of them in each run and more among the long proofs, or all on one stage."""
+"""Decorators that run one test on many examples."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Test = Callable[..., None]
 
 
 def tried(few: int, many: int, *strategies: SearchStrategy[Any]) -> Callable[[Test], Test]:
-    """What `given` does, as two tests of which one is long; with the same examples each time."""
+    """Like Hypothesis's `given`, but as two tests: one with `few` examples, and a long one with `many`."""
 
     def made(holds: Test) -> Test:
         @pytest.mark.parametrize("examples", [few, pytest.param(many, marks=pytest.mark.long)])
@@ -29,7 +29,7 @@ def tried(few: int, many: int, *strategies: SearchStrategy[Any]) -> Callable[[Te
 
 
 def each(names: str | tuple[str, ...], values: Iterable[Any]) -> Callable[[Test], Test]:
-    """What `parametrize` does, on one stage for all: where every try is refused, and leaves nothing behind."""
+    """Like `parametrize`, but all values share one set of fixtures. Use it only where no value changes anything."""
     asked = (names,) if isinstance(names, str) else names
 
     def made(test: Callable[..., Any]) -> Test:

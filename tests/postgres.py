@@ -1,4 +1,4 @@
-"""A PostgreSQL server of a test's own, made with the programs that the system has."""
+"""A private PostgreSQL server for tests, started from the system's installation."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from pathlib import Path
 
 import pytest
 
-from tests.tiers import forbid_in_quick_tier
+from tests.tiers import forbid_postgres_in_quick_tier
 
 PLACES = ("/usr/lib/postgresql/*/bin", "/usr/pgsql-*/bin", "/opt/homebrew/opt/postgresql*/bin")
-"""Where packages put what belongs to a server; the newest version counts."""
+"""Where packages install the server programs. The newest version is used."""
 
 
 @cache
 def programs() -> Path:
-    """The folder of `initdb` and the rest. Without one the test skips and says why; in CI it fails."""
+    """Return the folder that holds `initdb`. If there is none, skip the test, or fail it in CI."""
     named, on_path = os.environ.get("QUORATE_POSTGRESQL"), shutil.which("initdb")
     if named or on_path:
         return Path(named or Path(on_path).resolve().parent)
@@ -39,7 +39,7 @@ def _version(folder):
 
 @cache
 def server_user() -> str | None:
-    """PostgreSQL refuses to run as root, so root lends it somebody else's name."""
+    """Return the user to run the server as, because PostgreSQL refuses to run as root."""
     if os.geteuid() != 0:
         return None
     with suppress(KeyError):
@@ -50,11 +50,11 @@ def server_user() -> str | None:
 
 
 class PostgresServer:
-    """A folder with its data; its socket lies beside them, and no port is open."""
+    """A server that keeps its data and its Unix socket in one folder, and opens no TCP port."""
 
     def __init__(self, folder: Path | None = None) -> None:
-        forbid_in_quick_tier("postgres")
-        programs()  # before a folder is made for nothing
+        forbid_postgres_in_quick_tier()
+        programs()  # skip the test before creating a folder
         self.folder = folder or Path(tempfile.mkdtemp(prefix="quorate-pg-"))
         self.folder.mkdir(exist_ok=True)
         if server_user():
@@ -65,7 +65,7 @@ class PostgresServer:
         return f"postgresql://postgres@/{database}?host={self.folder}"
 
     def run(self, program: str, *given: str) -> None:
-        """What it says goes into a file: a server that it starts would keep a pipe open for ever."""
+        """Run a PostgreSQL program. Its output goes to a file, because a server would keep a pipe open for ever."""
         with (self.folder / f"{program}.said").open("w+") as said:
             done = subprocess.run(
                 [programs() / program, *given],
@@ -93,5 +93,5 @@ class PostgresServer:
         self.run("pg_ctl", "-w", "-D", str(self.data), "-l", log, "-o", f"-k {self.folder}", "start")
 
     def kill(self) -> None:
-        """As when its host dies: nothing is finished. What was on disk stays."""
+        """Stop at once, as if the host had crashed. Only what is already on disk survives."""
         self.run("pg_ctl", "-w", "-D", str(self.data), "-m", "immediate", "stop")

@@ -1,7 +1,7 @@
-"""How much the long proofs try: some of it for each change, and all of it with QUORATE_PROOFS=all.
+"""The size of the long proofs: short by default, and full with QUORATE_PROOFS=all.
 
-What takes hours is done in parts. Each that is done is noted in `.proofs`, so that a run that was broken off goes on;
-`python -m tests.proofs` adds them up.
+A full proof takes hours, so it runs in parts. Finished parts are recorded in `.proofs`, which lets an interrupted run
+resume. `python -m tests.proofs` prints the totals.
 """
 
 from __future__ import annotations
@@ -18,19 +18,19 @@ NOTES = Path(__file__).parent.parent / ".proofs"
 
 
 def tries(some: int, all_of_them: int) -> int:
-    """How often to try what is proved by number."""
+    """Return the number of attempts for a proof."""
     return all_of_them if ALL else some
 
 
 def parts(some: int, all_of_them: int, a_part: int) -> list[tuple[int, int]]:
-    """`(part, how many)`, to be a test's parameters: one part with some, or as many as all of them take."""
+    """Return `(part, attempts)` parameters: a single short part, or as many parts as the full proof takes."""
     if not ALL:
         return [(0, some)]
     return [(n, min(a_part, all_of_them - n * a_part)) for n in range(-(-all_of_them // a_part))]
 
 
 def prove(name: str, part: int, work: Callable[[], dict[str, int]]) -> None:
-    """Do one part, unless it was done before; `work` returns its figures."""
+    """Run one part, unless an earlier run finished it. `work` returns the part's counts."""
     note = NOTES / f"{name}-{part}.json"
     if ALL and note.exists():
         pytest.skip(f"done before: {note.read_text(encoding='utf-8')}")
@@ -42,7 +42,7 @@ def prove(name: str, part: int, work: Callable[[], dict[str, int]]) -> None:
 
 
 def show() -> None:
-    """What all parts that are done have found together."""
+    """Print the totals of all finished parts."""
     total: dict[str, dict[str, int]] = {}
     for note in sorted(NOTES.glob("*.json")):
         kind = total.setdefault(note.stem.rpartition("-")[0], {"parts": 0})

@@ -44,10 +44,10 @@ def get_tier(item: pytest.Item) -> str:
     return E2E if markers & E2E_MARKERS else get_path_tier(item.path, item.config.rootpath)
 
 
-def forbid_in_quick_tier(marker: str) -> None:
-    """Fail a quick test that is about to use PostgreSQL or Chromium, even on a machine that has them."""
+def forbid_postgres_in_quick_tier() -> None:
+    """Fail a quick test that is about to use PostgreSQL, even on a machine that has it."""
     if _running_tier == QUICK:
-        pytest.fail(f"The quick tier needs no PostgreSQL or Chromium. Add @pytest.mark.{marker} to this test.")
+        pytest.fail("The quick tier must run without PostgreSQL. Add @pytest.mark.postgres to this test.")
 
 
 def take_sample(items: list[pytest.Item], step: int, seed: str) -> list[pytest.Item]:

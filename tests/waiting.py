@@ -1,4 +1,4 @@
-"""How long tests wait for what must come: as long as a busy machine may take, and never longer than it does take."""
+"""Wait for a condition by polling, with a timeout that is long enough for a busy machine."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ import pytest
 from storage.database import server_connection, sqlite, sqlite_file
 
 TIMEOUT_SECONDS = 60.0
-"""Seconds. A test that waited so long has failed."""
+"""A test that has waited this long fails."""
 STEP_SECONDS = 0.02
 
 
 async def until(look: Callable[[], Any], what: str, seconds: float = TIMEOUT_SECONDS) -> Any:
-    """The first thing that `look` (a function, or one to be awaited) finds; fails naming `what` when nothing comes."""
+    """Poll `look`, which may be async, until it returns something. On timeout, fail with `what` in the message."""
     end = asyncio.get_running_loop().time() + seconds
     while True:
         found = look()
@@ -31,7 +31,7 @@ async def until(look: Callable[[], Any], what: str, seconds: float = TIMEOUT_SEC
 
 @pytest.fixture
 def patient(monkeypatch: pytest.MonkeyPatch) -> None:
-    """For tests in which many acts meet: two seconds are not long to wait for a lock where the machine is busy."""
+    """Extend the database's lock timeouts, which concurrent tests can exceed on a busy machine."""
     monkeypatch.setitem(server_connection.SETTINGS, "lock_timeout", f"{TIMEOUT_SECONDS:.0f}s")
     monkeypatch.setattr(server_connection, "SILENT_SECONDS", 2 * TIMEOUT_SECONDS)
     for module in (sqlite, sqlite_file):

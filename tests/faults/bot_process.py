@@ -1,4 +1,4 @@
-"""A Quorate in a process of its own, to be killed without warning, and a Slack that outlives it."""
+"""A bot in a separate process, which a test can kill without warning."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ CONTEXT.set_forkserver_preload(["tests.faults.fork_server", "tests.faults.bot_pr
 
 
 def free_port() -> int:
-    """Below those that a system gives to connections: of those, one could take it before whoever asked for it."""
+    """Return a free port below the ephemeral range, where an outgoing connection could take it first."""
     while True:
         port = random.SystemRandom().randrange(20_000, 32_000)
         with socket.socket() as free, suppress(OSError):
@@ -40,7 +40,7 @@ def free_port() -> int:
 
 
 def set_wrong(skew: timedelta) -> None:
-    """From now on this process's host has a clock that differs."""
+    """Make the host's clock wrong by `skew`, for this process only."""
 
     class Wrong(datetime):
         @classmethod
@@ -51,7 +51,7 @@ def set_wrong(skew: timedelta) -> None:
         module.datetime = Wrong
 
 
-def _live(
+def _run_bot(
     port: int,
     database: str,
     slack: str,
@@ -65,7 +65,7 @@ def _live(
     watch_logs()
     set_up_logs()
     set_wrong(skew)
-    delivery.LEASE_SECONDS = 2  # a crashed bot's parcels come up again soon enough for a test
+    delivery.LEASE_SECONDS = 2  # so that a crashed bot's messages are retried soon enough for a test
     if hurried:
         delivery.CHANNEL_PACE_SECONDS, delivery.A_SECOND, delivery.AT_A_STRETCH = 0.0, 5000.0, 5000.0
 
@@ -84,9 +84,9 @@ def _live(
 
 
 class BotProcess:
-    """Start it, and end it the hard way (`kill`) or the soft way (`stop`). `offset`: how far its clock is ahead.
+    """A bot that can be started, then killed or stopped cleanly.
 
-    `hurried`: it sends as fast as it can. `skew`: how far its host's clock is ahead of the true time.
+    `offset` moves the bot's clock ahead, `skew` makes its host's clock wrong, and `hurried` lifts its rate limits.
     """
 
     def __init__(
@@ -102,7 +102,7 @@ class BotProcess:
     ) -> None:
         self.port = free_port()
         self.process = CONTEXT.Process(
-            target=_live,
+            target=_run_bot,
             args=(self.port, database, slack),
             kwargs={"offset": offset, "token": token, "history": history, "hurried": hurried, "skew": skew},
             daemon=True,
@@ -125,6 +125,6 @@ class BotProcess:
         self.process.join()
 
     def stop(self) -> None:
-        """SIGTERM, and the ten seconds that it may take to end; `process.exitcode` is None if it did not."""
+        """Send SIGTERM and wait up to ten seconds. `process.exitcode` is None if the bot is still running."""
         os.kill(self.process.pid or 0, signal.SIGTERM)
         self.process.join(GRACE_SECONDS)

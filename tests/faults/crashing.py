@@ -17,26 +17,25 @@ from storage.facts import Act
 from storage.store import open_store
 from tests.bench import SECRET
 from tests.cluster import open_cluster
-from tests.databases import sqlite_url
 from tests.faults.bot_process import BotProcess
 from tests.faults.slack_requests import pending, rows
 from tests.waiting import until
 
 
 def posts(slack, since=0.0):
-    """How often each of our references was accepted as a new message: more than once is a double."""
+    """Count how often Slack accepted each outbox message as new. More than once is a duplicate."""
     return Counter(e.metadata["event_payload"]["parcel"] for e in slack.ledger.posts(since=since) if e.metadata)
 
 
 class Crashing:
-    """A workspace in this process, a bot in another, their database, and a wire on which answers can be held up."""
+    """A simulated workspace, a bot in another process, and a proxy between them that can hold back Slack's responses."""
 
-    def __init__(self, tmp_path):
+    def __init__(self, database_url):
         self.through = asyncio.Event()
         self.through.set()
         self.held, self.unasked = "chat.postMessage", ""
-        """The method whose answers are held up, and the one that is held up before Slack hears of it."""
-        self.url = sqlite_url(tmp_path)
+        """The API method whose responses are held back, and the one whose requests are held back."""
+        self.url = database_url
         self.slack = SlackSimulator(signing_secret=SECRET)
         self.store = open_store(self.url)
 

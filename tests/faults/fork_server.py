@@ -1,4 +1,4 @@
-"""Where the bots of these tests are forked off: one has lived here already, and what it loaded once nobody loads again."""
+"""Preloaded by the fork server. It runs a bot once, so that forked bots start with everything loaded."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.bench.servers import stand_in
 from tests.cluster import open_cluster
 
 
-async def _one_life() -> None:
+async def _run_bot_once() -> None:
     with tempfile.TemporaryDirectory(prefix="quorate-warm-") as folder:
         database = f"sqlite:///{folder}/warm.db"
         store = open_store(database)
@@ -33,4 +33,4 @@ async def _one_life() -> None:
         await bot.stop()
 
 
-asyncio.run(_one_life())
+asyncio.run(_run_bot_once())

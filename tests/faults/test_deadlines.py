@@ -58,6 +58,7 @@ async def test_all_that_fell_due_in_an_absence_is_closed_in_the_order_of_the_dea
     assert posted == due
 
 
+@pytest.mark.provokes("sweep")
 async def test_a_deadline_that_cannot_be_dealt_with_holds_up_no_other_and_is_tried_again(world, monkeypatch):
     due = await overdue(world)
     real = bot.jobs.close_due

@@ -76,9 +76,9 @@ async def test_in_a_storm_each_notice_comes_once_and_no_reminder_twice(tmp_path,
         await storm(office, 300)
 
 
-async def test_a_message_is_found_again_though_many_others_have_come_behind_it(tmp_path, hurried, monkeypatch):
+async def test_a_message_is_found_again_though_many_others_have_come_behind_it(database_url, hurried, monkeypatch):
     monkeypatch.setattr(sending, "PAGE", 12)
-    async with post_office(sqlite_url(tmp_path)) as office:
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=1)
         office.slack.weather.add(method="chat.postMessage", kind="latency", seconds=0.05)
@@ -91,9 +91,9 @@ async def test_a_message_is_found_again_though_many_others_have_come_behind_it(t
         assert set(office.came(since).values()) == {1}
 
 
-async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(tmp_path, monkeypatch):
+async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(database_url, monkeypatch):
     monkeypatch.setattr(rate_limit, "LULL_SECONDS", 0.05)
-    async with post_office(sqlite_url(tmp_path)) as office:
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         taken, real = [], office.store.claim
 
@@ -111,8 +111,8 @@ async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(tmp_path, m
         assert len(office.came(since)) == len(PEOPLE)
 
 
-async def test_who_reads_what_goes_with_a_message_learns_its_number_alone(tmp_path):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_who_reads_what_goes_with_a_message_learns_its_number_alone(database_url):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         await office.post(("k", PEOPLE[0]))
         await office.idle()
@@ -146,8 +146,8 @@ async def test_who_may_not_be_sent_to_for_some_seconds_is_not_and_others_are_mea
         assert office.errors["ratelimited"] == 1, "it was tried again before its time"
 
 
-async def test_when_slack_asks_for_patience_for_two_at_once_nothing_is_sent_to_anybody(tmp_path):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_when_slack_asks_for_patience_for_two_at_once_nothing_is_sent_to_anybody(database_url):
+    async with post_office(database_url) as office:
         office.slack.weather.add(method="chat.postMessage", kind="rate_limited", seconds=2, count=2)
         since = office.slack.world.clock()
         await office.post(("a", PEOPLE[0]), ("b", PEOPLE[1]))
@@ -161,8 +161,8 @@ async def test_when_slack_asks_for_patience_for_two_at_once_nothing_is_sent_to_a
 
 
 @pytest.mark.parametrize("lost", ["first", "again"])
-async def test_a_card_whose_answer_was_lost_is_one_card_and_says_what_holds_now(tmp_path, monkeypatch, lost):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_a_card_whose_answer_was_lost_is_one_card_and_says_what_holds_now(database_url, monkeypatch, lost):
+    async with post_office(database_url) as office:
         (card,) = await office.owed("key", "sent_ts", "sent_channel", kind="card")
         if lost == "again":
             office.slack.remove_message(card["sent_channel"], card["sent_ts"])

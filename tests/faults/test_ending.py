@@ -63,18 +63,17 @@ async def _silent_slack(asked):
     return runner, f"http://127.0.0.1:{runner.addresses[0][1]}/api/"
 
 
-async def test_a_slack_that_never_answers_keeps_it_no_longer(tmp_path):
-    database = sqlite_url(tmp_path)
-    decision = await set_up(database)
+async def test_a_slack_that_never_answers_keeps_it_no_longer(database_url):
+    decision = await set_up(database_url)
     asked = asyncio.Event()
     runner, slack = await _silent_slack(asked)
-    bot = BotProcess(database, slack)
+    bot = BotProcess(database_url, slack)
     await asyncio.to_thread(bot.start)
     assert await (await _line(bot)).ask(_click(decision, 1)) == 200
     await asyncio.wait_for(asked.wait(), TIMEOUT_SECONDS)
     await asyncio.to_thread(bot.stop)
     assert bot.process.exitcode == 0
-    assert await _stored(database) == {PEOPLE[1]}
+    assert await _stored(database_url) == {PEOPLE[1]}
     await runner.cleanup()
 
 
@@ -100,6 +99,7 @@ def _lock(other):
         other.rollback()
 
 
+@pytest.mark.provokes("incident")
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 async def test_a_database_that_somebody_holds_keeps_it_no_longer_and_the_waiting_vote_is_not_acknowledged(
     tmp_path, kind

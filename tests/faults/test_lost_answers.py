@@ -11,7 +11,6 @@ import pytest
 from bot import app
 from bot.delivery import retries
 from storage import tables as t
-from tests.databases import sqlite_url
 from tests.faults.crashing import Crashing, posts
 from tests.faults.slack_requests import rows
 from tests.stories.workspace import CHANNEL, open_workspace
@@ -26,8 +25,8 @@ SPOILT = [
 
 
 @pytest.mark.parametrize("weather", SPOILT, ids=lambda w: w["kind"])
-async def test_the_result_and_the_signature_request_come_once_though_every_answer_is_lost(tmp_path, weather):
-    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+async def test_the_result_and_the_signature_request_come_once_though_every_answer_is_lost(database_url, weather):
+    async with open_workspace(database_url) as workspace:
         await workspace.card_says("5 of 12 have voted")
         for voter in ("U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR"):
             await workspace.tap(voter, "vote.for")
@@ -50,10 +49,10 @@ async def test_the_result_and_the_signature_request_come_once_though_every_answe
         assert Counter(owed[one] for one in accepted)["signature-request"] == 1
 
 
-async def test_what_slack_takes_long_after_we_gave_up_waiting_is_one_message(tmp_path, monkeypatch):
+async def test_what_slack_takes_long_after_we_gave_up_waiting_is_one_message(database_url, monkeypatch):
     monkeypatch.setattr(app, "CALL_SECONDS", 1.5)
     monkeypatch.setattr(retries, "LINGER_SECONDS", 5.0)
-    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+    async with open_workspace(database_url) as workspace:
         await _idle(workspace.demo.bot.store)
         since = workspace.slack.world.clock()
         workspace.slack.weather.add(method="chat.postMessage", kind="latency", seconds=5.0, count=1)
@@ -63,8 +62,8 @@ async def test_what_slack_takes_long_after_we_gave_up_waiting_is_one_message(tmp
         assert set(posts(workspace.slack, since).values()) == {1}
 
 
-async def test_where_the_history_may_not_be_read_a_message_still_comes(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+async def test_where_the_history_may_not_be_read_a_message_still_comes(database_url):
+    async with open_workspace(database_url) as workspace:
         await workspace.card_says("5 of 12 have voted")
         await workspace.said("Try this first")
         await _idle(workspace.demo.bot.store)
@@ -84,8 +83,8 @@ async def _idle(store):
     await until(idle, "the end of all messages")
 
 
-async def test_a_bot_killed_after_slack_took_the_message_and_before_it_settled_posts_it_once(tmp_path):
-    async with Crashing(tmp_path) as stage:
+async def test_a_bot_killed_after_slack_took_the_message_and_before_it_settled_posts_it_once(database_url):
+    async with Crashing(database_url) as stage:
         bot = await stage.bot()
         await stage.settled()
         seen = len(posts(stage.slack))
@@ -104,8 +103,8 @@ async def test_a_bot_killed_after_slack_took_the_message_and_before_it_settled_p
         assert {row["state"] for row in await rows(stage.store, t.Outbox, "state", kind="receipt")} == {"sent"}
 
 
-async def test_a_reminder_comes_at_most_once_across_crashes_and_never_to_somebody_who_voted(tmp_path):
-    async with Crashing(tmp_path) as stage:
+async def test_a_reminder_comes_at_most_once_across_crashes_and_never_to_somebody_who_voted(database_url):
+    async with Crashing(database_url) as stage:
         voted = ("U0GP", "U0DENTAL")
         for voter in voted:
             await stage.vote(voter)
@@ -131,9 +130,9 @@ async def test_a_reminder_comes_at_most_once_across_crashes_and_never_to_somebod
         assert len(reminders) == len(set(reminders.values())) == 10, "each debtor is owed one reminder and no more"
 
 
-async def test_a_reminder_whose_answer_is_lost_is_never_sent_again(tmp_path):
+async def test_a_reminder_whose_answer_is_lost_is_never_sent_again(database_url):
     """Where history may not be read nobody can tell whether it came; twice would be worse than not at all."""
-    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+    async with open_workspace(database_url) as workspace:
         store = workspace.demo.bot.store
         await _idle(store)
         workspace.demo.bot.delivery._sender.history = False
@@ -148,8 +147,8 @@ async def test_a_reminder_whose_answer_is_lost_is_never_sent_again(tmp_path):
         assert set(came.values()) == {1}
 
 
-async def test_a_reminder_on_its_way_is_dropped_when_its_reader_votes_first(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+async def test_a_reminder_on_its_way_is_dropped_when_its_reader_votes_first(database_url):
+    async with open_workspace(database_url) as workspace:
         await workspace.card_says("5 of 12 have voted")
         before = next(one for one in await workspace.moments() if one.endswith("1d"))
         workspace.slack.weather.add(method="chat.postMessage", kind="rate_limited", seconds=2, count=12)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from storage import tables as t
-from tests.databases import sqlite_url
 from tests.faults.slack_requests import rows
 from tests.stories.sent_forms import each_sent_twice
 from tests.stories.workspace import CHANNEL, open_workspace
@@ -13,8 +12,8 @@ from tests.stories.years import YEAR
 
 
 @pytest.fixture
-async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as made:
+async def workspace(database_url):
+    async with open_workspace(database_url) as made:
         with each_sent_twice(made.slack):
             yield made
 

@@ -5,10 +5,7 @@ from __future__ import annotations
 import time
 
 import pytest
-import structlog
 
-from bot.logs import set_up_logs
-from tests.databases import sqlite_url
 from tests.stories.workspace import CHANNEL, open_workspace
 
 LIMIT = 3.9
@@ -16,15 +13,13 @@ LIMIT = 3.9
 
 
 @pytest.fixture
-async def workspace(tmp_path):
-    set_up_logs()  # as the program does: the pictures of faults that tests get take seconds to draw
-    async with open_workspace(sqlite_url(tmp_path)) as made:
+async def workspace(database_url):
+    async with open_workspace(database_url) as made:
         await made.slack.home("U0DENTAL")
         await made.tap("U0OPTOMETRY", "alternate.send")
         made.slack.weather.add(kind="latency", seconds=5)
         yield made
         made.slack.weather.clear()
-    structlog.reset_defaults()
 
 
 async def took(act) -> float:
@@ -33,6 +28,7 @@ async def took(act) -> float:
     return time.perf_counter() - began
 
 
+@pytest.mark.provokes("incident")
 async def test_each_way_to_the_bot_is_answered_in_time(workspace):
     slack = workspace.slack
     acts = {

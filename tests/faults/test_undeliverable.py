@@ -10,11 +10,11 @@ import pytest
 from bot.delivery import outbox as delivery
 from bot.delivery import retries
 from storage import tables as t
-from tests.databases import sqlite_url
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.faults.slack_requests import rows
 
 
+@pytest.mark.provokes("undeliverable")
 @pytest.mark.parametrize(
     ("code", "to", "told", "facts"),
     [
@@ -28,8 +28,10 @@ from tests.faults.slack_requests import rows
         ("invalid_blocks", PEOPLE[0], "message-alert", {"to": PEOPLE[0], "code": "invalid_blocks"}),
     ],
 )
-async def test_what_slack_will_never_take_is_told_to_an_officer_and_holds_up_nobody(tmp_path, code, to, told, facts):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_what_slack_will_never_take_is_told_to_an_officer_and_holds_up_nobody(
+    database_url, code, to, told, facts
+):
+    async with post_office(database_url) as office:
         office.slack.weather.add(method="chat.postMessage", kind="error", code=code, count=1)
         await office.post(("never", to))
         await office.until(lambda: office.errors[code], "Slack's no")
@@ -43,11 +45,12 @@ async def test_what_slack_will_never_take_is_told_to_an_officer_and_holds_up_nob
         assert alert["to"] not in {to, *PEOPLE}, "told to somebody who is not in charge"
 
 
+@pytest.mark.provokes("parcel not drawn", "undeliverable")
 async def test_a_message_that_we_cannot_draw_is_set_aside_and_the_officer_and_the_log_have_the_same_number(
-    tmp_path, monkeypatch, capfd
+    database_url, monkeypatch, capfd
 ):
     monkeypatch.setattr(retries, "MAX_RENDER_ATTEMPTS", 2)
-    async with post_office(sqlite_url(tmp_path)) as office:
+    async with post_office(database_url) as office:
         await office.post(("poisoned", CHANNEL), kind="no-such-kind")
         await office.post(("after", CHANNEL))
         await office.idle()
@@ -62,7 +65,10 @@ async def test_a_message_that_we_cannot_draw_is_set_aside_and_the_officer_and_th
         assert json.loads(event["bytes"])["data"]["number"] == number
 
 
-async def test_a_fault_in_what_a_message_is_about_holds_up_no_other_message_to_the_same_channel(tmp_path, monkeypatch):
+@pytest.mark.provokes("parcel not drawn", "undeliverable")
+async def test_a_fault_in_what_a_message_is_about_holds_up_no_other_message_to_the_same_channel(
+    database_url, monkeypatch
+):
     monkeypatch.setattr(retries, "MAX_RENDER_ATTEMPTS", 2)
     real = delivery.load_message_data
 
@@ -72,7 +78,7 @@ async def test_a_fault_in_what_a_message_is_about_holds_up_no_other_message_to_t
         return await real(store, parcel)
 
     monkeypatch.setattr(delivery, "load_message_data", stumble)
-    async with post_office(sqlite_url(tmp_path)) as office:
+    async with post_office(database_url) as office:
         await office.post(("poisoned", CHANNEL))
         await office.post(("after", CHANNEL))
         await office.until(lambda: office.owed("id", key="after", state="sent"), "the message behind it")
@@ -81,10 +87,11 @@ async def test_a_fault_in_what_a_message_is_about_holds_up_no_other_message_to_t
         assert await office.owed("id", key="poisoned", state="buried")
 
 
+@pytest.mark.provokes("Slack takes nothing from this app")
 @pytest.mark.parametrize("code", ["token_revoked", "account_inactive", "missing_scope"])
-async def test_while_slack_takes_nothing_from_the_app_all_that_is_owed_waits(tmp_path, monkeypatch, code):
+async def test_while_slack_takes_nothing_from_the_app_all_that_is_owed_waits(database_url, monkeypatch, code):
     monkeypatch.setattr(retries, "SHUT_SECONDS", 0.3)
-    async with post_office(sqlite_url(tmp_path)) as office:
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="error", code=code, count=4)
         await office.post(("n", PEOPLE[0]), ("m", CHANNEL))
@@ -97,9 +104,9 @@ async def test_while_slack_takes_nothing_from_the_app_all_that_is_owed_waits(tmp
 
 @pytest.mark.parametrize("takes_others", [True, False])
 async def test_a_message_that_waits_for_long_is_told_to_an_officer_if_slack_takes_others(
-    tmp_path, monkeypatch, takes_others
+    database_url, monkeypatch, takes_others
 ):
-    async with post_office(sqlite_url(tmp_path)) as office:
+    async with post_office(database_url) as office:
         monkeypatch.setattr(retries, "LATE_AFTER", 1)
         monkeypatch.setattr(retries, "RECENT_SUCCESS_SECONDS", 60.0 if takes_others else 0.0)
         since = office.slack.world.clock()

@@ -22,6 +22,8 @@ from storage.facts import Act
 from tests.databases import sqlite_url
 from tests.stories.workspace import CHANNEL, open_workspace
 
+pytestmark = pytest.mark.provokes("incident")
+
 DENTAL = "U0DENTAL"
 NUMBER = re.compile(r"number: ([0-9a-f]{8})")
 

@@ -34,6 +34,7 @@ async def bot(tmp_path):
     await made.stop()
 
 
+@pytest.mark.provokes("incident")
 @pytest.mark.parametrize("kind", KINDS)
 async def test_a_payload_with_something_else_in_its_place_is_401_and_the_log_has_a_number_and_none_of_it(
     bot, kind, capfd

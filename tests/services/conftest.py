@@ -4,6 +4,7 @@ import pytest
 
 from bot.services.duties import owed
 from bot.services.duties.names import SETTLED_BY
+from storage.database import sqlite_file
 from tests.services.logged import hold_to_the_log
 from tests.services.settled import settled
 from tests.waiting import patient
@@ -12,8 +13,14 @@ __all__ = ["patient"]
 
 
 @pytest.fixture(autouse=True)
+def skip_disk_flushes(monkeypatch):
+    """Commit to SQLite without waiting for the disk. `tests/storage` and `tests/faults` test durability."""
+    monkeypatch.setattr(sqlite_file, "_PRAGMAS", (*sqlite_file._PRAGMAS, "synchronous = OFF"))
+
+
+@pytest.fixture(autouse=True)
 def held_to_the_log(monkeypatch):
-    """No act of ours changes what the sweep reckons with and leaves no line in the body's log."""
+    """Fail if a service changes what the sweep depends on without writing to the body's audit log."""
     found = hold_to_the_log(monkeypatch)
     yield found
     assert found == []
@@ -21,7 +28,7 @@ def held_to_the_log(monkeypatch):
 
 @pytest.fixture(autouse=True)
 def held_to_the_list_of_duties(monkeypatch):
-    """Nothing is owed whose name and act are not in the list, by which the tests of the views know what has words."""
+    """Fail on a duty that is missing from `SETTLED_BY`, which the view tests use to check every duty's wording."""
     found, in_order = set(), owed._in_order
 
     def watched(here, ways):

@@ -1,4 +1,4 @@
-"""Lives of the whole bot, drawn by seeds: after each, all that must be true is. `QUORATE_PROOFS=all`: ten thousand."""
+"""Seeded simulation runs of the whole bot, with the invariants checked after each. `QUORATE_PROOFS=all` makes 10,000."""
 
 from __future__ import annotations
 
@@ -34,6 +34,7 @@ def _lives(folder, kind: str, first: int, number: int) -> dict[str, int]:
     return dict(total)
 
 
+@pytest.mark.provokes("incident")
 @pytest.mark.parametrize("part", range(tries(LIVES, 10_000) // A_PART))
 def test_whatever_people_do_and_whatever_fails_the_record_is_whole(tmp_path, part):
     kind = "postgres" if part % tries(5, 20) == 4 else "sqlite"

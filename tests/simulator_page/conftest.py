@@ -1,4 +1,4 @@
-"""The page in a real browser, on the real rehearsal workspace, with a small app behind it."""
+"""Fixtures that open the simulator's page in a browser, with a small app behind it."""
 
 import asyncio
 
@@ -79,9 +79,9 @@ def slack(room):
 
 @pytest.fixture
 async def visit(browser, room):
-    """Opens the page as somebody, somewhere; any error in its console fails the test.
+    """Open the page as a user. Any error in its console fails the test.
 
-    Things move only in a window of a size of its own, as on a telephone: to draw that is half of a browser's work.
+    Animations take half of the browser's processor time, so they are on only when the test sets a `size`.
     """
     contexts, troubles = [], []
 
@@ -101,14 +101,14 @@ async def visit(browser, room):
     yield go
     for context in contexts:
         for page in context.pages:
-            await page.unroute_all(behavior="wait")  # what a page leaves behind would break another test
+            await page.unroute_all(behavior="wait")  # a leftover route would break another test
         await context.close()
     assert not troubles
 
 
 @pytest.fixture
 async def withheld(visit):
-    """Keeps back what the workspace answers: `asked` gets each answer, and each word in `late` lets one go."""
+    """Hold back the simulator's responses. `asked` receives each one, and each item put in `late` releases one."""
     gates = []
 
     async def hold(page, pattern) -> tuple[asyncio.Queue, asyncio.Queue]:
@@ -132,7 +132,7 @@ async def withheld(visit):
 
 @pytest.fixture
 def card(slack):
-    """Posts blocks as the app and gives the ts."""
+    """Post blocks as the app and return the message's timestamp."""
 
     async def post(*blocks, text="a card", channel="C0CLUSTER", **more):
         return (await slack.chat_postMessage(channel=channel, text=text, blocks=list(blocks), **more))["ts"]
@@ -142,7 +142,7 @@ def card(slack):
 
 @pytest.fixture
 def window(room, slack):
-    """Opens a modal for somebody, as the app does after a tap."""
+    """Open a modal for a user, as the app does after a tap."""
 
     async def show(*blocks, who="U0LEAD", **more):
         view = {"type": "modal", "title": plain("A window"), "submit": plain("Send it"), "blocks": list(blocks), **more}

@@ -6,8 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.stories.workspace import open_workspace
+from tests.stories.workspace import open_prepared_workspace
 
 GENERAL = "C0GENERAL"
 OWN = Path(__file__).parent.parent / "rules" / "example" / "allotments.yaml"
@@ -25,7 +24,7 @@ ROSTER = "place,person\nlead,Carys Llewellyn,2026-04-01\nGeneral Practice Collab
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 
 

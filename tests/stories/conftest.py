@@ -1,4 +1,4 @@
-"""Stories on the page: a window of a real browser on a rehearsal of its own."""
+"""Fixtures for stories: a demo for each test, and browser windows on it."""
 
 from __future__ import annotations
 
@@ -9,12 +9,11 @@ from playwright.async_api import expect
 
 from bot.delivery import outbox as delivery
 from tests.browsers import TIMEOUT_SECONDS, WIDE, browser
-from tests.databases import sqlite_url
 from tests.stories.coverage_map import TOLD
 from tests.stories.received import listening
 from tests.stories.sent_forms import each_sent_twice
 from tests.stories.window import Window
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
 if TYPE_CHECKING:
     from tests.stories.workspace import Workspace
@@ -25,7 +24,7 @@ PASSED = pytest.StashKey[bool]()
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item, call):
-    """Remember how the story itself went, for what is asked of it at its end."""
+    """Record whether the test passed, for the check at the end of the `visit` fixture."""
     report = yield
     if report.when == "call":
         item.stash[PASSED] = report.passed
@@ -34,26 +33,26 @@ def pytest_runtest_makereport(item, call):
 
 @pytest.fixture
 async def demo(tmp_path) -> Workspace:
-    """The rehearsal as `make demo` opens it, once its card and its greeting are in the channel.
+    """The demo as `make demo` starts it, once its card and greeting are in the channel.
 
-    Each form that is sent off in a story is sent again, as by somebody whose first answer came too late.
+    Every form that the story submits is submitted twice, as if the first response had come too late.
     """
-    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+    async with open_prepared_workspace(tmp_path) as workspace:
         with each_sent_twice(workspace.slack):
             yield workspace
 
 
 @pytest.fixture
 def swift(monkeypatch):
-    """Without the pace at which a channel takes messages: where it is not what the story is about."""
+    """Lift the channel rate limit, for stories that are not about it."""
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
 
 
 @pytest.fixture
 async def visit(browser, demo, request):
-    """Opens a window as somebody, in which nothing moves by itself (to draw that is half of a browser's work).
+    """Open a browser window as a user. Any error in its console fails the test.
 
-    Any error in its console fails the test.
+    Animations are off, because they take half of the browser's processor time.
     """
     contexts, troubles = [], []
 

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.stories.workspace import shown as as_shown
 
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         moments = await open_one.moments()
         open_one.day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
         yield open_one

@@ -5,9 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.slack_simulator.errors import DeskError
-from tests.databases import sqlite_url
 from tests.examples import each
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
 GOOD = {
     "title": "A second clinic",
@@ -21,7 +20,7 @@ GOOD = {
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         moments = await open_one.moments()
         open_one.day = next(at for one, at in moments.items() if one.endswith(":close"))[:10]
         await open_one.slack.command("U0LEAD", CHANNEL, "/quorate open")

@@ -10,7 +10,7 @@ from playwright.async_api import expect
 from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 REF = f"cluster-{YEAR}-1"
 NOTICE = "#toasts .toast"
 

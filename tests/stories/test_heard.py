@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from tests.stories.meetings.running import GP, LEAD, begun, fill_in, words, workspace
 from tests.stories.workspace import CHANNEL
 
@@ -28,7 +26,6 @@ async def test_whoever_presides_is_told_who_has_not_voted_and_closes_the_vote_on
     await workspace.said("Not carried")
 
 
-@pytest.mark.long
 async def test_a_member_who_is_said_to_have_agreed_hears_of_it_and_says_that_it_is_not_so(workspace):
     await begun(workspace)
     await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Nothing to declare."})

@@ -6,9 +6,8 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.databases import sqlite_url
 from tests.stories.meetings.running import called
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.stories.years import YEAR
 
 PLANNING = "C0PCPG"
@@ -19,7 +18,7 @@ ALMOST_A_YEAR = timedelta(days=365 - 28 + 1)
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 
 

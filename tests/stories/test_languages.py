@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace, shown
+from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 LEAD, GP, OPTOMETRY, GUEST = "U0LEAD", "U0GP", "U0OPTOMETRY", "U0GUEST"
 
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 
 

@@ -7,9 +7,8 @@ from datetime import datetime
 import pytest
 
 from bot.handlers.core.context import HandlerContext
-from tests.databases import sqlite_url
 from tests.stories.meetings.running import LEAD, begun, fill_in, words
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
 WHY = "You have just said that the rule for money does not apply"
 
@@ -17,7 +16,7 @@ WHY = "You have just said that the rule for money does not apply"
 @pytest.fixture
 async def workspace(tmp_path):
     """The Lead has put a decision to a meeting, said that it commits money, and taken that back."""
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         open_one.now = datetime.fromisoformat((await open_one.move(seconds=1))["now"])
         await begun(open_one)
         await fill_in(open_one, "meeting.settle", {"outcome": "done"})

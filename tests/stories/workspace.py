@@ -1,4 +1,4 @@
-"""A rehearsal on a stage of its own: people tap, type and read; the clock moves; the bot is the real one."""
+"""The real bot in a simulated workspace, where a test can tap, type, read messages and move the clock."""
 
 from __future__ import annotations
 
@@ -6,7 +6,9 @@ import re
 from collections.abc import AsyncIterator, Callable
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import datetime, timedelta
-from typing import Any
+from pathlib import Path
+from typing import Any, NamedTuple
+from unittest.mock import AsyncMock, patch
 
 import aiohttp
 
@@ -14,9 +16,11 @@ from bot.cli.demo import Demo
 from bot.clock import Clock
 from bot.delivery import outbox as delivery
 from bot.slack_simulator import SlackSimulator
+from bot.slack_simulator.frontend.guide import Step
 from bot.slack_simulator.workspace import passes
 from bot.web import demo_clock
 from bot.web.demo_clock import PATH
+from tests.databases import copy_of, run_folder, sqlite_url
 from tests.stories.years import START
 from tests.views.reading import read
 from tests.waiting import TIMEOUT_SECONDS, until
@@ -26,23 +30,23 @@ CARD = re.compile(r"^cluster-\d{4}-\d\. ", re.MULTILINE)
 
 
 def shown(message: dict[str, Any]) -> str:
-    """What a notification says of a message, and what stands in it."""
+    """Return a message's notification text and the text of its blocks."""
     return "\n".join([message["text"], *read(message.get("blocks") or ())])
 
 
 class Workspace:
-    """What a person could do and see. `told` waits, because messages come when they come."""
+    """What a person can do and see. Methods that look for a message wait until it arrives."""
 
     def __init__(self, demo: Demo) -> None:
         self.demo = demo
         self.slack = demo.rehearsal
 
     async def until(self, look: Callable[[], Any], what: str) -> Any:
-        """The first thing that `look` finds; fails naming `what` when nothing comes."""
+        """Wait until `look` returns something. On timeout, fail with `what` in the message."""
         return await until(look, what)
 
     def cards(self, user: str = "U0LEAD") -> list[dict[str, Any]]:
-        """What the clock was moved to may lie in another year, and the number of a decision with it."""
+        """Return the vote cards in the channel, of any year, since a test can move the clock into the next one."""
         return [m for m in self.slack.messages(CHANNEL, user) if m["bot"] and CARD.search(shown(m))]
 
     def card(self, user: str = "U0LEAD") -> dict[str, Any]:
@@ -59,7 +63,7 @@ class Workspace:
         await self.slack.press(user, CHANNEL, self.card(user)["ts"], action)
 
     async def told(self, user: str, words: str) -> dict[str, Any]:
-        """The direct message in which the bot tells `user` these words."""
+        """Wait for a direct message to `user` that contains these words."""
 
         def found() -> dict[str, Any] | None:
             return next((m for m in reversed(self.slack.dms(user)) if words in shown(m)), None)
@@ -67,7 +71,7 @@ class Workspace:
         return await self.until(found, f"{words!r} to {user}; got {[m['text'] for m in self.slack.dms(user)]}")
 
     async def said(self, words: str) -> dict[str, Any]:
-        """The message in the channel that says these words."""
+        """Wait for a channel message that contains these words."""
 
         def found() -> dict[str, Any] | None:
             return next((m for m in reversed(self.slack.messages(CHANNEL, "U0LEAD")) if words in m["text"]), None)
@@ -89,7 +93,7 @@ class Workspace:
             return await answer.json()
 
     async def moments(self, by: str = "id") -> dict[str, str]:
-        """What the clock can go to, and when that is; by its id, or by the `label` that the page gives it."""
+        """Return the times that the clock can jump to, keyed by `id` or by `label`."""
         async with aiohttp.ClientSession() as session, session.get(self.demo.bot.url + PATH) as answer:
             return {one[by]: one["at"] for one in (await answer.json())["moments"]}
 
@@ -101,33 +105,63 @@ class Workspace:
 async def open_workspace(
     database: str, *, socket: bool = False, story: bool = True, begins: datetime = START
 ) -> AsyncIterator[Workspace]:
-    """A rehearsal on any free ports, on a migrated database; with the story, once all of it is in the channel."""
+    """Start the demo on free ports and a migrated database. With `story`, wait until its messages are in the channel."""
     async with AsyncExitStack() as stack:
-        clock = Clock(begins - Clock().now())
-        demo = Demo(port=0, bot_port=0, socket=socket, database=database, story=story, clock=clock)
-        workspace = await _raise_the_curtain(demo, stack)
+        yield await _start(_make_demo(database, begins, socket=socket, story=story), stack)
+
+
+@asynccontextmanager
+async def open_prepared_workspace(folder: Path) -> AsyncIterator[Workspace]:
+    """Like `open_workspace`, on a copy of a SQLite database that already holds the demo's committees and votes."""
+    if not _prepared:
+        _prepared.append(await _prepare_demo())
+    (prepared,) = _prepared
+    async with open_workspace(copy_of(prepared.database, folder), begins=prepared.stopped_at) as workspace:
+        workspace.demo.opened = prepared.opened
+        workspace.slack.guide.steps = prepared.guide_steps
         yield workspace
 
 
-async def _raise_the_curtain(demo: Demo, stack: AsyncExitStack) -> Workspace:
-    """Without the pace at which a channel takes messages: from here on it holds as always."""
-    pace, delivery.CHANNEL_PACE_SECONDS = delivery.CHANNEL_PACE_SECONDS, 0.0
-    try:
+class _PreparedDemo(NamedTuple):
+    database: str
+    stopped_at: datetime
+    opened: str
+    guide_steps: tuple[Step, ...]
+
+
+_prepared: list[_PreparedDemo] = []
+
+
+async def _prepare_demo() -> _PreparedDemo:
+    """Build the demo without delivering anything, so that each copy sends the messages to its own simulator."""
+    demo = _make_demo(sqlite_url(run_folder()), START)
+    with patch.object(delivery.Delivery, "run", AsyncMock()):
+        async with AsyncExitStack() as stack:
+            await demo.start(stack)
+            now = demo.clock.now()
+    return _PreparedDemo(demo.database, now + timedelta(seconds=1), demo.opened, demo.rehearsal.guide.steps)
+
+
+def _make_demo(database: str, begins: datetime, *, socket: bool = False, story: bool = True) -> Demo:
+    clock = Clock(begins - Clock().now())
+    return Demo(port=0, bot_port=0, socket=socket, database=database, story=story, clock=clock)
+
+
+async def _start(demo: Demo, stack: AsyncExitStack) -> Workspace:
+    """Lift the channel rate limit until the demo's first messages have arrived."""
+    with patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
         await demo.start(stack)
-        _be_patient(demo.rehearsal, stack)
+        _extend_timeouts(demo.rehearsal, stack)
         workspace = Workspace(demo)
         if demo.story:
             await workspace.until(workspace.cards, "the card")
             await workspace.card_says("5 of 12 have voted")
             await workspace.said("Try this first")
-    finally:
-        delivery.CHANNEL_PACE_SECONDS = pace
     return workspace
 
 
-def _be_patient(slack: SlackSimulator, stack: AsyncExitStack) -> None:
-    """Slack's three seconds are not what a story is about, nor how soon the clock answers: a busy machine takes longer."""
+def _extend_timeouts(slack: SlackSimulator, stack: AsyncExitStack) -> None:
+    """Stories do not test Slack's three-second deadline, which a busy machine can miss."""
     slack.deliveries.deadline_seconds = TIMEOUT_SECONDS
-    for module, name in ((passes, "TRIGGER_SECONDS"), (demo_clock, "SETTLE_SECONDS")):
-        stack.callback(setattr, module, name, getattr(module, name))
-        setattr(module, name, TIMEOUT_SECONDS)
+    stack.enter_context(patch.object(passes, "TRIGGER_SECONDS", TIMEOUT_SECONDS))
+    stack.enter_context(patch.object(demo_clock, "SETTLE_SECONDS", TIMEOUT_SECONDS))

@@ -68,6 +68,7 @@ def test_an_unknown_sentence_or_a_missing_fact_is_a_fault():
         SAY.say("heading", ref="cluster-2026-3")
 
 
+@pytest.mark.provokes("a finding of vacancies lacks a fact")
 def test_a_finding_that_lacks_a_fact_still_gives_its_clause(caplog):
     said = SAY.finding(Finding(code="vacancies", clause="5.2"), terms())
     assert said == "A rule of the terms applies here (clause 5.2)."

@@ -63,6 +63,7 @@ def _fail_over(times: int) -> dict[str, int]:
     return {"failovers": times, "acknowledged": len(storm.acknowledged), "stored": stored, "lost": 0}
 
 
+@pytest.mark.provokes("incident", "sweep")
 @pytest.mark.long
 @pytest.mark.parametrize(("part", "times"), parts(5, 100, 20))
 def test_no_acknowledged_vote_is_lost_when_a_synchronous_standby_takes_over(part, times):

@@ -122,6 +122,7 @@ async def _never(*_given, **_named):
     await asyncio.Event().wait()
 
 
+@pytest.mark.provokes("sweep")
 async def test_a_round_ends_where_the_database_is_away_and_not_after_the_patience_of_each_step(tmp_path):
     """Else a program that waits for its database would be taken for stuck."""
     world = await World.start(sqlite_url(tmp_path))

@@ -28,10 +28,9 @@ def _receipts(workspace, person):
     return [m for m in workspace.slack.dms(person) if "is recorded." in m["text"]]
 
 
-@pytest.mark.parametrize("kind", ["sqlite", pytest.param("postgresql", marks=pytest.mark.long)])
-@pytest.mark.long
-async def test_each_fault_of_the_bots_hosts_passes_and_loses_no_vote(tmp_path, kind):
-    async with open_workspace(new_database(kind, tmp_path)) as workspace:
+@pytest.mark.provokes("incident", "sweep")
+async def test_each_fault_of_the_bots_hosts_passes_and_loses_no_vote(database_url):
+    async with open_workspace(database_url) as workspace:
         assert [one["id"] for one in (await _desk(workspace))["faults"]] == list(FAULTS) == list(WORDS)
         for voter, fault in zip(VOTERS, FAULTS, strict=True):
             assert (await _desk(workspace, fault=fault))["fault"] == fault

@@ -15,7 +15,6 @@ from bot.delivery import retries, uploading
 from bot.slack_simulator.workspace.world import World
 from storage import tables as t
 from storage.facts import Act, Meeting
-from tests.databases import new_database
 from tests.faults.crashing import Crashing
 from tests.faults.outbox_harness import PEOPLE, post_office
 from tests.faults.slack_requests import rows
@@ -55,8 +54,8 @@ def _asked(tx, _, number="1", **changes):
 
 
 @asynccontextmanager
-async def office_with_a_meeting(tmp_path, kind="sqlite", **settings):
-    async with post_office(new_database(kind, tmp_path), **settings) as office:
+async def office_with_a_meeting(database_url, **settings):
+    async with post_office(database_url, **settings) as office:
         await office.store.run(_called, _query(office.slack))
         yield office
 
@@ -74,9 +73,8 @@ def bytes_of(office, ident):
     return office.slack.stage.files[ident].data
 
 
-@pytest.mark.parametrize("kind", ["sqlite", pytest.param("postgresql", marks=pytest.mark.long)])
-async def test_both_languages_come_as_two_files_in_one_message(tmp_path, soon, kind):
-    async with office_with_a_meeting(tmp_path, kind) as office:
+async def test_both_languages_come_as_two_files_in_one_message(database_url, soon):
+    async with office_with_a_meeting(database_url) as office:
         await ask(office, tongue="both")
         await office.idle()
         (both,) = files_of(office)
@@ -89,15 +87,14 @@ async def test_both_languages_come_as_two_files_in_one_message(tmp_path, soon, k
     "weather",
     [
         {"kind": "answer_lost"},
-        *(
-            pytest.param(one, marks=pytest.mark.long)
-            for one in ({"kind": "dropped"}, {"kind": "server_error", "accepted": True}, {"kind": "rate_limited"})
-        ),
+        {"kind": "dropped"},
+        {"kind": "server_error", "accepted": True},
+        {"kind": "rate_limited"},
     ],
     ids=lambda one: one["kind"],
 )
-async def test_a_lost_answer_before_or_after_each_step_makes_no_second_message(tmp_path, soon, step, weather):
-    async with office_with_a_meeting(tmp_path) as office:
+async def test_a_lost_answer_before_or_after_each_step_makes_no_second_message(database_url, soon, step, weather):
+    async with office_with_a_meeting(database_url) as office:
         rule = office.slack.weather.add(method=step, count=2, **weather)
         await ask(office)
         await office.idle()
@@ -107,7 +104,7 @@ async def test_a_lost_answer_before_or_after_each_step_makes_no_second_message(t
 
 @pytest.mark.parametrize("times", [1, 2])
 async def test_where_slack_says_yes_and_shows_nothing_the_file_is_sent_anew_and_then_as_text(
-    tmp_path, soon, monkeypatch, times
+    database_url, soon, monkeypatch, times
 ):
     swallowed, post = [], World.post
 
@@ -119,7 +116,7 @@ async def test_where_slack_says_yes_and_shows_nothing_the_file_is_sent_anew_and_
         return message
 
     monkeypatch.setattr(World, "post", forget)
-    async with office_with_a_meeting(tmp_path) as office:
+    async with office_with_a_meeting(database_url) as office:
         await ask(office)
         await office.idle()
         assert len(swallowed) == times
@@ -127,8 +124,8 @@ async def test_where_slack_says_yes_and_shows_nothing_the_file_is_sent_anew_and_
         assert ("to copy" in office.slack.dms(READER)[-1]["text"]) is (times == 2)
 
 
-async def test_where_history_may_not_be_read_a_lost_answer_shares_the_same_file_and_no_other(tmp_path, soon):
-    async with office_with_a_meeting(tmp_path, history=False) as office:
+async def test_where_history_may_not_be_read_a_lost_answer_shares_the_same_file_and_no_other(database_url, soon):
+    async with office_with_a_meeting(database_url, history=False) as office:
         office.slack.weather.add(method=STEPS[2], count=1, kind="answer_lost")
         await ask(office)
         await office.idle()
@@ -136,8 +133,8 @@ async def test_where_history_may_not_be_read_a_lost_answer_shares_the_same_file_
         assert len(office.slack.ledger.find(STEPS[0])) == 1
 
 
-async def test_a_kind_of_file_that_slack_does_not_take_keeps_no_other_back(tmp_path, soon):
-    async with office_with_a_meeting(tmp_path) as office:
+async def test_a_kind_of_file_that_slack_does_not_take_keeps_no_other_back(database_url, soon):
+    async with office_with_a_meeting(database_url) as office:
         office.slack.weather.add(method=STEPS[0], kind="error", code="file_type_not_allowed", count=1)
         await ask(office, forms="pdf")
         await office.idle()
@@ -150,9 +147,9 @@ async def test_a_kind_of_file_that_slack_does_not_take_keeps_no_other_back(tmp_p
 @pytest.mark.parametrize("site", ["", "https://quorate.example.org"])
 @pytest.mark.parametrize("code", ["missing_scope", "file_uploads_disabled"])
 async def test_where_slack_takes_no_files_it_is_asked_once_and_everybody_gets_a_way_to_theirs(
-    tmp_path, soon, code, site
+    database_url, soon, code, site
 ):
-    async with office_with_a_meeting(tmp_path) as office:
+    async with office_with_a_meeting(database_url) as office:
         office.carriers[0].uploads.site = site
         refused = office.slack.weather.add(method=STEPS[0], kind="error", code=code)
         await ask(office)
@@ -167,9 +164,9 @@ async def test_where_slack_takes_no_files_it_is_asked_once_and_everybody_gets_a_
         assert len(told) == 1
 
 
-@pytest.mark.parametrize("step", [*(pytest.param(one, marks=pytest.mark.long) for one in STEPS[:2]), STEPS[2]])
-async def test_a_program_killed_after_any_step_leaves_one_message_to_the_next(tmp_path, step):
-    async with Crashing(tmp_path) as stage:
+@pytest.mark.parametrize("step", STEPS)
+async def test_a_program_killed_after_any_step_leaves_one_message_to_the_next(database_url, step):
+    async with Crashing(database_url) as stage:
         bot = await stage.bot()
         await stage.settled()
         stage.held, stage.unasked = (step, "") if step != "upload" else ("", "files.completeUploadExternal")

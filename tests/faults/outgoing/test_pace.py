@@ -9,14 +9,13 @@ import pytest
 
 from bot.delivery import rate_limit
 from storage.facts import Act
-from tests.databases import sqlite_url
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.services.world import Query
 
 
 @pytest.mark.parametrize("to", [CHANNEL, PEOPLE[0]])
-async def test_a_conversation_gets_a_message_a_second_a_direct_one_too(tmp_path, to):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_a_conversation_gets_a_message_a_second_a_direct_one_too(database_url, to):
+    async with post_office(database_url) as office:
         office.slack.weather.channel_limit = True
         since = office.slack.world.clock()
         await office.post(*[(f"k{n}", to) for n in range(4)])
@@ -27,8 +26,8 @@ async def test_a_conversation_gets_a_message_a_second_a_direct_one_too(tmp_path,
         assert office.errors["ratelimited"] == 0
 
 
-async def test_a_busy_card_is_drawn_less_than_fifty_times_a_minute(tmp_path):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_a_busy_card_is_drawn_less_than_fifty_times_a_minute(database_url):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         for times in range(1, 5):
             await office.post((f"card:{office.decision}", CHANNEL), kind="card", decision=office.decision, share=True)
@@ -49,9 +48,9 @@ def test_many_messages_drawn_anew_wait_for_their_turn_once_and_cards_for_none(mo
     assert {one.reserve_update(name, "T1", first=False) for name, wait in waits.items() if wait} == {0.0}
 
 
-async def test_who_has_just_tapped_sees_their_message_change_at_once(tmp_path, monkeypatch):
+async def test_who_has_just_tapped_sees_their_message_change_at_once(database_url, monkeypatch):
     monkeypatch.setattr(rate_limit, "MAX_UPDATES", 1)
-    async with post_office(sqlite_url(tmp_path)) as office:
+    async with post_office(database_url) as office:
         keys = {f"k{n}": person for n, person in enumerate(PEOPLE[:4])}
         await office.post(*keys.items())
         await office.idle()

@@ -9,7 +9,6 @@ import pytest
 
 from bot.delivery import retries
 from bot.delivery.slack_answers import MEANINGS, Meaning, failed_before_sending
-from tests.databases import sqlite_url
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 
 FOR_NOW = sorted(code for code, meaning in MEANINGS.items() if meaning in {Meaning.PASSING, Meaning.SHUT_OUT})
@@ -31,9 +30,8 @@ async def _three(office):
     await office.post(("reminder", PEOPLE[1]), ("digest", PEOPLE[2]), reminder=True)
 
 
-@pytest.mark.long
-async def test_what_slack_says_for_now_loses_nothing_not_even_a_reminder(tmp_path, soon):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_what_slack_says_for_now_loses_nothing_not_even_a_reminder(database_url, soon):
+    async with post_office(database_url) as office:
         for code in FOR_NOW:
             since = office.slack.world.clock()
             office.slack.weather.add(method="chat.postMessage", kind="error", code=code, count=3)
@@ -45,8 +43,8 @@ async def test_what_slack_says_for_now_loses_nothing_not_even_a_reminder(tmp_pat
         assert not await office.owed("key", state="buried")
 
 
-async def test_while_slack_cannot_be_reached_reminders_and_digests_wait(tmp_path, soon):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_while_slack_cannot_be_reached_reminders_and_digests_wait(database_url, soon):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         (client,) = office.clients
         there = client.base_url
@@ -76,8 +74,8 @@ def test_only_what_never_left_was_surely_not_sent(error, unsent):
     assert failed_before_sending(error) is unsent
 
 
-async def test_a_reminder_that_may_have_come_is_not_repeated_and_the_log_says_which(tmp_path, capfd):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_a_reminder_that_may_have_come_is_not_repeated_and_the_log_says_which(database_url, capfd):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="dropped", count=1)
         await office.post(("reminder", PEOPLE[1]), reminder=True)
@@ -89,8 +87,8 @@ async def test_a_reminder_that_may_have_come_is_not_repeated_and_the_log_says_wh
         assert row["id"] in said[0]
 
 
-async def test_what_slack_had_no_patience_for_is_not_looked_for_and_what_was_lost_before_is(tmp_path):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_what_slack_had_no_patience_for_is_not_looked_for_and_what_was_lost_before_is(database_url):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="rate_limited", seconds=1, count=2)
         await office.post(("a", PEOPLE[0]), ("b", PEOPLE[1]))
@@ -106,8 +104,9 @@ async def test_what_slack_had_no_patience_for_is_not_looked_for_and_what_was_los
         assert list(office.came(since).values()) == [1, 1, 1]
 
 
-async def test_a_word_that_nobody_knows_yet_neither_ends_a_message_nor_doubles_it(tmp_path, soon):
-    async with post_office(sqlite_url(tmp_path)) as office:
+@pytest.mark.provokes("Slack said what nobody here knows yet")
+async def test_a_word_that_nobody_knows_yet_neither_ends_a_message_nor_doubles_it(database_url, soon):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         new = {"method": "chat.postMessage", "kind": "error", "code": "invented_tomorrow", "count": 1}
         office.slack.weather.add(**new)
@@ -121,8 +120,8 @@ async def test_a_word_that_nobody_knows_yet_neither_ends_a_message_nor_doubles_i
 
 @pytest.mark.parametrize("code", ["msg_blocks_too_long", "msg_too_long"])
 @pytest.mark.parametrize("method", ["chat.postMessage", "chat.update"])
-async def test_no_message_is_given_up_for_its_length(tmp_path, code, method):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_no_message_is_given_up_for_its_length(database_url, code, method):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method=method, kind="error", code=code, count=1)
         key = "fresh" if method == "chat.postMessage" else f"card:{office.decision}"

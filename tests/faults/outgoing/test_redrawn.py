@@ -10,7 +10,6 @@ from bot.rules.facts.record import Choice
 from bot.services.bodies.channels import ChannelBack, channel_back
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
-from tests.databases import sqlite_url
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.services.world import Query
 
@@ -24,8 +23,8 @@ async def _redraw(office, **which):
     await office.store.run(lambda tx, _: tx.redraw(**which), Query(act=Act(team=office.slack.world.team_id, person="")))
 
 
-async def test_of_two_votes_in_a_second_one_receipt_is_in_force(tmp_path):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_of_two_votes_in_a_second_one_receipt_is_in_force(database_url):
+    async with post_office(database_url) as office:
         office.slack.weather.add(method="chat.*", kind="latency", seconds=0.8)
         await _vote(office, PEOPLE[0], Choice.FOR, "first")
         await asyncio.sleep(0.4)
@@ -45,8 +44,8 @@ async def test_of_two_votes_in_a_second_one_receipt_is_in_force(tmp_path):
 
 @pytest.mark.parametrize("which", ["key", "decision", "to"])
 @pytest.mark.parametrize("reminder", [False, True])
-async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(tmp_path, which, reminder):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(database_url, which, reminder):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="latency", seconds=0.5, count=1)
         await office.post(
@@ -61,8 +60,8 @@ async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(tmp_p
         assert drawn == ["chat.postMessage", "chat.update"]
 
 
-async def test_a_reminder_that_may_have_come_is_not_sent_again_because_it_is_to_be_drawn_anew(tmp_path):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_a_reminder_that_may_have_come_is_not_sent_again_because_it_is_to_be_drawn_anew(database_url):
+    async with post_office(database_url) as office:
         office.carriers[0]._sender.history = False
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="latency", seconds=0.5, count=1)
@@ -78,8 +77,8 @@ async def test_a_reminder_that_may_have_come_is_not_sent_again_because_it_is_to_
 
 
 @pytest.mark.parametrize("spoilt", ["answer_lost", "dropped"])
-async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(tmp_path, spoilt):
-    async with post_office(sqlite_url(tmp_path)) as office:
+async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(database_url, spoilt):
+    async with post_office(database_url) as office:
         since = office.slack.world.clock()
         await office.post(
             ("k", PEOPLE[0]), kind="reminder", decision=office.decision, reminder=True, data={"slot": "1d"}
@@ -96,8 +95,9 @@ async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(tmp_pat
         assert office.came(since)
 
 
-async def test_what_became_stale_in_an_archived_channel_is_drawn_anew_when_that_is_back(tmp_path):
-    async with post_office(sqlite_url(tmp_path)) as office:
+@pytest.mark.provokes("undeliverable")
+async def test_what_became_stale_in_an_archived_channel_is_drawn_anew_when_that_is_back(database_url):
+    async with post_office(database_url) as office:
         world = office.slack.world
         await office.post(("notice", CHANNEL), share=True)
         await office.idle()

@@ -172,7 +172,7 @@ def work(monkeypatch):
         monkeypatch.setattr(module, name, counting)
 
     count_calls(trials_module, "decide")
-    count_calls(verdicts, "roll")
+    count_calls(verdicts, "build_roll")
     return calls
 
 
@@ -183,7 +183,7 @@ def test_a_published_body_of_sixty_seats_needs_few_engine_calls(work):
     assert note.facts["class"] == tuple(kind["id"] for kind in data["classes"])
     assert [note.facts[name] for name in ("for", "against", "present", "seat")] == [19, 5, 24, "chair"]
     assert 0 < work["decide"] <= 12 * len(data["classes"])
-    assert 0 < work["roll"] <= 4 * len(data["classes"])
+    assert 0 < work["build_roll"] <= 4 * len(data["classes"])
 
 
 TURNOUT = make_class({"all": [MAJORITY, {"count": "votes_cast", "at_least": "1/2", "of": "eligible"}]})
@@ -204,7 +204,7 @@ def test_the_engine_is_called_no_more_often_for_a_larger_body(name, work):
     kinds = {remark.kind for remark in lint(LARGE[name], notes=True)}
     assert {"quorum-too-small", "against-takes-part"} <= kinds
     assert 0 < work["decide"] <= 30
-    assert 0 < work["roll"] <= 4
+    assert 0 < work["build_roll"] <= 4
 
 
 def test_each_organisation_is_counted_once_for_each_way_its_members_vote(work):
@@ -212,7 +212,7 @@ def test_each_organisation_is_counted_once_for_each_way_its_members_vote(work):
     data = make_terms([{"id": "chair", "organisations": ["office"]}, *seats], TURNOUT, ballots={"unit": "organisation"})
     assert "against-takes-part" in {remark.kind for remark in lint(data, notes=True)}
     assert 0 < work["decide"] <= 30
-    assert 0 < work["roll"] <= 10 * 31
+    assert 0 < work["build_roll"] <= 10 * 31
 
 
 def test_the_corners_of_a_large_body_take_its_seats_in_two_orders():

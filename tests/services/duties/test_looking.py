@@ -136,6 +136,7 @@ async def test_a_look_that_was_overtaken_by_a_later_one_says_nothing(either):
     assert await planned(either) == late.next
 
 
+@pytest.mark.provokes("sweep")
 async def test_what_fails_is_tried_again_and_holds_up_no_deadline(world, monkeypatch):
     await settled(world)
     real, failing = bot.jobs.remind, [True]

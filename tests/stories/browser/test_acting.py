@@ -9,7 +9,7 @@ from playwright.async_api import expect
 
 from tests.stories.steps import MESSAGES
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 
 
 async def test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses(demo, visit):

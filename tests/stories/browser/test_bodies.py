@@ -8,7 +8,7 @@ from playwright.async_api import expect
 from tests.stories.steps import MESSAGES
 from tests.stories.window import PICTURES
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 GENERAL = "C0GENERAL"
 NUMBERS = {"members": "12", "quorum": "4", "majority": "7", "three_quarters": "9"}
 

@@ -9,7 +9,7 @@ from tests.stories.deciding.talks import GENERAL, opens, talks
 from tests.stories.window import PICTURES
 from tests.stories.years import YEAR
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 MESSAGES = "Quorate – Messages"
 REF = f"cluster-{YEAR}-1"
 

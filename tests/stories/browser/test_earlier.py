@@ -14,7 +14,7 @@ from bot.views.papers.earlier import empty_workbook
 from bot.writers.workbook import write
 from tests.stories.window import PICTURES
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 EXCEL = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 

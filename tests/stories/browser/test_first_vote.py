@@ -29,7 +29,6 @@ THERE = (
 """At the meeting that is asked to ratify."""
 
 
-@pytest.mark.long
 async def test_the_whole_story_of_a_remote_financial_decision(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     for old in PICTURES.glob("*.png"):

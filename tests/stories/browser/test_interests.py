@@ -10,7 +10,7 @@ from playwright.async_api import expect
 from tests.stories.steps import MESSAGES
 from tests.stories.window import PICTURES
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 CENTRE = "Rhydfelin Health Centre"
 NATURE = "My shop rents its rooms there"
 

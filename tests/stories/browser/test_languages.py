@@ -10,7 +10,7 @@ from playwright.async_api import expect
 from tests.stories.steps import MESSAGES
 from tests.stories.window import PICTURES
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 
 
 async def test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both(demo, visit):

@@ -9,7 +9,7 @@ from tests.stories.steps import MESSAGES
 from tests.stories.window import PICTURES
 from tests.writers.letterheads import letterhead as made
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
 

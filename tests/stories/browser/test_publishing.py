@@ -7,7 +7,7 @@ from playwright.async_api import expect
 
 from tests.stories.window import PICTURES
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 
 
 async def test_the_secretary_has_decisions_published_and_stops_it(demo, visit):

@@ -9,7 +9,7 @@ from storage.facts import Act
 from tests.stories.steps import MESSAGES
 from tests.stories.window import PICTURES
 
-pytestmark = [pytest.mark.browser, pytest.mark.long]
+pytestmark = pytest.mark.browser
 
 
 async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, visit):

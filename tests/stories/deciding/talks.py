@@ -8,9 +8,8 @@ import pytest
 
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from storage.facts import Act
-from tests.databases import sqlite_url
 from tests.services.deciding import casting_terms
-from tests.stories.workspace import open_workspace
+from tests.stories.workspace import open_prepared_workspace
 
 GENERAL = "C0GENERAL"
 TEAM = "T0QUORATE"
@@ -24,7 +23,7 @@ MATTER = {"title": "A second clinic", "text": "That we open a second clinic.", "
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 
 

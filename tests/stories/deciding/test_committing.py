@@ -6,16 +6,15 @@ from datetime import datetime
 
 import pytest
 
-from tests.databases import sqlite_url
 from tests.stories.meetings.running import THERE, begun, fill_in
-from tests.stories.workspace import CHANNEL, open_workspace, shown
+from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 NAMED = "You mention “£3,000” here, or did before. Does this commit money?"
 
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 
 
@@ -64,7 +63,6 @@ async def test_whoever_decides_alone_is_asked_as_soon_as_an_ordinary_kind_is_cho
     await workspace.until(lambda: asked not in page(workspace), "a form without it")
 
 
-@pytest.mark.long
 async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_commits_money(workspace):
     workspace.now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
     await begun(workspace)

@@ -25,6 +25,7 @@ async def test_a_reason_is_asked_of_whoever_votes_against_and_only_those_with_a_
     await opens(workspace, GENERAL)
     card = await general_card(workspace, "A second clinic")
     await workspace.told("U0GP", "A second clinic")
+    await workspace.told("U0DENTAL", "A second clinic")
     asked = {
         who for who in ("U0GP", "U0DENTAL", "U0NURSING", "U0AHP") if "A second clinic" in str(workspace.slack.dms(who))
     }

@@ -6,8 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
 LEAD, SECRETARY, GP, MANAGER = "U0LEAD", "U0SECRETARY", "U0GP", "U0DEVELOPMENTMANAGER"
 GUEST = "U0ALTERNATE1"
@@ -16,7 +15,7 @@ THERE = ("gp", "pharmacy", "dental", "optometry", "nursing", "ahp")
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         open_one.now = datetime.fromisoformat((await open_one.move(seconds=1))["now"])
         yield open_one
 

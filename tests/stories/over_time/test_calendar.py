@@ -9,8 +9,7 @@ import aiohttp
 import pytest
 from icalendar import Calendar
 
-from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.stories.years import YEAR
 
 LEAD, GP, PCPG_CHAIR, NOBODY = "U0LEAD", "U0GP", "U0DIRECTOROFPUBLICHEALTH", "U0GUEST"
@@ -18,7 +17,7 @@ LEAD, GP, PCPG_CHAIR, NOBODY = "U0LEAD", "U0GP", "U0DIRECTOROFPUBLICHEALTH", "U0
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 
 

@@ -6,15 +6,14 @@ from datetime import timedelta
 
 import pytest
 
-from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace, shown
+from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 YEAR = timedelta(days=360)
 
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 
 

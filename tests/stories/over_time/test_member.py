@@ -12,8 +12,7 @@ from bot.delivery import outbox as delivery
 from bot.delivery import rate_limit
 from tests.clauses.cluster.held import NINE, there
 from tests.clauses.room import Room
-from tests.databases import sqlite_url
-from tests.stories.workspace import open_workspace, shown
+from tests.stories.workspace import open_prepared_workspace, shown
 
 MEMBER = "AHP"
 MAX_MESSAGES = {MEMBER: 40, "LEAD": 150, "SECRETARY": 135}
@@ -26,7 +25,7 @@ VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
 async def room(tmp_path):
     unpaced = {"MESSAGES_PER_SECOND": 1e6, "MAX_BURST": 1e6, "MAX_UPDATES": 10**6}
     with patch.multiple(rate_limit, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
-        async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        async with open_prepared_workspace(tmp_path) as workspace:
             now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
             yield Room(workspace, "C0CLUSTER", now)
 
@@ -70,7 +69,6 @@ def firsts(room, who):
     return Counter(shown(one).partition("\n")[0][:60] for one in room.slack.dms(f"U0{who}"))
 
 
-@pytest.mark.long
 async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     """A member, the Lead and the secretary, who does this for two other bodies as well."""
     for day in sorted((*MEETINGS, *VOTES)):

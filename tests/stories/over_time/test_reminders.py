@@ -7,9 +7,8 @@ from datetime import date, datetime, timedelta
 import pytest
 
 from bot.delivery import outbox as delivery
-from tests.databases import sqlite_url
 from tests.services.reminded import digests as planned
-from tests.stories.workspace import open_workspace
+from tests.stories.workspace import open_prepared_workspace
 
 LEAD, SECRETARY = "U0LEAD", "U0SECRETARY"
 REPORT = "Send the monthly report on the pooled funds"
@@ -19,7 +18,7 @@ SATURDAY = 5
 @pytest.fixture
 async def workspace(tmp_path, monkeypatch):
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         yield open_one
 
 
@@ -46,7 +45,6 @@ def about(workspace, user, what):
     return [m for m in digests(workspace, user) if what in m["text"]]
 
 
-@pytest.mark.long
 async def test_reminders_come_once_a_day_and_end_with_what_is_done(workspace):
     await goes_by(workspace, 40, until=lambda: about(workspace, SECRETARY, REPORT))
     (first,) = about(workspace, SECRETARY, REPORT)

@@ -15,8 +15,7 @@ import pytest
 import structlog
 
 from bot.delivery import outbox as delivery
-from tests.databases import sqlite_url
-from tests.stories.workspace import open_workspace
+from tests.stories.workspace import open_prepared_workspace
 from tests.stories.years import START
 
 TIMEOUT_SECONDS = 1800.0
@@ -35,7 +34,7 @@ WORKING = 6
 @pytest.fixture
 async def workspace(tmp_path, monkeypatch):
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
-    async with open_workspace(sqlite_url(tmp_path)) as open_one:
+    async with open_prepared_workspace(tmp_path) as open_one:
         open_one.begun = START.date()
         yield open_one
 

@@ -11,8 +11,7 @@ import pytest
 from bot.delivery.slack_client import can_read_files
 from bot.text import words
 from bot.views.bodies.letterheads import asking
-from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.writers.letterheads import letterhead as made
 
 SECRETARY = "U0SECRETARY"
@@ -20,7 +19,7 @@ SECRETARY = "U0SECRETARY"
 
 @pytest.fixture
 async def workspace(tmp_path):
-    async with open_workspace(sqlite_url(tmp_path)) as opened:
+    async with open_prepared_workspace(tmp_path) as opened:
         yield opened
 
 
