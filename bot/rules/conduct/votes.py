@@ -44,12 +44,8 @@ def may_open(
     """
     kind = terms.decision_class(decision_class)
     channel_rules = terms.channels[channel]
-    if not channel_rules.allowed:
-        return not_met("channel-not-allowed", channel_rules, channel=channel.value)
-    if not is_one_of(terms, by, channel_rules.opened_by):
-        return _explain_cannot_open(terms, by, channel)
-    if acting and channel_rules.in_person:
-        return not_met("not-in-person", channel_rules, by=by or "", office="chair")
+    if (refusal := _check_opener(terms, by, channel, acting=acting)) is not None:
+        return refusal
     if not kind.taken_in(channel) or (channel_rules.alone and kind.ratification_only):
         code = "plan-not-alone" if kind.taken_in(channel) else "class-not-here"
         return Finding(code=code, clause=kind.clause, met=False, facts={"class": kind.id}, reading=kind.reading)
@@ -69,6 +65,18 @@ def may_open(
         span = voting_begins(terms, kind, channel, now, holidays), closes_at
         return check_voting_period(terms, kind, channel, span, holidays)
     return IN_ORDER
+
+
+def _check_opener(terms: Terms, by: str | None, channel: Channel, *, acting: bool) -> Finding | None:
+    """Return why this person may not open any decision in this channel, or None if they may."""
+    channel_rules = terms.channels[channel]
+    if not channel_rules.allowed:
+        return not_met("channel-not-allowed", channel_rules, channel=channel.value)
+    if not is_one_of(terms, by, channel_rules.opened_by):
+        return _explain_cannot_open(terms, by, channel)
+    if acting and channel_rules.in_person:
+        return not_met("not-in-person", channel_rules, by=by or "", office="chair")
+    return None
 
 
 def _explain_cannot_open(terms: Terms, by: str | None, channel: Channel) -> Finding:

@@ -54,7 +54,11 @@ def decide_certain(terms: Terms, record: Record) -> Outcome:
     roll = build_roll(terms, record, record.closes_at)
     if is_agreed_in_plan(terms, record, decision_class, roll):
         return decide_planned(terms, record, decision_class, roll)
+    return _count(terms, record, decision_class, roll)
 
+
+def _count(terms: Terms, record: Record, decision_class: DecisionClass, roll: Roll) -> Outcome:
+    """Return the outcome of a vote, or of a search for consensus."""
     sets = build_sets(terms, roll)
     rules = resolve_rules(terms, decision_class, record, sets)
     quorum = rules.quorum

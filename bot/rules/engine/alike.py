@@ -6,13 +6,13 @@ Among interchangeable seats, it matters how many answers go each way, but not wh
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Container, Hashable, Iterable, Iterator, Sequence
 from itertools import product
 from typing import TypeVar
 
 from bot.rules.decision.quorum import list_comparisons
 from bot.rules.facts.comparing import Count, Measure
-from bot.rules.facts.record import Ballot, Channel, Record
+from bot.rules.facts.record import Alternate, Ballot, Channel, Record
 from bot.rules.terms.parts import Terms
 
 T = TypeVar("T")
@@ -53,56 +53,20 @@ def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
     unique_seats |= {seat for proxy in record.proxies for seat in (proxy.grantor, proxy.holder)}
     if terms.alternates is not None and terms.alternates.at_most is not None:
         unique_seats |= {alternate.seat for alternate in record.alternates}
-    seat_sets = [
-        *_list_restricted_groups(terms, record),
-        record.unreasoned,
-        record.vacant,
-        record.doubled,
-        record.seconds,
-        record.present,
-        record.vouched,
-        record.recused,
-        record.unsure,
-    ]
-    seat_sets += [record.unruled, record.lacks_authority, record.objections or frozenset()]
+    seat_sets = _list_seat_sets(terms, record)
 
     def is_late(ballot: Ballot) -> bool:
         return record.closes_at is not None and ballot.cast_at is not None and ballot.cast_at >= record.closes_at
 
-    def organisation_key(seat: str) -> Hashable:
-        """Return the seat's organisations or, if it is an organisation's only seat, just how the rules treat it."""
-        organisations = terms.seat_by_id[seat].organisations
-        if (
-            len(organisations) != 1
-            or seats_per_organisation[organisations[0]] > 1
-            or organisations[0] in record.positions
-        ):
-            return tuple(organisations)
-        return (
-            terms.leads.get(organisations[0]) == seat,
-            terms.weights.get(organisations[0]),
-            *(_comparison_key(comparison, organisations[0]) for comparison in comparisons),
-        )
-
     def seat_key(seat: str) -> Hashable:
         if seat in unique_seats or seat not in terms.seat_by_id:
             return seat
-        acting = tuple(
-            (
-                alternate.notified,
-                alternate.cleared,
-                alternate.unruled,
-                alternate.recused,
-                alternate.unconfirmed,
-                alternate.attends,
-            )
-            for alternate in record.alternates
-            if alternate.seat == seat
-        )
+        acting = tuple(_alternate_key(alternate) for alternate in record.alternates if alternate.seat == seat)
         voted = tuple(
             (ballot.choice, ballot.capacity, is_late(ballot)) for ballot in record.ballots if ballot.seat == seat
         )
-        votes = (terms.seat_by_id[seat].votes, terms.weights.get(seat), organisation_key(seat))
+        organisation = _organisation_key(terms, record, seat, comparisons, seats_per_organisation)
+        votes = (terms.seat_by_id[seat].votes, terms.weights.get(seat), organisation)
         return (
             votes,
             acting,
@@ -112,6 +76,49 @@ def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
         )
 
     return seat_key
+
+
+def _list_seat_sets(terms: Terms, record: Record) -> list[Container[str]]:
+    """Return every set of seats whose membership can affect the result."""
+    return [
+        *_list_restricted_groups(terms, record),
+        record.unreasoned,
+        record.vacant,
+        record.doubled,
+        record.seconds,
+        record.present,
+        record.vouched,
+        record.recused,
+        record.unsure,
+        record.unruled,
+        record.lacks_authority,
+        record.objections or frozenset(),
+    ]
+
+
+def _alternate_key(alternate: Alternate) -> Hashable:
+    return (
+        alternate.notified,
+        alternate.cleared,
+        alternate.unruled,
+        alternate.recused,
+        alternate.unconfirmed,
+        alternate.attends,
+    )
+
+
+def _organisation_key(
+    terms: Terms, record: Record, seat: str, comparisons: Iterable[Count], seat_counts: Counter[str]
+) -> Hashable:
+    """Return the seat's organisations or, if it is an organisation's only seat, just how the rules treat it."""
+    organisations = terms.seat_by_id[seat].organisations
+    if len(organisations) != 1 or seat_counts[organisations[0]] > 1 or organisations[0] in record.positions:
+        return tuple(organisations)
+    return (
+        terms.leads.get(organisations[0]) == seat,
+        terms.weights.get(organisations[0]),
+        *(_comparison_key(comparison, organisations[0]) for comparison in comparisons),
+    )
 
 
 def _comparison_key(comparison: Count, name: str) -> Hashable:

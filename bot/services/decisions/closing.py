@@ -158,6 +158,24 @@ def close_and_announce(
     log_entry = {**_build_log_entry(facts, outcome), "record": tx.text(serialize_record(record)), **reason}
     tx.log(decision.body, "clock:decision:closed", log_entry, decision=decision.id)
     tx.checkpoint(decision.body, closes=decision.id)
+    _announce_result(tx, decision, facts, outcome, closed_at)
+    return Closed(
+        decision=decision.id,
+        ref=decision.ref,
+        result=outcome.result,
+        waiting_for=tuple(sorted(outcome.waiting_for)),
+        quorate=outcome.quorate,
+        votes_for=outcome.votes_for,
+        votes_against=outcome.votes_against,
+        abstentions=outcome.abstentions,
+        closed_at=closed_at.isoformat(),
+    )
+
+
+def _announce_result(
+    tx: Transaction, decision: Decision, facts: DecisionFacts, outcome: Outcome, closed_at: datetime
+) -> None:
+    """Queue the result, and the requests for any ruling, signature or casting vote that it waits for."""
     alone = is_decided_alone(tx, decision)
     if not alone:
         announce(tx, "result", decision)
@@ -172,20 +190,9 @@ def close_and_announce(
     if decision.channel is Channel.REMOTE:
         tell_missed(tx, get_body(tx, decision), closed_at, after=decision.id, votes=True)
     ask_signatories(tx, facts)
-    ask_presider(tx, facts.decision, terms, outcome)
+    ask_presider(tx, facts.decision, tx.terms_on(decision), outcome)
     for sending in doubted(facts.sendings):
         tx.redraw(key=f"alternate-noted:{sending.id}:{sending.member}")  # The question shows what depends on it.
-    return Closed(
-        decision=decision.id,
-        ref=decision.ref,
-        result=outcome.result,
-        waiting_for=tuple(sorted(outcome.waiting_for)),
-        quorate=outcome.quorate,
-        votes_for=outcome.votes_for,
-        votes_against=outcome.votes_against,
-        abstentions=outcome.abstentions,
-        closed_at=closed_at.isoformat(),
-    )
 
 
 def _build_log_entry(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:

@@ -71,18 +71,12 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
 def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
     """Convert stored facts to the `Record` that the rules engine decides.
 
-    With `at_close`, leave out what came after the close: the casting vote, later rulings and confirmations, the
-    signature and the ratification.
+    `at_close` leaves out what came later: the casting vote, rulings, confirmations, signature and ratification.
     """
     facts = rewind_to_close(facts) if at_close else apply_denials(facts)
     decision, room, statements, ballots = facts.decision, facts.room, facts.statements, build_ballots(facts)
     seats = {elector.seat: elector.person for elector in facts.electorate}
-    # An alternate acts only if the seat's holder has not voted.
-    alternate_seats = facts.acting - {ballot.seat for ballot in ballots if ballot.capacity is Capacity.SELF}
-    alternates = build_alternates(facts, alternate_seats, until=decision.closed_at if at_close else None)
-    doubled = (facts.doubled - facts.acting) | (
-        facts.acted_in_second_seat - {alternate.seat for alternate in alternates}
-    )
+    alternates, doubled = _find_acting(facts, ballots, at_close=at_close)
     casting = facts.casting if not at_close and not is_casting_vote_disowned(facts) else None
     presiding = casting.seat if casting else (room.presiding or None) if room else None
     record = Record(
@@ -119,6 +113,19 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         edition=decision.edition,
     )
     return exclude_lapsed(record, facts.lapses)
+
+
+def _find_acting(
+    facts: DecisionFacts, ballots: tuple[Ballot, ...], *, at_close: bool
+) -> tuple[tuple[Alternate, ...], frozenset[str]]:
+    """Return the alternates who act, and the second seats that have no vote because no alternate acts in them."""
+    # An alternate acts only if the seat's holder has not voted.
+    alternate_seats = facts.acting - {ballot.seat for ballot in ballots if ballot.capacity is Capacity.SELF}
+    alternates = build_alternates(facts, alternate_seats, until=facts.decision.closed_at if at_close else None)
+    doubled = (facts.doubled - facts.acting) | (
+        facts.acted_in_second_seat - {alternate.seat for alternate in alternates}
+    )
+    return alternates, doubled
 
 
 def build_positions(said: tuple[Statement, ...]) -> dict[str, Choice]:

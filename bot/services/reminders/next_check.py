@@ -121,6 +121,8 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
     early = tuple(
         decision.id for decision in open_decisions if may_close_now(tx, CloseEarly(act=act, decision=decision.id))
     )
+    retry_at = now + RETRY_DELAY if digest_changes.busy else None
+    check_times = (*_list_check_times(tx, body, open_decisions, now), reminders.next, retry_at)
     return Look(
         body=body.id,
         size=size,
@@ -144,15 +146,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         guests=guests_due(tx, SettleGuests(act=act, body=body.id)),
         meetings=any((since or now) < at <= now for at, _ in mornings_before(tx, body, now)),
         settled=tuple(decision.id for decision in tx.unsettled(body.id) if is_settled(tx, decision)),
-        next=min(
-            at
-            for at in (
-                *_list_check_times(tx, body, open_decisions, now),
-                reminders.next,
-                now + RETRY_DELAY if digest_changes.busy else None,
-            )
-            if at is not None and at > now
-        ),
+        next=min(at for at in check_times if at is not None and at > now),
     )
 
 
