@@ -122,7 +122,7 @@ class Told:
             mend=said.say(f"{key}.mend", **facts),
         )
 
-    def as_lines(self, said: Words, *, whole: bool) -> str:
+    def as_lines(self, said: Words, *, whole: bool = True) -> str:
         """The place and the grade with what it is; and as a `whole`, why it matters and how to mend it."""
         grade = said.say(f"lint-{self.remark.grade}")
         key = "lint-place" if self.line else "lint-place-all"

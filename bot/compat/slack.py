@@ -9,13 +9,17 @@ from slack_sdk.errors import SlackApiError
 from bot.clock import Clock
 from bot.compat.calls import old_constructor_of, old_form_of
 from bot.compat.constants import UNCERTAIN_ERRORS
+from bot.compat.current_meeting import current_meeting
 from bot.delivery.gate import Gate, Hold
 from bot.delivery.retries import RetryPolicy
 from bot.delivery.slack_answers import SERVER_ERROR, code_of, status_of
 from bot.handlers.bodies.founding_steps import remarks_in_time as current_remarks_in_time
-from bot.handlers.core.context import ANSWER_SECONDS
+from bot.handlers.core import meeting_answers
+from bot.handlers.core.context import ANSWER_SECONDS, Answer, Handler, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.lint.remarks import Remark
 from bot.services.read_models.drafts import remarks_on
+from bot.services.read_models.meetings import MeetingsQuery
 from storage.facts import Draft
 from storage.store import Store
 
@@ -41,3 +45,18 @@ async def remarks_in_time(draft: Draft) -> tuple[Remark, ...] | None:
         return await asyncio.wait_for(asyncio.to_thread(remarks_on, draft), ANSWER_SECONDS)
     except TimeoutError:
         return None
+
+
+@old_form_of(meeting_answers.opens_next)
+def opens_next(draw: meeting_answers.Draw) -> Handler:
+    """Return a command that opens a modal for the meeting that is in progress or comes next, without asking which."""
+
+    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
+        meeting = await desk.read(current_meeting, MeetingsQuery(act=tap.act, channel=tap.channel))
+        words = await desk.words(tap)
+        if meeting is None:
+            return words.say("meetings-none")
+        await desk.open_modal(tap, draw(meeting, words))
+        return None
+
+    return verb

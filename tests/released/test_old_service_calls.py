@@ -386,3 +386,32 @@ def test_a_deferred_statement_runs_before_the_next():
     assert not connection.execute.called
     wire.execute("SELECT b")
     assert connection.execute.call_args_list == [call("UPDATE a", (1,)), call("SELECT b", None)]
+
+
+def typed_by(world, person):
+    """A handler context over the world's store, and a command typed by this person."""
+    desk = old("handlers.desk:Desk")(world.store, AsyncMock())
+    act = old("handlers.taps:Act")(team=TEAM, person=person, request="", via="command")
+    return desk, old("handlers.taps:Tap")(act=act, name="verb")
+
+
+async def test_opens_next_needs_no_button(world):
+    verb = old("handlers.meeting_answers:opens_next")(lambda brief, _words: {"about": brief.meeting.id})
+    desk, command = typed_by(world, LEAD)
+    meeting = await called(world, date="2026-12-14")
+    assert await verb(desk, command) is None
+    desk.client.views_open.assert_awaited_once_with(trigger_id="", view={"about": meeting})
+
+
+async def test_asking_can_mean_a_decision_that_has_ended(world):
+    await world.opened(title="Roof repairs")
+    asking, (desk, command) = old("handlers.naming:asking"), typed_by(world, LEAD)
+    assert "vote.for" in str(await asking("card")(desk, command))
+    assert "vote.for" not in str(await asking("card", ended=True)(desk, command))
+
+
+def test_a_lint_remark_is_printed_whole_by_default():
+    remark = old("linting:Told")(
+        remark=SimpleNamespace(grade="error"), file="a.yaml", line=3, what="WHAT", why="WHY", mend="FIX"
+    )
+    assert [word in remark.as_lines(old("text:words")()) for word in ("WHAT", "WHY", "FIX")] == [True] * 3

@@ -90,9 +90,9 @@ def in_own_words(verbs: Mapping[str, Handler]) -> Handler:
     return verb
 
 
-def asking(kind: str) -> Handler:
+def asking(kind: str, *, ended: bool = False) -> Handler:
     """The sub-verb that shows, to whoever typed it alone, the message of this kind with its buttons."""
-    return on_decision(showing(kind))
+    return on_decision(showing(kind), ended=ended)
 
 
 def showing(kind: str) -> Handler:
