@@ -392,13 +392,13 @@ def typed_by(world, person):
     """A handler context over the world's store, and a command typed by this person."""
     desk = old("handlers.desk:Desk")(world.store, AsyncMock())
     act = old("handlers.taps:Act")(team=TEAM, person=person, request="", via="command")
-    return desk, old("handlers.taps:Tap")(act=act, name="verb")
+    return desk, old("handlers.taps:Tap")(act=act, name="verb", channel="C0CLUSTER")
 
 
 async def test_opens_next_needs_no_button(world):
     verb = old("handlers.meeting_answers:opens_next")(lambda brief, _words: {"about": brief.meeting.id})
     desk, command = typed_by(world, LEAD)
-    meeting = await called(world, date="2026-12-14")
+    meeting = await begun(world)
     assert await verb(desk, command) is None
     desk.client.views_open.assert_awaited_once_with(trigger_id="", view={"about": meeting})
 
