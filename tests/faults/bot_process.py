@@ -67,7 +67,7 @@ def _run_bot(
     set_wrong(skew)
     delivery.LEASE_SECONDS = 2  # so that a crashed bot's messages are retried soon enough for a test
     if hurried:
-        delivery.CHANNEL_PACE_SECONDS, delivery.A_SECOND, delivery.AT_A_STRETCH = 0.0, 5000.0, 5000.0
+        delivery.CHANNEL_PACE_SECONDS = 0.0
 
     async def serve() -> None:
         settings = Settings(
