@@ -11,6 +11,7 @@ from tests.stories.years import YEAR
 __all__ = ["workspace"]
 
 
+@pytest.mark.provokes("undeliverable")
 async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(workspace):
     world = workspace.slack.stage.world
     world.archive(world.channels[CHANNEL], "U0SECRETARY")
@@ -42,6 +43,7 @@ def _told(workspace, words):
     return [one for one in workspace.slack.dms("U0SECRETARY") if words in one["text"]]
 
 
+@pytest.mark.provokes("undeliverable")
 @pytest.mark.parametrize("missed", [False, True])
 async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its_new_id(workspace, missed):
     await workspace.card_says("5 of 12 have voted")

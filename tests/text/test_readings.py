@@ -38,7 +38,11 @@ def test_a_refusal_that_stands_on_no_reading_of_these_terms_names_none(reading):
 def test_where_no_agreement_is_sought_remotely_the_refusal_says_how_consensus_is_read():
     assert TERMS.consensus is not None
     finding = Finding(
-        code="no-consensus-sought", clause=TERMS.consensus.clause, met=False, reading=TERMS.consensus.reading
+        code="no-consensus-sought",
+        clause=TERMS.consensus.clause,
+        met=False,
+        reading=TERMS.consensus.reading,
+        facts={"ref": "cluster-2026-1"},
     )
     assert TERMS.readings["consensus-in-meetings"].words.removesuffix(".") in words().reason(finding, TERMS)
 

@@ -12,6 +12,8 @@ from tests.storage.acting import DECISION, BallotIn, Cast, Do, act, cast
 from tests.storage.database.test_postgres import KILL_OTHERS, url, voting
 from tests.storage.raw import count, execute
 
+pytestmark = pytest.mark.postgres
+
 __all__ = ["url", "voting"]
 
 
