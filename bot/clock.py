@@ -1,4 +1,4 @@
-"""What time it is: the only place that asks, so that a rehearsal can move the hands."""
+"""The single source of the current time, so that the demo can move it."""
 
 from __future__ import annotations
 
@@ -7,37 +7,37 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 
 
-def _by_the_host() -> datetime:
+def _host_now() -> datetime:
     return datetime.now(UTC)
 
 
 @dataclass(slots=True)
 class Clock:
-    """A clock plus an offset. Only a rehearsal has one: it may begin on any day, and then goes only forwards.
+    """A time source plus an offset. Only the demo has an offset: it may start on any day, then only moves forwards.
 
-    Nobody's rights hang on this clock: deadlines are compared with the database's own, to which the same offset is
+    No one's rights depend on this clock. Deadlines are compared with the database's time, to which the same offset is
     added inside the transaction.
     """
 
     offset: timedelta = field(default_factory=timedelta)
-    by: Callable[[], datetime] = _by_the_host
-    """The host's clock, until a store is open; then the database's, which is the same for every program."""
+    by: Callable[[], datetime] = _host_now
+    """The time source: the host's clock until a store is open, then the database's, which all processes share."""
 
     def now(self) -> datetime:
-        """The present instant, aware, in UTC."""
+        """Return the current time as an aware datetime in UTC."""
         return self.by() + self.offset
 
     def move_to(self, instant: datetime) -> None:
-        """Set the hands to an aware `instant`. ValueError when it lies in the past: time never runs backwards."""
+        """Move the clock to `instant`. Raises `ValueError` if it is naive or in the past."""
         if instant.tzinfo is None:
             raise ValueError("the clock moves to an aware instant")
-        moved = instant - self.by()
-        if moved < self.offset:
+        new_offset = instant - self.by()
+        if new_offset < self.offset:
             raise ValueError("the clock only moves forwards")
-        self.offset = moved
+        self.offset = new_offset
 
     def advance(self, step: timedelta) -> None:
-        """Move the hands on by `step`. ValueError when it is negative."""
+        """Move the clock forwards by `step`. Raises `ValueError` if it is negative."""
         if step < timedelta(0):
             raise ValueError("the clock only moves forwards")
         self.offset += step

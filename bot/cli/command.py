@@ -1,4 +1,4 @@
-"""The command `quorate`: runs the program, tries terms of reference, and tells what the record holds."""
+"""The `quorate` command line: run the bot, test terms of reference and inspect recorded decisions."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ from bot.settings import port, read_database_url
 from bot.shutdown import escape_unprintable_output, run_until_pipe_closes
 
 COULD_NOT = 2
-_ONE_OF = "a reference (cluster-2026-1) or id; or a file of cases, and a case's name or number"
-_BALLOTS = "for, against, abstain, or none to take a vote away"
+_TARGET_HELP = "a reference (cluster-2026-1) or id; or a file of cases, and a case's name or number"
+_BALLOTS_HELP = "for, against, abstain, or none to take a vote away"
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run one sub-command; its exit status: 0 all well, 1 found wanting, 2 could not be tried."""
+    """Run a subcommand and return its exit status: 0 for success, 1 if a check failed, 2 if it could not run."""
     escape_unprintable_output()
-    parser = _parser()
-    given = parser.parse_args(arguments)
-    if not given.run:
+    parser = _build_parser()
+    args = parser.parse_args(arguments)
+    if not args.run:
         parser.print_help()
         return 0
     try:
-        return run_until_pipe_closes(lambda: int(given.run(given)))
+        return run_until_pipe_closes(lambda: int(args.run(args)))
     except SettingsError as error:
         for problem in error.problems:
             print(problem, file=sys.stderr)
@@ -37,82 +37,82 @@ def main(arguments: Sequence[str] | None = None) -> int:
     except KeyboardInterrupt:
         return 0
     except Exception as error:
-        from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  what goes well never loads it
+        from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  only needed after an error
 
-        if (said := in_plain_words(error)) is None:
+        if (message := in_plain_words(error)) is None:
             raise
-        print(said, file=sys.stderr)
+        print(message, file=sys.stderr)
         return COULD_NOT
 
 
-def _parser() -> argparse.ArgumentParser:
+def _build_parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog="quorate", description="Enforces a body's own terms of reference, in Slack.")
     parser.add_argument("--version", action="version", version=f"quorate {version('quorate')}")
-    verbs = parser.add_subparsers(title="commands", metavar="COMMAND")
+    commands = parser.add_subparsers(title="commands", metavar="COMMAND")
     parser.set_defaults(run=None)
-    _running(verbs)
-    _beginning(verbs)
-    _terms(verbs)
-    _records(verbs)
-    add_leaving(verbs, _with_database)
-    add_operating(verbs, _with_database)
+    _add_run_commands(commands)
+    _add_new_terms_command(commands)
+    _add_terms_commands(commands)
+    _add_record_commands(commands)
+    add_leaving(commands, _add_database_option)
+    add_operating(commands, _add_database_option)
     return parser
 
 
-def _running(verbs: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    serve = verbs.add_parser("serve", help="run against Slack, with the settings from the environment")
+def _add_run_commands(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
+    serve = commands.add_parser("serve", help="run against Slack, with the settings from the environment")
     serve.set_defaults(run=run_bot)
 
-    demo = verbs.add_parser("demo", help="run a rehearsal workspace and the bot in it, on this machine only")
+    demo = commands.add_parser("demo", help="run a rehearsal workspace and the bot in it, on this machine only")
     demo.add_argument("--port", type=port, default=3977, help="of the workspace's page (default 3977)")
     demo.add_argument("--bot-port", type=port, default=3978, help="of the bot (default 3978)")
     demo.add_argument("--socket", action="store_true", help="let the bot come by Socket Mode instead of HTTP")
     demo.add_argument("--database", default="", help="a database URL (default: a fresh SQLite file)")
-    demo.set_defaults(run=_demo)
+    demo.set_defaults(run=_run_demo)
 
-    adopt = verbs.add_parser("adopt", help="set up bodies from a file: terms, seats and who holds them")
+    adopt = commands.add_parser("adopt", help="set up bodies from a file: terms, seats and who holds them")
     adopt.add_argument("file", type=Path)
     adopt.add_argument("--team", default="", help="the workspace's id, T...")
     adopt.add_argument("--workbook", action="store_true", help="only write the empty workbooks that the file names")
-    adopt.set_defaults(run=_adopt)
+    adopt.set_defaults(run=_run_adopt)
 
-    migrate = verbs.add_parser("migrate", help="bring the database up to this version")
+    migrate = commands.add_parser("migrate", help="bring the database up to this version")
     migrate.add_argument(
         "--role", default="", help="of PostgreSQL: who runs the program, where another owns the tables"
     )
-    _with_database(migrate).set_defaults(run=_migrate)
+    _add_database_option(migrate).set_defaults(run=_run_migrate)
 
 
-def _terms(verbs: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    check = verbs.add_parser("check", help="run cases against terms of reference")
+def _add_terms_commands(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
+    check = commands.add_parser("check", help="run cases against terms of reference")
     check.add_argument("files", nargs="+", type=Path, metavar="FILE")
     check.add_argument("--json", action="store_true", help="one JSON object a line")
-    check.set_defaults(run=_check)
+    check.set_defaults(run=_run_check)
 
-    lint = verbs.add_parser("lint", help="tell what is wrong or surprising in terms of reference")
+    lint = commands.add_parser("lint", help="tell what is wrong or surprising in terms of reference")
     lint.add_argument("file", metavar="FILE", help="terms, shipped terms by name, or a file of cases")
     lint.add_argument("cases", nargs="*", type=Path, metavar="CASES", help="files of cases (default: those beside it)")
     lint.add_argument("--fill", action="append", default=[], metavar="NAME=VALUE", help="a value for a blank")
     lint.add_argument("--alternates", default=None, metavar="SEAT,...", help="seats that have a named alternate")
     lint.add_argument("--json", action="store_true", help="one JSON object a line")
     lint.add_argument("--all", action="store_true", help="also what is so in many bodies")
-    lint.set_defaults(run=_lint)
+    lint.set_defaults(run=_run_lint)
 
-    schema = verbs.add_parser("schema", help="print the form of terms of reference as a JSON Schema, for editors")
+    schema = commands.add_parser("schema", help="print the form of terms of reference as a JSON Schema, for editors")
     schema.add_argument("--cases", action="store_true", help="the form of a file of cases")
-    schema.set_defaults(run=_schema)
+    schema.set_defaults(run=_run_schema)
 
 
-def _beginning(verbs: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    new = verbs.add_parser("new-terms", help="ask ten questions, and write a body's first terms and cases")
+def _add_new_terms_command(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
+    new = commands.add_parser("new-terms", help="ask ten questions, and write a body's first terms and cases")
     new.add_argument("file", nargs="?", type=Path, metavar="FILE", help="to write (default: called after the body)")
     new.add_argument("--answers", type=Path, metavar="FILE", help="answers by name, for scripts")
-    for flag, told in _ANSWERS.items():
-        new.add_argument(f"--{flag}", metavar="ANSWER", help=told)
-    new.set_defaults(run=_new_terms)
+    for flag, help_text in _ANSWER_FLAGS.items():
+        new.add_argument(f"--{flag}", metavar="ANSWER", help=help_text)
+    new.set_defaults(run=_run_new_terms)
 
 
-_ANSWERS = {
+_ANSWER_FLAGS = {
     "name": "of the body",
     "members": 'their posts: "Chair, Treasurer, Councillor x7, Clerk (no vote)"',
     "chair": 'who takes the chair, and who stands in: "Chair, Treasurer"',
@@ -127,126 +127,128 @@ _ANSWERS = {
     "time-zone": "(default: Europe/London)",
     "holidays": "of which country (default: Wales)",
 }
-"""The flags with which the questions are answered."""
+"""The `new-terms` flags that answer its questions, with their help text."""
 
 
-def _records(verbs: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    explain = verbs.add_parser("explain", help="print how a decision, or a case, is reached, clause by clause")
-    explain.add_argument("what", nargs="+", metavar="DECISION | FILE CASE", help=_ONE_OF)
-    _with_database(explain).set_defaults(run=_explain, error=explain.error)
+def _add_record_commands(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
+    explain = commands.add_parser("explain", help="print how a decision, or a case, is reached, clause by clause")
+    explain.add_argument("what", nargs="+", metavar="DECISION | FILE CASE", help=_TARGET_HELP)
+    _add_database_option(explain).set_defaults(run=_run_explain, error=explain.error)
 
-    whatif = verbs.add_parser("whatif", help="show how a decision, or a case, would end with other votes")
-    whatif.add_argument("what", nargs="+", metavar="DECISION | FILE CASE", help=_ONE_OF)
-    whatif.add_argument("--ballots", action="append", default=[], metavar="SEAT=CHOICE,...", help=_BALLOTS)
+    whatif = commands.add_parser("whatif", help="show how a decision, or a case, would end with other votes")
+    whatif.add_argument("what", nargs="+", metavar="DECISION | FILE CASE", help=_TARGET_HELP)
+    whatif.add_argument("--ballots", action="append", default=[], metavar="SEAT=CHOICE,...", help=_BALLOTS_HELP)
     whatif.add_argument("--conflicts", action="append", default=[], metavar="SEAT,...", help="recused besides")
     whatif.add_argument("--alone", action="store_true", help="count these ballots only, and no other that was given")
-    _with_database(whatif).set_defaults(run=_whatif, error=whatif.error)
+    _add_database_option(whatif).set_defaults(run=_run_whatif, error=whatif.error)
 
-    replay = verbs.add_parser("replay", help="list what draft terms would have made of a body's past decisions")
+    replay = commands.add_parser("replay", help="list what draft terms would have made of a body's past decisions")
     replay.add_argument("--terms", required=True, metavar="DRAFT", help="a file, or shipped terms by name")
     replay.add_argument("--body", required=True, metavar="KEY", help="the body whose decisions they are")
     replay.add_argument("--fill", action="append", default=[], metavar="NAME=VALUE", help="a value for a blank")
-    _with_database(replay).set_defaults(run=_replay, error=replay.error)
+    _add_database_option(replay).set_defaults(run=_run_replay, error=replay.error)
 
 
-def _with_database(parser: argparse.ArgumentParser) -> argparse.ArgumentParser:
+def _add_database_option(parser: argparse.ArgumentParser) -> argparse.ArgumentParser:
     parser.add_argument("--database", default="", help="a database URL (default: DATABASE_URL, else quorate.db here)")
     return parser
 
 
-def _demo(given: argparse.Namespace) -> int:
-    return run_demo(given, database=given.database and _database(given))
+def _run_demo(args: argparse.Namespace) -> int:
+    return run_demo(args, database=args.database and _read_database_option(args))
 
 
-def _database(given: argparse.Namespace) -> str:
-    return read_database_url(given.database)
+def _read_database_option(args: argparse.Namespace) -> str:
+    return read_database_url(args.database)
 
 
-def _adopt(given: argparse.Namespace) -> int:
+def _run_adopt(args: argparse.Namespace) -> int:
     from bot.cli.adopt import adopt_file, write_empty  # noqa: PLC0415
 
-    if given.workbook:
-        return write_empty(given.file, out=sys.stdout, err=sys.stderr)
-    return adopt_file(given.file, team=given.team, database=read_database_url(), out=sys.stdout, err=sys.stderr)
+    if args.workbook:
+        return write_empty(args.file, out=sys.stdout, err=sys.stderr)
+    return adopt_file(args.file, team=args.team, database=read_database_url(), out=sys.stdout, err=sys.stderr)
 
 
-def _new_terms(given: argparse.Namespace) -> int:
+def _run_new_terms(args: argparse.Namespace) -> int:
     from bot.cli.new_terms import new_terms  # noqa: PLC0415
 
-    answers = {(name := flag.replace("-", "_")): getattr(given, name) for flag in _ANSWERS}
+    answers = {(name := flag.replace("-", "_")): getattr(args, name) for flag in _ANSWER_FLAGS}
     ask = input if sys.stdin.isatty() else None
-    return new_terms(given.file, answers, given.answers, ask=ask, out=sys.stdout, err=sys.stderr)
+    return new_terms(args.file, answers, args.answers, ask=ask, out=sys.stdout, err=sys.stderr)
 
 
-def _check(given: argparse.Namespace) -> int:
+def _run_check(args: argparse.Namespace) -> int:
     from bot.cases.run import run_check  # noqa: PLC0415
 
-    return run_check(given.files, as_json=given.json, out=sys.stdout, err=sys.stderr)
+    return run_check(args.files, as_json=args.json, out=sys.stdout, err=sys.stderr)
 
 
-def _lint(given: argparse.Namespace) -> int:
+def _run_lint(args: argparse.Namespace) -> int:
     from bot.cli.lint import run_lint  # noqa: PLC0415
 
-    named = None if given.alternates is None else given.alternates.split(",")
-    asked = {"fill": given.fill, "alternates": named, "as_json": given.json, "notes": given.all}
-    return run_lint(given.file, given.cases, **asked, out=sys.stdout, err=sys.stderr)
+    alternates = None if args.alternates is None else args.alternates.split(",")
+    options = {"fill": args.fill, "alternates": alternates, "as_json": args.json, "notes": args.all}
+    return run_lint(args.file, args.cases, **options, out=sys.stdout, err=sys.stderr)
 
 
-def _schema(given: argparse.Namespace) -> int:
+def _run_schema(args: argparse.Namespace) -> int:
     from bot.cases.schema import either_text  # noqa: PLC0415
 
-    print(either_text(cases=given.cases), end="")
+    print(either_text(cases=args.cases), end="")
     return 0
 
 
-def _explain(given: argparse.Namespace) -> int:
-    decision, file, case = _what(given)
+def _run_explain(args: argparse.Namespace) -> int:
+    decision, file, case = _parse_target(args)
     if file is not None:
         from bot.cases.explained import explain_case  # noqa: PLC0415
 
         return explain_case(file, case, out=sys.stdout, err=sys.stderr)
     from bot.cli.records import explain  # noqa: PLC0415
 
-    return explain(decision, database=_database(given), out=sys.stdout, err=sys.stderr)
+    return explain(decision, database=_read_database_option(args), out=sys.stdout, err=sys.stderr)
 
 
-def _whatif(given: argparse.Namespace) -> int:
+def _run_whatif(args: argparse.Namespace) -> int:
     from bot.cli.whatif import UnclearError, read_changes, whatif_case, whatif_decision  # noqa: PLC0415
 
-    decision, file, case = _what(given)
+    decision, file, case = _parse_target(args)
     try:
-        changes = read_changes(given.ballots, given.conflicts, alone=given.alone)
+        changes = read_changes(args.ballots, args.conflicts, alone=args.alone)
     except UnclearError as error:
         print(error, file=sys.stderr)
         return COULD_NOT
     if file is not None:
         return whatif_case(file, case, changes, out=sys.stdout, err=sys.stderr)
-    return whatif_decision(decision, changes, database=_database(given), out=sys.stdout, err=sys.stderr)
+    return whatif_decision(decision, changes, database=_read_database_option(args), out=sys.stdout, err=sys.stderr)
 
 
-def _replay(given: argparse.Namespace) -> int:
+def _run_replay(args: argparse.Namespace) -> int:
     from bot.cli.replay import replay  # noqa: PLC0415
 
-    if wrong := next((one for one in given.fill if "=" not in one), None):
-        given.error(f"--fill {wrong}: expected NAME=VALUE")
-    return replay(given.terms, given.fill, given.body, database=_database(given), out=sys.stdout, err=sys.stderr)
+    if malformed := next((pair for pair in args.fill if "=" not in pair), None):
+        args.error(f"--fill {malformed}: expected NAME=VALUE")
+    return replay(
+        args.terms, args.fill, args.body, database=_read_database_option(args), out=sys.stdout, err=sys.stderr
+    )
 
 
-def _what(given: argparse.Namespace) -> tuple[str, Path | None, str]:
-    """(decision, None, "") for one argument; ("", file, case) for two."""
-    match given.what:
+def _parse_target(args: argparse.Namespace) -> tuple[str, Path | None, str]:
+    """Return `(decision, None, "")` for one positional argument, or `("", file, case)` for two."""
+    match args.what:
         case [decision]:
             return decision, None, ""
         case [file, case]:
             return "", Path(file), case
         case _:
-            given.error("expected one decision, or a file and a case")
+            args.error("expected one decision, or a file and a case")
             raise AssertionError
 
 
-def _migrate(given: argparse.Namespace) -> int:
+def _run_migrate(args: argparse.Namespace) -> int:
     from storage.store import open_store  # noqa: PLC0415
 
-    open_store(_database(given)).migrate(given.role)
+    open_store(_read_database_option(args)).migrate(args.role)
     print("The database is at this version.")
     return 0

@@ -1,4 +1,4 @@
-"""A rehearsal: a workspace that stands for Slack, the bot in it, three bodies at work and a decision open for votes."""
+"""The demo: the bot running in the Slack simulator, with three sample committees and an open vote."""
 
 from __future__ import annotations
 
@@ -37,16 +37,16 @@ MANIFEST = HERE / "manifest.yml"
 
 STORY = HERE / "demo.yaml"
 GUIDE = HERE / "guide.yaml"
-SIGNING_SECRET = "rehearsal-signing-secret"  # noqa: S105  opens nothing but this machine's own rehearsal
+SIGNING_SECRET = "rehearsal-signing-secret"  # noqa: S105  only valid in the local demo
 
 
 class StoryError(Exception):
-    """The story's own file does not hold: a fault of ours."""
+    """The demo's sample data was refused. This is a bug in Quorate, not a user error."""
 
 
 @dataclass(slots=True)
 class Demo:
-    """The rehearsal and the bot, on loopback. The bot knows the workspace only by its URL."""
+    """Runs the Slack simulator and the bot on loopback. The bot knows the simulator only by its URL."""
 
     port: int = 3977
     bot_port: int = 3978
@@ -57,29 +57,29 @@ class Demo:
     rehearsal: SlackSimulator = field(init=False)
     bot: Quorate = field(init=False)
     opened: str = ""
-    """The reference of the decision that the story opened."""
+    """The reference of the sample decision."""
 
     @property
     def url(self) -> str:
-        """The page's address."""
+        """The URL of the simulator's web page."""
         return self.rehearsal.url
 
     async def start(self, stack: AsyncExitStack) -> None:
-        """Start the workspace, then the bot, then tell the story so far; `stack` ends them in reverse."""
-        ahead = self.clock.offset.total_seconds()
-        self.rehearsal = SlackSimulator(manifest=MANIFEST, port=self.port, signing_secret=SIGNING_SECRET, offset=ahead)
-        stack.push_async_callback(self.rehearsal.stop)  # also of one that finds its port taken
+        """Start the simulator and the bot, then load the sample data. Closing `stack` stops them in reverse order."""
+        offset = self.clock.offset.total_seconds()
+        self.rehearsal = SlackSimulator(manifest=MANIFEST, port=self.port, signing_secret=SIGNING_SECRET, offset=offset)
+        stack.push_async_callback(self.rehearsal.stop)  # registered first, in case the port is in use
         await self.rehearsal.start()
-        self.bot = Quorate(self._settings(stack), clock=self.clock, rehearsal=True)
+        self.bot = Quorate(self._build_settings(stack), clock=self.clock, rehearsal=True)
         await self.bot.start()
         stack.push_async_callback(self.bot.stop)
         if not self.socket:
             self.rehearsal.events_url = self.bot.url + "/slack/events"
         self.rehearsal.clock_url = self.bot.url + CLOCK_PATH
         if self.story and not await self.bot.store.bodies():
-            await self._tell(read_yaml(STORY.read_text(encoding="utf-8"), STORY.name).data)
+            await self._load_sample_data(read_yaml(STORY.read_text(encoding="utf-8"), STORY.name).data)
 
-    def _settings(self, stack: AsyncExitStack) -> Settings:
+    def _build_settings(self, stack: AsyncExitStack) -> Settings:
         if not self.database:
             folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="quorate-"))
             self.database = f"sqlite:///{folder}/rehearsal.db"
@@ -95,40 +95,41 @@ class Demo:
         }
         return settings_with(**values)
 
-    def _act(self, person: str, team: str) -> Act:
+    def _make_act(self, person: str, team: str) -> Act:
         return Act(team=team, person=person, request="", via="story")
 
-    async def _tell(self, story: dict[str, Any]) -> None:
+    async def _load_sample_data(self, story: dict[str, Any]) -> None:
         self.rehearsal.guide.steps = read_steps(read_yaml(GUIDE.read_text(encoding="utf-8"), GUIDE.name).data)
         store = self.bot.store
         team = str((await self.bot.client.auth_test())["team_id"])
-        act = self._act("", team)
+        act = self._make_act("", team)
         people = [read_person(team, profile) for profile in (await self.bot.client.users_list())["members"]]
-        known = [store.run(remember_person, RememberPerson(act=act, person=person)) for person in people]
-        await asyncio.gather(*known)  # together: they share a commit
+        writes = [store.run(remember_person, RememberPerson(act=act, person=person)) for person in people]
+        await asyncio.gather(*writes)  # concurrently, so that they share a commit
         entries = [
-            body | {"meetings": [self._meeting(m, body["fill"]) for m in body["meetings"]]} for body in story["bodies"]
+            body | {"meetings": [self._build_meeting(meeting, body["fill"]) for meeting in body["meetings"]]}
+            for body in story["bodies"]
         ]
         adopted: dict[str, str] = {}
-        for answer in await adopt(store, team, read_bodies({"bodies": entries}), HERE):
-            if not isinstance(answer, Adopted):
-                raise StoryError(str(answer))
-            adopted[answer.key] = answer.body
+        for result in await adopt(store, team, read_bodies({"bodies": entries}), HERE):
+            if not isinstance(result, Adopted):
+                raise StoryError(str(result))
+            adopted[result.key] = result.body
         body = adopted[story["decision"]["body"]]
         await store.run(welcome, Welcome(act=act, body=body))
-        await self._open(story["decision"], team, body)
+        await self._start_sample_vote(story["decision"], team, body)
 
-    async def _open(self, decision: dict[str, Any], team: str, body: str) -> None:
+    async def _start_sample_vote(self, decision: dict[str, Any], team: str, body: str) -> None:
         store = self.bot.store
         command = OpenDecision(
-            act=self._act(decision["by"], team),
+            act=self._make_act(decision["by"], team),
             body=body,
             title=decision["title"],
             text=decision["text"],
             decision_class=decision["class"],
             channel=Channel.REMOTE,
             amount=decision["amount"],
-            date=self._ahead(decision["in_days"]).isoformat(),
+            date=self._date_in_days(decision["in_days"]).isoformat(),
             time=decision["at"],
         )
         opened = await store.run(open_decision, command)
@@ -136,20 +137,20 @@ class Demo:
             raise StoryError(str(opened))
         self.opened = opened.ref
         for vote in decision["votes"]:
-            act = self._act(vote["by"], team)
+            act = self._make_act(vote["by"], team)
             await store.run(cast_ballot, CastBallot(act=act, decision=opened.decision, choice=Choice(vote["choice"])))
 
-    def _meeting(self, entry: dict[str, Any], fill: dict[str, Any]) -> dict[str, str]:
-        on = meeting_day(self._ahead(entry["in_days"]), str(fill.get("meeting_day", "")))
-        return {"kind": entry["kind"], "held": f"{on}T{entry['at']}"}
+    def _build_meeting(self, entry: dict[str, Any], fill: dict[str, Any]) -> dict[str, str]:
+        day = meeting_day(self._date_in_days(entry["in_days"]), str(fill.get("meeting_day", "")))
+        return {"kind": entry["kind"], "held": f"{day}T{entry['at']}"}
 
-    def _ahead(self, days: int) -> date:
+    def _date_in_days(self, days: int) -> date:
         return self.clock.now().astimezone(ZoneInfo("Europe/London")).date() + timedelta(days=days)
 
 
 def meeting_day(first: date, usual: str) -> date:
-    """The first working day from `first` on; where the body usually meets on some day of the week, on that day."""
-    named, holidays = read_usual(usual), bank_holidays("Wales", first.year)
-    while not is_working(first, holidays) or (named is not None and first.weekday() != named.weekday):
+    """Return the first working day on or after `first` that falls on the committee's usual weekday, if it has one."""
+    usual_day, holidays = read_usual(usual), bank_holidays("Wales", first.year)
+    while not is_working(first, holidays) or (usual_day is not None and first.weekday() != usual_day.weekday):
         first += DAY
     return first

@@ -1,4 +1,4 @@
-"""The door through which a rehearsal asks for the time and moves it; a live installation does not have it."""
+"""HTTP endpoint that reads and moves the demo's clock. A live installation does not have it."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ from storage.store import Store
 
 PATH = "/rehearsal/clock"
 SETTLE_SECONDS = 20.0
-"""How long one answer waits for what is owed; the rest is waited for in the next."""
+"""The longest that one request waits for due work to finish. The client can send another to keep waiting."""
 LOOK_SECONDS = 0.01
 TWICE = 2
 
 
 class Carrier(Protocol):
-    """Whoever brings to Slack what is owed: how much was taken up so far, and whether something is on its way."""
+    """The outbox worker's progress: how many messages it has picked up, and whether any is being sent."""
 
     @property
     def carried(self) -> int: ...
@@ -34,9 +34,11 @@ class Carrier(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class ClockRoutes:
-    """`GET`: now, and moments worth going to. `POST` {seconds} | {to} | {moment}: go there; time does its work.
+    """Routes for the demo's clock.
 
-    With {settle: true} the answer waits until everything that came due is done and sent; `settled` says whether it is.
+    `GET` returns the time and the upcoming moments worth jumping to. `POST` with `seconds`, `to` or `moment` moves the
+    clock and runs the jobs that have become due. With `settle: true`, the response also waits until all due work is
+    done and its messages are sent, and `settled` says whether that happened in time.
     """
 
     clock: Clock
@@ -48,62 +50,65 @@ class ClockRoutes:
         return [web.get(PATH, self.look), web.post(PATH, self.move)]
 
     async def look(self, _request: web.Request) -> web.Response:
-        return web.json_response(await self._face())
+        return web.json_response(await self._describe_clock())
 
     async def move(self, request: web.Request) -> web.Response:
-        asked = await request.json()
+        payload = await request.json()
         try:
-            await self._go(asked)
+            await self._move_clock(payload)
         except (KeyError, TypeError, ValueError) as error:
             return web.json_response({"error": f"The clock stays: {error}"}, status=400)
-        if asked.get("settle"):
-            return web.json_response({"settled": await self._settle(), **await self._face()})
+        if payload.get("settle"):
+            return web.json_response({"settled": await self._run_until_idle(), **await self._describe_clock()})
         await self.sweep()
-        return web.json_response(await self._face())
+        return web.json_response(await self._describe_clock())
 
-    async def _go(self, asked: dict[str, Any]) -> None:
-        """Set the hands. KeyError, TypeError, ValueError where that cannot be done."""
-        if "seconds" in asked:
-            self.clock.advance(timedelta(seconds=int(asked["seconds"])))
+    async def _move_clock(self, payload: dict[str, Any]) -> None:
+        """Move the clock. Raises `KeyError`, `TypeError` or `ValueError` if the payload is invalid."""
+        if "seconds" in payload:
+            self.clock.advance(timedelta(seconds=int(payload["seconds"])))
             return
-        at = asked.get("to") or {m["id"]: m["at"] for m in (await self._face())["moments"]}[asked["moment"]]
-        self.clock.move_to(datetime.fromisoformat(at))
+        target = (
+            payload.get("to")
+            or {moment["id"]: moment["at"] for moment in (await self._describe_clock())["moments"]}[payload["moment"]]
+        )
+        self.clock.move_to(datetime.fromisoformat(target))
 
-    async def _face(self) -> dict[str, Any]:
+    async def _describe_clock(self) -> dict[str, Any]:
         teams = {body.team for body in await self.store.bodies()}
         acts = [Act(team=team, person="", request="", via="clock") for team in sorted(teams)]
-        coming = [one for act in acts for one in await self.store.read(moments, MomentsQuery(act=act))]
+        upcoming = [moment for act in acts for moment in await self.store.read(moments, MomentsQuery(act=act))]
         now = self.clock.now()
-        soon = [
+        due_times = [
             at for at in (await self.store.next_message_at(now), await self.store.next_check_at(now)) if at is not None
         ]
         return {
             "now": self.clock.now().isoformat(),
             "offset_seconds": self.clock.offset.total_seconds(),
-            "moments": [{"id": m.id, "label": m.label, "at": m.at.isoformat()} for m in coming],
-            "next": min(soon).isoformat() if soon else None,
+            "moments": [{"id": moment.id, "label": moment.label, "at": moment.at.isoformat()} for moment in upcoming],
+            "next": min(due_times).isoformat() if due_times else None,
         }
 
-    async def _settle(self) -> bool:
-        """Do what is due and send it, until doing it brings nothing more. False: time was too short."""
+    async def _run_until_idle(self) -> bool:
+        """Run the jobs and send their messages until a run produces no more. Return False on timeout."""
         loop = asyncio.get_running_loop()
-        end = loop.time() + SETTLE_SECONDS
-        while loop.time() < end:
+        deadline = loop.time() + SETTLE_SECONDS
+        while loop.time() < deadline:
             before = self.carrier.carried
             await self.sweep()
             self.store.wake()
-            await self._carried(end)
+            await self._wait_for_empty_outbox(deadline)
             if self.carrier.carried == before:
                 return True
         return False
 
-    async def _carried(self, end: float) -> None:
-        """Wait until nothing is owed at two looks: between them, what was just taken up shows itself."""
+    async def _wait_for_empty_outbox(self, deadline: float) -> None:
+        """Wait until the outbox is empty on two polls in a row, because one poll can miss a message just picked up."""
         loop = asyncio.get_running_loop()
-        quiet = 0
-        while quiet < TWICE and loop.time() < end:
-            quiet = 0 if await self._owes() else quiet + 1
+        empty_polls = 0
+        while empty_polls < TWICE and loop.time() < deadline:
+            empty_polls = 0 if await self._has_unsent_messages() else empty_polls + 1
             await asyncio.sleep(LOOK_SECONDS)
 
-    async def _owes(self) -> bool:
+    async def _has_unsent_messages(self) -> bool:
         return self.carrier.under_way or (await self.store.backlog(self.clock.now()))[0] > 0

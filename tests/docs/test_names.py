@@ -6,13 +6,13 @@ import argparse
 import re
 import shlex
 
-from bot.cli.command import _parser
+from bot.cli.command import _build_parser
 from bot.settings import Settings
 from tests.bench.__main__ import SECTIONS
 from tests.docs.pages import PAGES, ROOT, Place, cells, found, lines_of, no, prose, quoted, text_of
 
 DOCS = ROOT / "docs"
-COMMANDS = next(one for one in _parser()._actions if isinstance(one, argparse._SubParsersAction)).choices
+COMMANDS = next(one for one in _build_parser()._actions if isinstance(one, argparse._SubParsersAction)).choices
 TARGETS = set(re.findall(r"^([a-z0-9-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
 SETTINGS = {name.upper(): field.default for name, field in Settings.model_fields.items()}
 FILES = (".py", ".yaml", ".yml", ".toml", ".md", ".ftl", ".json", ".lock")
@@ -76,7 +76,7 @@ def _runs(words: list[str]) -> bool:
     if program.removeprefix(".venv/bin/").removeprefix("/opt/quorate/bin/") != "quorate":
         return program in ELSEWHERE
     try:
-        _parser().parse_args(rest)
+        _build_parser().parse_args(rest)
     except SystemExit:
         return False
     return True
@@ -96,14 +96,14 @@ def test_every_sub_command_and_flag_in_the_text_is_one_that_there_is():
     typed = [one for one in quoted() if one.said.startswith("quorate ")]
     assert typed
     no([one for one in typed if not _known(one.said.split()[1:])], "`quorate --help` knows none:")
-    flags = {flag for command in (_parser(), *COMMANDS.values()) for flag in command._option_string_actions}
+    flags = {flag for command in (_build_parser(), *COMMANDS.values()) for flag in command._option_string_actions}
     named = [flag for page in PAGES for flag in found(r"`(--[a-z-]+)`", page)]
     no([one for one in named if one.said not in flags], "No sub-command has it:")
 
 
 def _known(words: list[str]) -> bool:
     if words[0] not in COMMANDS:
-        return words[0] in _parser()._option_string_actions
+        return words[0] in _build_parser()._option_string_actions
     return {word for word in words if word.startswith("--")} <= COMMANDS[words[0]]._option_string_actions.keys()
 
 

@@ -1,4 +1,4 @@
-"""How a form is answered: opened with what it is about, closed with a receipt or the clause in the way."""
+"""Shared handler code that opens a decision's modal, and responds to a form with a receipt or a refusal."""
 
 from __future__ import annotations
 
@@ -23,68 +23,71 @@ CHOSEN = dict.fromkeys(("already-a-member", "acts-for-another", "not-in-workspac
 CHOSEN |= dict.fromkeys(("alternate-too-late", "alternate-too-often"), "scope")
 CHOSEN |= dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "person")
 CHOSEN |= dict.fromkeys(("proxy-over-limit", "proxy-to-oneself", "holder-not-entitled", "holder-recused"), "holder")
-"""Refusals of the person who was chosen, with the field in which somebody else can be chosen."""
+"""Maps each refusal about a selected person to the form field in which the user can correct it."""
 Draw = Callable[[DecisionBrief, Words], Mapping[str, Any]]
 
 
 async def modal_for(desk: HandlerContext, tap: Interaction, draw: Draw) -> None:
-    """Open the modal that `draw` makes of the decision, for this reader."""
+    """Open the modal that `draw` renders for the decision, as this user may see it."""
     query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, names=True)
-    about = await desk.read(brief, query)
-    said = await desk.words(tap)
-    await desk.open_modal(tap, pages.not_found(said) if about is None else draw(read_in(about, said), said))
+    decision = await desk.read(brief, query)
+    words = await desk.words(tap)
+    await desk.open_modal(tap, pages.not_found(words) if decision is None else draw(read_in(decision, words), words))
 
 
 def opens(draw: Draw) -> Handler:
-    """What a button does that opens the modal which `draw` makes of its decision."""
+    """Return a button handler that opens the modal that `draw` renders for the button's decision."""
 
-    async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
         await modal_for(desk, tap, draw)
         return None
 
-    return show
+    return handle
 
 
 async def asking_money(desk: HandlerContext, tap: Interaction, result: object) -> Answer:
-    """The form with the question whether this commits money, where that is in doubt; what else is wrong comes first.
+    """Add the question "does this involve spending?" to the form, if the service found that in doubt.
 
-    None: nothing of the kind, or the form has asked.
+    Other field errors are shown first. Returns None if there is no doubt, or if the form already has the question.
     """
     errors = dict(result.errors) if isinstance(result, FieldErrors) else {}
-    asked = errors.pop(MONEY, None)
-    if asked is None or MONEY in tap.all_entered:
+    question = errors.pop(MONEY, None)
+    if question is None or MONEY in tap.all_entered:
         return None
-    said = await desk.words(tap)
+    words = await desk.words(tap)
     if errors:
-        return {"response_action": "errors", "errors": decision_forms.field_errors(errors, tap.view, said)}
-    return {"response_action": "update", "view": asking(tap.view, asked, said)}
+        return {"response_action": "errors", "errors": decision_forms.field_errors(errors, tap.view, words)}
+    return {"response_action": "update", "view": asking(tap.view, question, words)}
 
 
 async def place_of(desk: HandlerContext, tap: Interaction) -> DecisionBrief | Seated | None:
-    """What an act was about that was refused: its terms, who sits where, and where the reader does."""
-    about = BriefQuery(
+    """Read what is needed to explain a refusal: the terms, the members and the user's own seat.
+
+    They come from the decision or, if there is none, from the committee.
+    """
+    decision_query = BriefQuery(
         act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, outlook=False, names=True
     )
-    in_body = SeatedQuery(act=tap.act, body=tap.value, channel=tap.channel)
-    return await desk.read(brief, about) or await desk.read(seated, in_body)
+    body_query = SeatedQuery(act=tap.act, body=tap.value, channel=tap.channel)
+    return await desk.read(brief, decision_query) or await desk.read(seated, body_query)
 
 
 async def refusal_page(desk: HandlerContext, tap: Interaction, finding: Finding) -> Mapping[str, Any]:
-    """Why an act was refused, as a page; people by name, and with the vote where that can be given instead."""
+    """Render a refusal as a modal that names the people involved, and offers a vote if the user can vote instead."""
     return refused.page(finding, await place_of(desk, tap), await desk.words(tap))
 
 
 async def after(desk: HandlerContext, tap: Interaction, result: object, done: str, **facts: str) -> Answer:
-    """The form's last page: what was recorded, or why nothing was; a wrong entry is answered at its field."""
-    said = await desk.words(tap)
+    """Respond to a form with a receipt, a refusal, or errors on its fields. `done` is the receipt's message key."""
+    words = await desk.words(tap)
     if not isinstance(result, FieldErrors | Refusal):
-        return {"response_action": "update", "view": pages.receipt(said.say(done, **facts), said)}
-    place = await place_of(desk, tap)
-    terms, named = place.terms if place else None, knowing(said, place)
+        return {"response_action": "update", "view": pages.receipt(words.say(done, **facts), words)}
+    context = await place_of(desk, tap)
+    terms, words_with_names = context.terms if context else None, knowing(words, context)
     if isinstance(result, FieldErrors):
-        errors = decision_forms.field_errors(result.errors, tap.view, named, terms)
+        errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
     field = CHOSEN.get(result.finding.code, "")
     if field in tap.all_entered:
-        return {"response_action": "errors", "errors": {field: named.finding(result.finding, terms)}}
+        return {"response_action": "errors", "errors": {field: words_with_names.finding(result.finding, terms)}}
     return {"response_action": "update", "view": await refusal_page(desk, tap, result.finding)}

@@ -1,4 +1,4 @@
-"""How taps and forms about meetings are answered: a page opened, the page beneath drawn anew, a receipt, a clause."""
+"""Shared handler code for meetings: open a modal, refresh the one beneath it, or show a receipt or a refusal."""
 
 from __future__ import annotations
 
@@ -28,26 +28,29 @@ from bot.views.votes import decision_forms, refused
 from bot.views.votes.refused import knowing
 from storage.facts import SittingState
 
-_PAGES = {SittingState.CALLED: meeting_pages.agenda, SittingState.CLOSED: drafted.minutes}
+_PAGE_BY_STATE = {SittingState.CALLED: meeting_pages.agenda, SittingState.CLOSED: drafted.minutes}
 Draw = Callable[[MeetingBrief, Words], Mapping[str, Any]]
 
 RUN = "meeting.run"
-"""The page from which a meeting is run."""
+"""The callback ID of the "Run meeting" modal."""
 
 
 async def meeting_for(desk: HandlerContext, tap: Interaction, draw: Draw, to: str = "") -> None:
-    """Open the modal that `draw` makes of a meeting, for this reader; `to`: the act for which it is the form."""
+    """Open the modal that `draw` renders for a meeting, as this user may see it.
+
+    If the modal is a form, `to` names the action that the user needs permission for.
+    """
     query = MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person, channel=tap.channel)
-    about = await desk.read(meeting_brief, query)
-    said = await desk.words(tap)
-    if about is None:
-        await desk.open_modal(tap, pages.not_found(said))
-    elif not await refused_form(desk, tap, about, to):
-        await desk.open_modal(tap, draw(about, said))
+    meeting = await desk.read(meeting_brief, query)
+    words = await desk.words(tap)
+    if meeting is None:
+        await desk.open_modal(tap, pages.not_found(words))
+    elif not await refused_form(desk, tap, meeting, to):
+        await desk.open_modal(tap, draw(meeting, words))
 
 
 async def refused_form(desk: HandlerContext, tap: Interaction, about: MeetingBrief, to: str) -> bool:
-    """Whether the reader has no right to what a form is for, and was told so instead of reading what is in it."""
+    """Show a refusal and return True if the user may not perform the action `to`, so they never see its form."""
     finding = await desk.read(why_not, MayQuery(act=tap.act, meeting=about.meeting.id, to=to)) if to else None
     if finding is not None:
         await desk.open_modal(tap, refused.page(finding, about, await desk.words(tap)))
@@ -55,81 +58,85 @@ async def refused_form(desk: HandlerContext, tap: Interaction, about: MeetingBri
 
 
 def opens_meeting(draw: Draw, to: str = "") -> Handler:
-    """What a button does that opens the modal which `draw` makes of its meeting."""
+    """Return a button handler that opens the modal that `draw` renders for the button's meeting."""
 
-    async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
         await meeting_for(desk, tap, draw, to)
         return None
 
-    return show
+    return handle
 
 
 def opens_next(draw: Draw, button: str, *, ahead: bool = False) -> Handler:
-    """What a typed word does that opens the modal of the meeting that is being held, or comes next.
+    """Return a subcommand handler that opens a modal for the current or next meeting.
 
-    `button`: what does the same for one meeting; `ahead`: it is rather about a meeting to come.
+    `button` is the action ID that does the same for a given meeting. `ahead` prefers a future meeting.
     """
 
-    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
-        found = await meant(desk, tap, button, ahead=ahead)
-        if isinstance(found, MeetingBrief):
-            await desk.open_modal(tap, draw(found, await desk.words(tap)))
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+        result = await meant(desk, tap, button, ahead=ahead)
+        if isinstance(result, MeetingBrief):
+            await desk.open_modal(tap, draw(result, await desk.words(tap)))
             return None
-        return found
+        return result
 
-    return verb
+    return handle
 
 
 async def meant(desk: HandlerContext, tap: Interaction, button: str, *, ahead: bool = False) -> MeetingBrief | Answer:
-    """The meeting that a typed word is about; or the question which, with a button for each that could be meant."""
-    found = await desk.read(meetings_meant, MeetingsQuery(act=tap.act, channel=tap.channel, ahead=ahead))
-    return found[0] if len(found) == 1 else await which(desk, tap, found, button)
+    """Return the meeting that a subcommand refers to or, unless exactly one matches, a response that asks which."""
+    meetings = await desk.read(meetings_meant, MeetingsQuery(act=tap.act, channel=tap.channel, ahead=ahead))
+    return meetings[0] if len(meetings) == 1 else await which(desk, tap, meetings, button)
 
 
 async def which(
     desk: HandlerContext, tap: Interaction, found: tuple[MeetingBrief, ...], button: str, none: str = "meetings-none"
 ) -> Answer:
-    """The question which of several meetings is meant; `none`: what is said where there is none."""
-    said = await desk.words(tap)
+    """Ask which meeting the user means, with a button for each. `none` is the message key for an empty list."""
+    words = await desk.words(tap)
     if not found:
-        return said.say(none)
-    message = meeting_pages.meant(found, button, said)
+        return words.say(none)
+    message = meeting_pages.meant(found, button, words)
     return privately(message.text, message.blocks)
 
 
 async def done(
     desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "", **facts: object
 ) -> Answer:
-    """Answer a form: back to the page from which the meeting is run, if it came from there; else a receipt."""
-    said = await desk.words(tap)
+    """Respond to a meeting's form with field errors, a refusal or a confirmation.
+
+    The confirmation appears in the modal that the form was opened from if possible, and otherwise as a receipt.
+    """
+    words = await desk.words(tap)
     if isinstance(result, FieldErrors):
-        about = await look(desk, tap, meeting)
-        named, terms = knowing(said, about), about.terms if about else None
-        errors = decision_forms.field_errors(result.errors, tap.view, named, terms)
+        brief = await look(desk, tap, meeting)
+        words_with_names, terms = knowing(words, brief), brief.terms if brief else None
+        errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
     if isinstance(result, Refusal):
-        about = await look(desk, tap, meeting)
-        return {"response_action": "update", "view": refused.page(result.finding, about, said)}
-    text = said.say(key, **facts)
+        brief = await look(desk, tap, meeting)
+        return {"response_action": "update", "view": refused.page(result.finding, brief, words)}
+    text = words.say(key, **facts)
     if await back_to_run(desk, tap, text, meeting):
         return None
-    return {"response_action": "update", "view": pages.receipt(text, said)}
+    return {"response_action": "update", "view": pages.receipt(text, words)}
 
 
 async def back_to_run(desk: HandlerContext, tap: Interaction, text: str, meeting: str = "") -> bool:
-    """Redraw the page beneath the form, so that closing the form leads back to it. False: there is none.
+    """Refresh the modal beneath a form with `text`, so that closing the form leads back to it.
 
-    Before the meeting that is its agenda, while it is held the page from which it is run, and then its minutes.
+    It shows the agenda before the meeting, "Run meeting" during it, and the minutes afterwards. Returns False if there
+    is no such modal, the user may not run the meeting, or the update fails.
     """
-    beneath = tap.view.get("previous_view_id")
-    about = await look(desk, tap, meeting) if beneath else None
-    if beneath is None or about is None:
+    parent_view_id = tap.view.get("previous_view_id")
+    brief = await look(desk, tap, meeting) if parent_view_id else None
+    if parent_view_id is None or brief is None:
         return False
-    page = _PAGES.get(about.sitting.state, meeting_pages.run)(about, await desk.words(tap), text)
-    if about.reader is None or not about.reader.may_run:
+    page = _PAGE_BY_STATE.get(brief.sitting.state, meeting_pages.run)(brief, await desk.words(tap), text)
+    if brief.reader is None or not brief.reader.may_run:
         return False
     try:
-        await desk.call_with_deadline(desk.client.views_update(view_id=str(beneath), view=dict(page)))
+        await desk.call_with_deadline(desk.client.views_update(view_id=str(parent_view_id), view=dict(page)))
     except (SlackApiError, TimeoutError):
         return False
     return True
@@ -141,19 +148,19 @@ async def look(desk: HandlerContext, tap: Interaction, meeting: str = "") -> Mee
 
 
 async def redrawn(desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "") -> None:
-    """After a tap on the page itself: the page anew, with what was recorded or why nothing was."""
+    """Refresh the "Run meeting" modal after a button in it was pressed, with a confirmation or a refusal."""
     if tap.view.get("type") != "modal":
         return
-    about = await look(desk, tap, meeting)
-    said = await desk.words(tap)
-    if about is None:
+    brief = await look(desk, tap, meeting)
+    words = await desk.words(tap)
+    if brief is None:
         return
-    text = knowing(said, about).reason(result.finding, about.terms) if isinstance(result, Refusal) else said.say(key)
-    await seen(desk, tap, result, shown=await desk.update_modal(tap, meeting_pages.run(about, said, text)))
+    text = knowing(words, brief).reason(result.finding, brief.terms) if isinstance(result, Refusal) else words.say(key)
+    await seen(desk, tap, result, shown=await desk.update_modal(tap, meeting_pages.run(brief, words, text)))
 
 
 async def redrawn_here(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
-    """After a tap on a page: the page from which the meeting is run anew, where it is that; else what was recorded."""
+    """Show a button's result in the "Run meeting" modal if it was pressed there, and otherwise as a result page."""
     if tap.view.get("callback_id") == RUN:
         await redrawn(desk, tap, result, key, str(tap.view.get("private_metadata", "")))
     else:
@@ -161,19 +168,19 @@ async def redrawn_here(desk: HandlerContext, tap: Interaction, result: object, k
 
 
 async def page_after(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
-    """After a tap on a page that is read: what was recorded, or why nothing was."""
+    """Replace the modal in which a button was pressed with a receipt or a refusal."""
     if tap.view.get("type") == "modal":
-        said = await desk.words(tap)
+        words = await desk.words(tap)
         page = (
             await refusal_page(desk, tap, result.finding)
             if isinstance(result, Refusal)
-            else pages.receipt(said.say(key), said)
+            else pages.receipt(words.say(key), words)
         )
         await seen(desk, tap, result, shown=await desk.update_modal(tap, page))
 
 
 async def seen(desk: HandlerContext, tap: Interaction, result: object, *, shown: bool) -> None:
-    """Why nothing was recorded comes as a message where the page could not show it."""
+    """Send a refusal as a message if the modal could not show it."""
     if isinstance(result, Refusal) and not shown:
         act = replace(tap.act, request=f"{tap.act.request}:unseen")
         meeting = str(tap.view.get("private_metadata", ""))
@@ -181,7 +188,7 @@ async def seen(desk: HandlerContext, tap: Interaction, result: object, *, shown:
 
 
 def which_meeting(found: MeetingBrief, done: str, said: Words) -> str:
-    """What was recorded by a typed word, and for which meeting, unless it is the one that is being held."""
+    """Add the committee and the meeting's time to the confirmation `done`, unless the meeting is in progress."""
     if found.sitting.state is SittingState.SITTING:
         return done
     facts = {"body": own(found.body.name, 100), "moment": when(found, said)}

@@ -1,4 +1,4 @@
-"""Sub-verbs that name a decision: `/quorate VERB REFERENCE`, or without a reference the one that is open here."""
+"""Shared handler code for `/quorate VERB REFERENCE`. Without a reference, the channel's open decision is used."""
 
 from __future__ import annotations
 
@@ -23,117 +23,127 @@ from bot.views.votes.further_buttons import reopening, which
 from bot.views.votes.refused import knowing
 
 SEVERAL = frozenset({"which-decision", "decision-elsewhere"})
-"""Answers to a sub-verb that named no decision: the one that is meant is chosen by a button."""
+"""Refusal codes for a command that named no decision, where the user picks one with a button."""
 NONE = frozenset({"nothing-closed-here", "none-closed-here", "no-decision-here"})
-"""Answers that there is none of that kind, with a button for what there is."""
+"""Refusal codes for when no decision matches. The response has buttons for the open decisions instead."""
 
 
 def on_decision(handler: Handler, **meaning: Any) -> Handler:
-    """The sub-verb that does with a decision named by its reference what a button does with its own.
+    """Turn a decision's button handler into a subcommand handler, which finds the decision by its reference.
 
-    `meaning`: which one is meant where none is named, and what may be done with it; see `MeantQuery`.
+    `meaning` holds fields of `MeantQuery`: which decision to use if none is named, and which permission is needed.
     """
 
-    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
         query = MeantQuery(act=tap.act, typed=tap.text, channel=tap.channel, **meaning)
-        found = await desk.read(meant, query)
-        if not isinstance(found, Refusal):
-            return await handler(desk, replace(tap, value=found))
-        said = await desk.words(tap)
-        if (code := found.finding.code) in SEVERAL | NONE:
-            here = query if code in SEVERAL else replace(query, ended=False, either=False)
-            message = which(found.finding, tap.name, await desk.read(meant_here, here), said)
+        result = await desk.read(meant, query)
+        if not isinstance(result, Refusal):
+            return await handler(desk, replace(tap, value=result))
+        words = await desk.words(tap)
+        if (code := result.finding.code) in SEVERAL | NONE:
+            candidates_query = query if code in SEVERAL else replace(query, ended=False, either=False)
+            message = which(result.finding, tap.name, await desk.read(meant_here, candidates_query), words)
             return privately(message.text, message.blocks)
-        place = await place_of(desk, replace(tap, value=tap.text.partition(" ")[0]))
-        return knowing(said, place).reason(found.finding, place.terms if place else None)
+        context = await place_of(desk, replace(tap, value=tap.text.partition(" ")[0]))
+        return knowing(words, context).reason(result.finding, context.terms if context else None)
 
-    return verb
+    return handle
 
 
 def chosen(verbs: Mapping[str, Handler]) -> Handler:
-    """One of several decisions was chosen that could be meant: as if its reference had been typed after the verb."""
+    """Return a handler for the buttons that pick a decision. It runs the subcommand with that decision's reference."""
 
-    async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
         verb, _, ref = tap.value.partition(" ")
-        answer = await verbs[verb](desk, replace(tap, name=verb, text=ref, value=""))
-        if isinstance(answer, str):
-            await desk.send_ephemeral(tap, answer)
-        elif answer is not None:
-            await desk.send_ephemeral(tap, answer["text"], answer["blocks"])
+        response = await verbs[verb](desk, replace(tap, name=verb, text=ref, value=""))
+        if isinstance(response, str):
+            await desk.send_ephemeral(tap, response)
+        elif response is not None:
+            await desk.send_ephemeral(tap, response["text"], response["blocks"])
         return None
 
-    return choose
+    return handle
 
 
 def in_own_words(verbs: Mapping[str, Handler]) -> Handler:
-    """A sub-verb that is none: one in Welsh, a vote (which is none when typed), or what people call it otherwise.
+    """Return the handler for unknown subcommands, which tries to work out what the user meant.
 
-    That is the body's own word for an alternate, or what stands on a button of the home tab. For anything else there is
-    help.
+    It recognises Welsh subcommands, typed votes (which never count as votes), the committee's own word for an
+    alternate, the labels of Home tab buttons and common synonyms. Anything else shows the help.
     """
 
-    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
-        if (named := IN_WELSH.get(tap.name)) is not None:
-            return await verbs[named](desk, replace(tap, name=named))
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+        if (subcommand := IN_WELSH.get(tap.name)) is not None:
+            return await verbs[subcommand](desk, replace(tap, name=subcommand))
         if is_like_a_vote(typed := f"{tap.name} {tap.text}".strip()):
             return await verbs["vote"](desk, replace(tap, name="vote", text=typed))
-        said = await desk.words(tap)
+        words = await desk.words(tap)
         terms = await desk.read(terms_here, TermsQuery(act=tap.act, channel=tap.channel))
-        called = [body_words(one) for one in terms]
-        if tap.name in {word.lower() for one in called for word in (one["alternate"], said.say("own-word", **one))}:
+        vocabularies = [body_words(body_terms) for body_terms in terms]
+        if tap.name in {
+            word.lower()
+            for vocabulary in vocabularies
+            for word in (vocabulary["alternate"], words.say("own-word", **vocabulary))
+        }:
             return await verbs["alternate"](desk, tap)
-        if (meaning := called_otherwise(tap.name, tap.text, verbs, said)) is not None:
-            named, rest = meaning
-            return await verbs[named](desk, replace(tap, name=named, text=rest))
+        if (synonym := called_otherwise(tap.name, tap.text, verbs, words)) is not None:
+            subcommand, rest = synonym
+            return await verbs[subcommand](desk, replace(tap, name=subcommand, text=rest))
         return await verbs["help"](desk, tap)
 
-    return verb
+    return handle
 
 
 def asking(kind: str, *, ended: bool = False) -> Handler:
-    """The sub-verb that shows, to whoever typed it alone, the message of this kind with its buttons."""
+    """Return a subcommand handler that privately shows a decision's message of this kind, with its buttons."""
     return on_decision(showing(kind), ended=ended)
 
 
 def showing(kind: str) -> Handler:
-    """The message of this kind about a decision, to whoever asked alone."""
+    """Return a handler that privately shows the message of this kind for the decision in `tap.value`."""
 
-    async def show(desk: HandlerContext, tap: Interaction) -> Answer:
-        about = await desk.read(
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+        decision = await desk.read(
             brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person)
         )
-        said = await desk.words(tap)
-        message = RENDER[kind](read_in(about, said), {}, said)
+        words = await desk.words(tap)
+        message = RENDER[kind](read_in(decision, words), {}, words)
         if message is None:
-            return said.say("nothing-asked", ref=about.ref if about else tap.text)
+            return words.say("nothing-asked", ref=decision.ref if decision else tap.text)
         return privately(message.text, message.blocks)
 
-    return show
+    return handle
 
 
 async def told(desk: HandlerContext, tap: Interaction, result: object, done: str) -> Answer:
-    """The answer to a typed command: what was recorded. To a tap, and to a refusal, the private message is enough."""
+    """Confirm what a slash command recorded. `done` is the confirmation's message key.
+
+    Button presses and most refusals get no response here, because the service sends a direct message. The exception is
+    a refusal whose reading is "register", such as an unknown decision, which has no direct message.
+    """
     if tap.act.via != "command":
         return None
-    said = await desk.words(tap)
-    about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+    words = await desk.words(tap)
+    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
     if isinstance(result, Refusal):
-        return said.reason(result.finding, None) if result.finding.reading == "register" else None
-    return said.say(done, ref=about.ref if about else "")
+        return words.reason(result.finding, None) if result.finding.reading == "register" else None
+    return words.say(done, ref=decision.ref if decision else "")
 
 
-async def _no_extension(desk: HandlerContext, tap: Interaction) -> Answer:
-    said = await desk.words(tap)
-    about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+async def _refuse_extension(desk: HandlerContext, tap: Interaction) -> Answer:
+    words = await desk.words(tap)
+    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
     refusal = await desk.read(extend, ExtendQuery(act=tap.act, decision=tap.value, channel=tap.channel))
-    message = reopening(said.reason(refusal.finding, about.terms if about else None, marked=True), about, said)
+    message = reopening(
+        words.reason(refusal.finding, decision.terms if decision else None, marked=True), decision, words
+    )
     return privately(message.text, message.blocks)
 
 
-no_extension = on_decision(_no_extension)
-"""`/quorate extend`: no deadline is moved; the answer offers to open the matter again."""
+no_extension = on_decision(_refuse_extension)
+"""Handler for `/quorate extend`. It never moves a deadline, and offers to reopen the decision instead."""
 
 
 def privately(text: str, blocks: list[dict[str, Any]]) -> Mapping[str, Any]:
-    """An answer that only whoever typed the command sees."""
+    """Build a response that only the user who typed the command can see."""
     return {"response_type": "ephemeral", "text": text, "blocks": blocks}

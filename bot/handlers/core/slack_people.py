@@ -1,4 +1,4 @@
-"""People as Slack knows them: names, time zones, guests, those who have left."""
+"""Keep the stored people in step with their Slack profiles: name, time zone, guest status and deactivation."""
 
 from __future__ import annotations
 
@@ -23,49 +23,50 @@ ENGLISH, WELSH = Language.ENGLISH.value, Language.WELSH.value
 LOOK_UP_SECONDS = 1.0
 PAGE = 200
 PAGE_PAUSE = 3.0
-"""Seconds between pages: Slack allows about twenty a minute."""
+"""Seconds between pages. Slack allows about 20 requests a minute."""
 AGAIN_SECONDS = 60.0
 
 
 def read_person(team: str, profile: Mapping[str, Any]) -> Person:
-    """A person from a `users.info` answer or a `user_change` event.
+    """Build a `Person` from the user object in a `users.info` response or a `user_change` event.
 
-    Slack's own locale is the first guess at the language; what they choose here stays. Without a zone of their own
-    ("") the clocks of each body are theirs.
+    Slack's locale is only a first guess at the language: a choice made in Quorate overrides it. If the profile has no
+    time zone, `zone` is empty and each committee's own zone is used.
     """
     kind = PersonKind.MEMBER
     if profile.get("deleted"):
         kind = PersonKind.DEACTIVATED
     elif profile.get("is_bot"):
         kind = PersonKind.BOT
-    elif profile.get("is_stranger") or not _belongs(team, profile):
+    elif profile.get("is_stranger") or not _is_in_workspace(team, profile):
         kind = PersonKind.STRANGER
     elif profile.get("is_restricted") or profile.get("is_ultra_restricted"):
         kind = PersonKind.GUEST
-    known = profile.get("real_name") or (profile.get("profile") or {}).get("real_name")  # the latter of closed accounts
-    name = known or profile.get("name") or profile["id"]
+    # A deactivated account has its real name only in the nested profile.
+    real_name = profile.get("real_name") or (profile.get("profile") or {}).get("real_name")
+    name = real_name or profile.get("name") or profile["id"]
     zone = profile.get("tz") or ""
     language = WELSH if str(profile.get("locale") or "").startswith(WELSH) else ENGLISH
     return Person(team=team, id=str(profile["id"]), name=str(name), zone=str(zone), kind=kind, language=language)
 
 
-def _belongs(team: str, profile: Mapping[str, Any]) -> bool:
-    """In an organisation somebody can be in several workspaces, and has one `team_id` in all of them."""
-    there = (profile.get("enterprise_user") or {}).get("teams") or ()
-    return profile.get("team_id", team) == team or team in there
+def _is_in_workspace(team: str, profile: Mapping[str, Any]) -> bool:
+    """On Enterprise Grid, a user can be in several workspaces but has the same `team_id` in all of them."""
+    workspaces = (profile.get("enterprise_user") or {}).get("teams") or ()
+    return profile.get("team_id", team) == team or team in workspaces
 
 
 async def get_to_know(desk: HandlerContext, tap: Interaction, person: str) -> None:
-    """Ask Slack about somebody whom nobody here knew so far, before they are given a part.
+    """Fetch and store a person's Slack profile if they are not known yet. Call this before giving them a role.
 
-    Where Slack does not answer in time they stay unknown, and the act is refused as it would be without this.
+    If Slack fails or times out, the person stays unknown and the service refuses the action as usual.
     """
     if not person or await desk.read(is_known, PersonQuery(act=tap.act, person=person)):
         return
 
     async def look_up() -> None:
-        answer = await desk.client.users_info(user=person, include_locale=True)
-        await _remember(desk, tap.act.team, answer["user"])
+        response = await desk.client.users_info(user=person, include_locale=True)
+        await _store_profile(desk, tap.act.team, response["user"])
 
     try:
         await desk.call_with_deadline(look_up(), LOOK_UP_SECONDS)
@@ -74,17 +75,17 @@ async def get_to_know(desk: HandlerContext, tap: Interaction, person: str) -> No
 
 
 async def get_to_know_everybody(desk: HandlerContext, team: str) -> None:
-    """Page through the people of the workspace in the background; what Slack refuses is asked again later."""
+    """Fetch and store everyone in the workspace, page by page, retrying failed pages. Runs in the background."""
     cursor = ""
     while True:
         try:
             page = await desk.client.users_list(limit=PAGE, cursor=cursor, include_locale=True)
-            await asyncio.gather(*(_remember(desk, team, profile) for profile in page.get("members") or ()))
+            await asyncio.gather(*(_store_profile(desk, team, profile) for profile in page.get("members") or ()))
         except (SlackClientError, aiohttp.ClientError, TimeoutError, NotStoredError) as error:
             log.warning("people not listed", trouble=type(error).__name__)
             if isinstance(error, SlackApiError) and get_error_code(error) == "invalid_cursor":
-                cursor = ""  # Slack has forgotten where we were, and will not remember
-            await asyncio.sleep(_patience(error))
+                cursor = ""  # An expired cursor never works again, so start from the first page.
+            await asyncio.sleep(_get_retry_delay(error))
             continue
         cursor = str((page.get("response_metadata") or {}).get("next_cursor") or "")
         if not cursor:
@@ -92,13 +93,13 @@ async def get_to_know_everybody(desk: HandlerContext, team: str) -> None:
         await asyncio.sleep(PAGE_PAUSE)
 
 
-def _patience(error: Exception) -> float:
-    """How many seconds to wait: as many as Slack says, or a minute."""
-    said = error.response.headers.get("Retry-After", "") if isinstance(error, SlackApiError) else ""
-    return float(said) if str(said).isdecimal() else AGAIN_SECONDS
+def _get_retry_delay(error: Exception) -> float:
+    """Return the seconds to wait: Slack's `Retry-After` if it sent one, or else a minute."""
+    retry_after = error.response.headers.get("Retry-After", "") if isinstance(error, SlackApiError) else ""
+    return float(retry_after) if str(retry_after).isdecimal() else AGAIN_SECONDS
 
 
-async def _remember(desk: HandlerContext, team: str, profile: Mapping[str, Any]) -> None:
+async def _store_profile(desk: HandlerContext, team: str, profile: Mapping[str, Any]) -> None:
     act = Act(team=team, person="", request="", via="directory")
     await desk.run(remember_person, RememberPerson(act=act, person=read_person(team, profile)))
 

@@ -1,4 +1,4 @@
-"""A file that somebody hands in with a form: what Slack says of it, and its bytes."""
+"""Find and download a file that was uploaded with a form."""
 
 from __future__ import annotations
 
@@ -17,36 +17,41 @@ SLACK = ".slack.com"
 
 
 class NotHandedOverError(Exception):
-    """Slack did not hand a file over, or not in time."""
+    """The file could not be downloaded from Slack, or the download timed out."""
 
 
 def file_in(tap: Interaction, name: str = "file") -> Mapping[str, Any] | None:
-    """What stands in a form's file field, as Slack describes it; None where it is empty."""
+    """Return Slack's file object for the first file in a form's field, or None if the field is empty."""
     fields = tap.view.get("state", {}).get("values", {}).get(name, {})
-    return next((one for element in fields.values() for one in element.get("files") or ()), None)
+    return next((file for element in fields.values() for file in element.get("files") or ()), None)
 
 
 async def read_file(desk: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
-    """Its bytes, while Slack waits for the answer; of a file with more than `most`, one more than these at least."""
+    """Download a file before Slack's deadline for the response. Raises `NotHandedOverError` on failure.
+
+    Reading stops once there are more than `most` bytes, so a result longer than `most` means the file is too large.
+    """
     try:
-        return await desk.call_with_deadline(_read(desk, file, most))
+        return await desk.call_with_deadline(_download(desk, file, most))
     except (aiohttp.ClientError, TimeoutError):
         raise NotHandedOverError from None
 
 
-async def _read(desk: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
-    """From Slack and from nowhere else: our token goes with the question."""
-    address = urlsplit(str(file.get("url_private_download", "")))
-    ours = urlsplit(desk.client.base_url)
-    theirs = address.scheme == "https" and (address.hostname or "").endswith(SLACK)
-    if desk.client.session is None or not (theirs or (address.scheme, address.netloc) == (ours.scheme, ours.netloc)):
-        raise aiohttp.InvalidURL(address.netloc)
+async def _download(desk: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
+    """Download only from Slack or the configured API host, because the request carries the bot token."""
+    url = urlsplit(str(file.get("url_private_download", "")))
+    api_url = urlsplit(desk.client.base_url)
+    is_slack_host = url.scheme == "https" and (url.hostname or "").endswith(SLACK)
+    if desk.client.session is None or not (
+        is_slack_host or (url.scheme, url.netloc) == (api_url.scheme, api_url.netloc)
+    ):
+        raise aiohttp.InvalidURL(url.netloc)
     headers = {"Authorization": f"Bearer {desk.client.token}"}
-    async with desk.client.session.get(address.geturl(), headers=headers) as answer:
-        answer.raise_for_status()
+    async with desk.client.session.get(url.geturl(), headers=headers) as response:
+        response.raise_for_status()
         data = bytearray()
-        async for piece in answer.content.iter_chunked(65_536):
-            data += piece
+        async for chunk in response.content.iter_chunked(65_536):
+            data += chunk
             if len(data) > most:
                 break
         return bytes(data)

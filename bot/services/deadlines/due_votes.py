@@ -24,63 +24,66 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 EXTENDED = "extended"
-"""The slot in which whoever still owes a vote is asked again."""
+"""The reminder slot used after an extension, to ask again everyone who has not voted."""
 
 _DRAFT_FIELDS = {field.name for field in fields(Draft)} & {field.name for field in fields(Decision)}
 """The fields that a second vote copies from the first."""
 
 
 def close_due(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
-    """Close a decision whose deadline has come; without a quorum, do first what the terms say of that."""
+    """Close a vote whose deadline has passed. If it is inquorate, the terms may extend it or call a second vote."""
     decision = tx.lock_decision(command.decision, exclusive=True)
-    missed = None if decision is None else _missed(tx, decision)
-    if decision is None or missed is None or missed.days is None:
+    rule = None if decision is None else _find_missed_quorum_rule(tx, decision)
+    if decision is None or rule is None or rule.days is None:
         return close_decision(tx, command)
-    if missed.then == EXTENDED:
-        return _extend(tx, decision, missed.days)
+    if rule.then == EXTENDED:
+        return _extend_vote(tx, decision, rule.days)
     closed = close_decision(tx, command)
-    _vote_again(tx, decision, missed.days)
+    _open_second_vote(tx, decision, rule.days)
     return closed
 
 
-def _missed(tx: Transaction, decision: Decision) -> MissedQuorumForm | None:
-    """What the terms say of a vote that is due and has no quorum, and was given no more time before; else None."""
+def _find_missed_quorum_rule(tx: Transaction, decision: Decision) -> MissedQuorumForm | None:
+    """Return the terms' rule for a missed quorum if it applies to this vote, or else None.
+
+    It applies to an inquorate vote between meetings that is due, has not been extended and is not a second vote.
+    """
     if decision.state is not DecisionState.OPEN or decision.channel is not Channel.REMOTE:
         return None
     if decision.closes_at is None or tx.now() < decision.closes_at or decision.extended_at or decision.attempt > 1:
         return None
     terms = tx.terms_on(decision)
-    said = terms.quorum_of(terms.decision_class(decision.judged_as), decision.channel).missed
-    if said is None:
+    rule = terms.quorum_of(terms.decision_class(decision.judged_as), decision.channel).missed
+    if rule is None:
         return None
     facts = load_facts(tx, replace(decision, closed_at=decision.closes_at))
     outcome = decide(terms, build_record(facts, at_close=True), at=decision.closes_at)
-    return said if outcome.result is Result.INQUORATE and outcome.quorate is False else None
+    return rule if outcome.result is Result.INQUORATE and outcome.quorate is False else None
 
 
-def _extend(tx: Transaction, decision: Decision, days: int) -> NotDue:
-    """Keep it open, with the votes that are in, and ask those who have not voted."""
-    closes = _after(tx, decision, days)
-    later = replace(decision, closes_at=closes, extended_at=tx.now())
-    tx.update_decision(decision.id, closes_at=closes, extended_at=later.extended_at)
-    data = {"ref": decision.ref, "days": days, "closes_at": closes.isoformat()}
+def _extend_vote(tx: Transaction, decision: Decision, days: int) -> NotDue:
+    """Move the deadline, keep the ballots already cast, and remind everyone who has not voted."""
+    deadline = _compute_new_deadline(tx, decision, days)
+    extended = replace(decision, closes_at=deadline, extended_at=tx.now())
+    tx.update_decision(decision.id, closes_at=deadline, extended_at=extended.extended_at)
+    data = {"ref": decision.ref, "days": days, "closes_at": deadline.isoformat()}
     tx.log(decision.body, "clock:decision:extended", data, decision=decision.id)
-    refresh_card(tx, later)
-    send_confidential_copies(tx, later)
+    refresh_card(tx, extended)
+    send_confidential_copies(tx, extended)
     tx.redraw(decision=decision.id)
-    owe_reminders(tx, load_facts(tx, later), tx.terms_on(later), EXTENDED)
-    return NotDue(decision=decision.id, state=decision.state.value, closes_at=closes.isoformat())
+    owe_reminders(tx, load_facts(tx, extended), tx.terms_on(extended), EXTENDED)
+    return NotDue(decision=decision.id, state=decision.state.value, closes_at=deadline.isoformat())
 
 
-def _vote_again(tx: Transaction, earlier: Decision, days: int) -> None:
-    """Open a second vote in the same words, on behalf of whoever opened the first one."""
+def _open_second_vote(tx: Transaction, earlier: Decision, days: int) -> None:
+    """Open a second vote with the same text, on behalf of the person who opened the first."""
     body = tx.body(earlier.body)
     if body is None:
         return
-    closes = _after(tx, earlier, days)
-    entered = f"{closes.astimezone(ZoneInfo(earlier.zone)):%Y-%m-%dT%H:%M}"
+    deadline = _compute_new_deadline(tx, earlier, days)
+    entered = f"{deadline.astimezone(ZoneInfo(earlier.zone)):%Y-%m-%dT%H:%M}"
     copied = {name: getattr(earlier, name) for name in _DRAFT_FIELDS}
-    draft = replace(Draft(**copied, entered=entered), closes_at=closes)
+    draft = replace(Draft(**copied, entered=entered), closes_at=deadline)
     if (funding := tx.funding(earlier)) is not None:
         draft = replace(draft, budget=funding.budget or "", project=funding.project)
     decision = enter(tx, body, draft, tx.now(), attempt=earlier.attempt + 1, after=earlier.id)
@@ -88,8 +91,8 @@ def _vote_again(tx: Transaction, earlier: Decision, days: int) -> None:
     ask_to_vote(tx, decision)
 
 
-def _after(tx: Transaction, decision: Decision, days: int) -> datetime:
-    """So many days after the deadline, at the same hour; after now, where the program was away for all of them."""
-    zone, now, ahead = ZoneInfo(decision.zone), tx.now(), timedelta(days=days)
-    closes = ((decision.closes_at or now).astimezone(zone) + ahead).astimezone(UTC)
-    return closes if closes > now else (now.astimezone(zone) + ahead).astimezone(UTC)
+def _compute_new_deadline(tx: Transaction, decision: Decision, days: int) -> datetime:
+    """Add `days` to the deadline, keeping its local time. If downtime has used them all up, count from now."""
+    zone, now, extension = ZoneInfo(decision.zone), tx.now(), timedelta(days=days)
+    deadline = ((decision.closes_at or now).astimezone(zone) + extension).astimezone(UTC)
+    return deadline if deadline > now else (now.astimezone(zone) + extension).astimezone(UTC)

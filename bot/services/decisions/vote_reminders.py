@@ -1,4 +1,4 @@
-"""Who is asked to vote: everybody at the opening, and before the deadline whoever has not answered."""
+"""Queue requests to vote when a vote opens, and reminders before the deadline for those who have not voted."""
 
 from __future__ import annotations
 
@@ -29,10 +29,10 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 SENSELESS_MINUTES = 15
-"""A reminder that comes later than this before the close helps nobody."""
+"""A reminder this close to the deadline is too late to help."""
 MIN_TOLERANCE = timedelta(minutes=30)
 OPENED = "opened"
-"""The slot of what is asked at the opening."""
+"""The reminder slot for the requests sent when a vote opens."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,17 +44,17 @@ class Remind:
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reminded:
-    """How many people are owed a reminder in the slot that has come."""
+    """The number of reminders due in the current slot."""
 
     count: int
 
 
 EVERYBODY = "everybody"
-"""In whose seat a vote is asked for where the channel is asked."""
+"""Used in place of a seat when the reminder goes to the channel."""
 
 
 class Asked(NamedTuple):
-    """A reminder: its kind, what it is about (a seat, a proxy, a conflict), who gets it, and its data."""
+    """A reminder to send. `about` identifies its seat, proxy or conflict, and `person` is the recipient."""
 
     kind: str
     about: str
@@ -63,9 +63,10 @@ class Asked(NamedTuple):
 
 
 def remind(tx: Transaction, command: Remind) -> Reminded:
-    """Owe a reminder to everybody who still owes a vote, if the terms' time for one has come; one a seat and slot.
+    """If a reminder is due under the terms, queue it for everyone who has not voted, once for each seat and slot.
 
-    It waits for the morning of whoever sleeps, unless that would be too late. One that comes much too late is dropped.
+    During a recipient's quiet hours it waits until morning, unless that is too late. A long overdue reminder is
+    dropped.
     """
     decision = tx.decision(command.decision)
     if decision is None or decision.state is not DecisionState.OPEN or decision.closes_at is None:
@@ -79,91 +80,105 @@ def remind(tx: Transaction, command: Remind) -> Reminded:
 
 
 def ask_to_vote(tx: Transaction, decision: Decision) -> None:
-    """As soon as a vote is open, owe everybody who may vote the question with its buttons.
+    """Queue a request to vote, with its buttons, for everyone who may vote. Called when the vote opens.
 
-    Whoever acts in somebody's seat is told so with the same buttons, and of a confidential one members get the card.
+    Alternates are left out, because the message that appoints them has the same buttons. So are the members for a
+    confidential decision, who get a copy of the card.
     """
-    asked = asked_at_opening(tx, decision)
-    for one in () if is_crowd(asked) else asked:  # very many find it in the channel, with the same buttons
-        owe_reminder(tx, decision, one, OPENED, _in_time(tx, decision, one.person))
+    requests = asked_at_opening(tx, decision)
+    # A very large electorate uses the card in the channel, which has the same buttons.
+    for request in () if is_crowd(requests) else requests:
+        owe_reminder(tx, decision, request, OPENED, _choose_send_time(tx, decision, request.person))
 
 
 def asked_at_opening(tx: Transaction, decision: Decision) -> list[Asked]:
-    """Who gets the question as soon as a vote is open."""
+    """List the requests to vote that are sent when a vote opens."""
     if decision.closes_at is None or decision.confidential is not None:
         return []
     facts, terms = load_facts(tx, decision), tx.terms_on(decision)
-    asked = [(seat, person) for seat, person in owing(terms, facts) if seat not in facts.alternates]
-    return [Asked("reminder", seat, person, {"seat": seat}) for seat, person in asked]
+    voters = [(seat, person) for seat, person in owing(terms, facts) if seat not in facts.alternates]
+    return [Asked("reminder", seat, person, {"seat": seat}) for seat, person in voters]
 
 
 def reminder_times(terms: Terms, decision: Decision) -> tuple[tuple[str, datetime], ...]:
-    """The slots of a decision's reminders with their instants, earliest first: by the calendar of its zone.
+    """Return a decision's reminder slots with their times, earliest first. Days are counted in its time zone.
 
-    By day, and on a working day: the last one before, unless the vote was not open then.
+    Each time is moved into working hours, and back to the previous working day if it falls on a day off, unless the
+    vote would not be open yet.
     """
     rule = terms.channels.get(decision.channel)
     if rule is None or decision.closes_at is None:
         return ()
     zone = ZoneInfo(decision.zone)
-    local = decision.closes_at.astimezone(zone)
+    local_deadline = decision.closes_at.astimezone(zone)
     days = sorted((reminder.days_before for reminder in rule.reminders), reverse=True)
-    off = days_off(terms, decision.closes_at)
-    slots = ((f"{ahead}d", (local - timedelta(days=ahead)).astimezone(UTC)) for ahead in days)
-    return tuple((slot, by_day(at, zone, off, after=decision.votes_from or decision.opened_at)) for slot, at in slots)
+    holidays = days_off(terms, decision.closes_at)
+    slots = (
+        (f"{days_before}d", (local_deadline - timedelta(days=days_before)).astimezone(UTC)) for days_before in days
+    )
+    return tuple(
+        (slot, by_day(at, zone, holidays, after=decision.votes_from or decision.opened_at)) for slot, at in slots
+    )
 
 
 def due_slot(terms: Terms, decision: Decision, now: datetime) -> str | None:
-    """The reminder slot whose time has come and not passed by too far; of several the latest.
+    """Return the latest reminder slot whose time has come, or None if there is none or it is too late to send.
 
-    A reminder may be late by half an hour, or by three quarters of the time that was left to act when it was due; never
-    within a quarter of an hour of the close, and never for a time before the decision was opened.
+    A reminder may be late by half an hour or by three quarters of the time from its slot to the deadline, whichever is
+    longer. It is never sent in the last 15 minutes, or for a slot from before voting opened.
     """
-    closes = decision.closes_at
-    if closes is None or now >= closes - timedelta(minutes=SENSELESS_MINUTES):
+    deadline = decision.closes_at
+    if deadline is None or now >= deadline - timedelta(minutes=SENSELESS_MINUTES):
         return None
     for slot, at in reversed(reminder_times(terms, decision)):
         if at <= now:
-            on_time = now <= at + max(MIN_TOLERANCE, (closes - at) * 3 // 4)
+            on_time = now <= at + max(MIN_TOLERANCE, (deadline - at) * 3 // 4)
             return slot if on_time and at > (decision.votes_from or decision.opened_at) else None
     return None
 
 
 def owe_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, slot: str) -> int:
-    """Owe one reminder a seat (proxy, interest) and slot; how many. Very many votes are asked for in the channel."""
-    asked = asked_to_vote(terms, facts)
-    if is_crowd(asked):
+    """Queue this slot's reminder for each outstanding vote, proxy and conflict ruling, and return how many there are.
+
+    If very many votes are outstanding, post a single reminder in the channel instead.
+    """
+    reminders = asked_to_vote(terms, facts)
+    if is_crowd(reminders):
         remind_all(tx, facts.decision, slot)
-        return len(asked)
+        return len(reminders)
     for conflict in missing_rulings(facts):
         if (person := presiding_over(tx, facts.decision, terms, conflict).person) is not None:
-            asked.append(Asked("conflict-ruling", conflict.id, person, {"conflict": conflict.id}))
-    for one in asked:
-        owe_reminder(tx, facts.decision, one, slot, _in_time(tx, facts.decision, one.person))
-    return len(asked)
+            reminders.append(Asked("conflict-ruling", conflict.id, person, {"conflict": conflict.id}))
+    for reminder in reminders:
+        owe_reminder(tx, facts.decision, reminder, slot, _choose_send_time(tx, facts.decision, reminder.person))
+    return len(reminders)
 
 
 def remind_all(tx: Transaction, decision: Decision, slot: str) -> None:
-    """Ask in the channel, once in a slot, whoever has not voted."""
-    to, key = get_body(tx, decision).channel, reminder_key("reminder", decision, EVERYBODY, slot)
-    tx.post("reminder", body=decision.body, to=to, key=key, decision=decision.id, data={"slot": slot, EVERYBODY: True})
+    """Queue one reminder in the channel for everyone who has not voted, at most once in each slot."""
+    channel, key = get_body(tx, decision).channel, reminder_key("reminder", decision, EVERYBODY, slot)
+    tx.post(
+        "reminder", body=decision.body, to=channel, key=key, decision=decision.id, data={"slot": slot, EVERYBODY: True}
+    )
 
 
-def _in_time(tx: Transaction, decision: Decision, person: str) -> datetime:
-    """Now, or when a sleeper wakes, unless that is too late to help."""
+def _choose_send_time(tx: Transaction, decision: Decision, person: str) -> datetime:
+    """Return now or, during the person's quiet hours, the next morning unless that is too late to help."""
     now = tx.now()
     latest = (decision.closes_at or now) - timedelta(minutes=SENSELESS_MINUTES)
     return when_awake(tx, person, tx.terms_on(decision), now, latest)
 
 
 def asked_to_vote(terms: Terms, facts: DecisionFacts) -> list[Asked]:
-    """Everybody who still owes a vote or an answer, or a choice for a proxy that they carry."""
+    """List a reminder for each seat that has not voted or responded, and for each proxy that has not been used."""
     votes = [Asked("reminder", seat, person, {"seat": seat}) for seat, person in owing(terms, facts)]
-    return votes + [Asked("proxy-reminder", p.id, p.holder_person, {"proxy": p.id}) for p in unused_proxies(facts)]
+    return votes + [
+        Asked("proxy-reminder", proxy.id, proxy.holder_person, {"proxy": proxy.id}) for proxy in unused_proxies(facts)
+    ]
 
 
 def owe_reminder(tx: Transaction, decision: Decision, asked: Asked, slot: str, not_before: datetime) -> None:
-    """Owe one reminder, once in its slot."""
+    """Queue one reminder. Its key prevents a duplicate in the same slot."""
     tx.post(
         asked.kind,
         body=decision.body,

@@ -1,4 +1,4 @@
-"""Asking the next meeting to ratify a decision taken between meetings, and recording its answer."""
+"""Ask the next meeting to ratify a decision taken between meetings, and record its answer."""
 
 from __future__ import annotations
 
@@ -38,16 +38,17 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 STILL_OPEN = frozenset({Waiting.RATIFICATION, Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER})
-"""What is announced of a decision that may come to wait for ratification: after a casting vote or a word too."""
+"""A decision announced as waiting for any of these may need ratification, either now or once that wait ends."""
 WAITING_LIMIT = 200
-"""The newest decisions of a body that are looked through for one that still waits."""
+"""How many of a committee's latest closed decisions are searched for those that await ratification."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ratify:
-    """What the meeting said: ratified, or refused; `note` as for the minutes.
+    """Command to record that a meeting ratified a decision or refused to. `note` is for the minutes.
 
-    `present`: the seats that were there, asked where no record says so; of those, who was `against` or `abstained`.
+    `present` lists the seats that attended, and is only used if attendance was not recorded. `against` and `abstained`
+    are seats among those present.
     """
 
     act: Act
@@ -58,13 +59,13 @@ class Ratify:
     against: tuple[str, ...] = ()
     abstained: tuple[str, ...] = ()
     declared: str = ""
-    """How declarations of interest were asked for, where that item has not been dealt with."""
+    """How declarations of interest were invited, if that agenda item has not been dealt with."""
 
 
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ratified:
-    """`waits`: what the meeting answered is kept, and hangs on a ruling that is asked for now."""
+    """The recorded answer. `waits` means that it is stored but depends on a ruling, which has now been requested."""
 
     decision: str
     ref: str
@@ -89,13 +90,16 @@ class PromptRatification:
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Prompted:
-    """How many decisions of the body the latest meeting is asked about."""
+    """The number of the committee's decisions that a meeting is being asked to ratify."""
 
     count: int
 
 
 def prompt_ratification(tx: Transaction, command: PromptRatification) -> Prompted:
-    """Owe whoever presides a prompt for each decision that still waits; once a meeting, until it is settled."""
+    """Queue a prompt to record the meeting's answer for each decision that awaits ratification.
+
+    Each decision is prompted for once per meeting, until it is settled.
+    """
     count = 0
     for decision, meeting in to_be_asked(tx, command.body, tx.now()):
         count += 1
@@ -104,14 +108,14 @@ def prompt_ratification(tx: Transaction, command: PromptRatification) -> Prompte
 
 
 def ratification_due(tx: Transaction, query: PromptRatification) -> bool:
-    """Whether a meeting is to be asked, or has been, about a decision that still waits. Writes nothing."""
+    """Whether a meeting that has been held is due to ratify a decision, even if already prompted. Read-only."""
     now = tx.now()
     held = any(meeting.held_at <= now for meeting in tx.meetings(query.body))
     return held and any(True for _ in to_be_asked(tx, query.body, now))
 
 
 def to_be_asked(tx: Transaction, body: str, now: datetime) -> Iterator[tuple[Decision, Meeting]]:
-    """The decisions that still wait to be ratified, each with the meeting that is asked."""
+    """Yield each decision that awaits ratification, with the meeting that is asked to ratify it."""
     for decision in tx.decisions(body=body, state=DecisionState.CLOSED, limit=WAITING_LIMIT):
         announced = decision.outcome.waiting_for if decision.outcome else frozenset()
         if announced.isdisjoint(STILL_OPEN) or ratified_since(tx, decision) is not None:
@@ -122,7 +126,7 @@ def to_be_asked(tx: Transaction, body: str, now: datetime) -> Iterator[tuple[Dec
 
 
 def meeting_asked(tx: Transaction, query: AskedToRatify) -> MeetingAsked | None:
-    """The meeting that is asked to ratify a decision, for the form; None where none was held since."""
+    """Return the ratifying meeting's details for the form, or None if none has been held since the decision closed."""
     decision = tx.decision(query.decision)
     meeting = None if decision is None else meeting_since(tx, decision, tx.now())
     if decision is None or meeting is None:
@@ -133,9 +137,9 @@ def meeting_asked(tx: Transaction, query: AskedToRatify) -> MeetingAsked | None:
 
 
 def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors:
-    """Record what the latest meeting said. Refused: the decision ends for the future, and nothing waits any more.
+    """Record the latest meeting's answer. A refusal ends the decision from now on, and nothing more is awaited.
 
-    Where the answer hangs on a missing ruling it is kept, and judged again once that is given.
+    If the answer depends on a missing ruling, it is stored and evaluated again once the ruling is given.
     """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
@@ -143,12 +147,12 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
     now = tx.now()
     facts = as_asked(tx, load_facts(tx, decision))
     meeting = meeting_since(tx, decision, now)
-    finding = _bar(tx, facts, meeting, command, now)
+    finding = _check_may_record(tx, facts, meeting, command, now)
     if finding is not None or meeting is None:
         return refuse(tx, "ratification", finding or no_meeting(tx, decision), decision)
     note = clean_text(command.note, lines=True)
-    if (wrong := check_words(note, name="note", limit=REASON_LIMIT, required=False)) is not None:
-        return FieldErrors(errors={"note": wrong})
+    if (note_error := check_words(note, name="note", limit=REASON_LIMIT, required=False)) is not None:
+        return FieldErrors(errors={"note": note_error})
     vote = answer_of(tx, facts, meeting, command)
     vote = declarations_first(tx, meeting, command.declared, vote)
     if isinstance(vote, FieldErrors):
@@ -165,8 +169,8 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
         vote=vote,
         waits=waits,
     )
-    if (denied := _denied_before(tx, decision, answer)) is not None:
-        return denied
+    if (denial_error := _check_denials(tx, decision, answer)) is not None:
+        return denial_error
     record_answer(tx, decision, meeting, answer)
     return Ratified(
         decision=decision.id,
@@ -178,29 +182,31 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
     )
 
 
-def _denied_before(tx: Transaction, decision: Decision, answer: Ratification) -> FieldErrors | None:
-    """Why an answer is not recorded again that some members deny, and that does not stand without them; or None."""
+def _check_denials(tx: Transaction, decision: Decision, answer: Ratification) -> FieldErrors | None:
+    """Return a form error if members have denied their part in this answer and it does not stand without them."""
     if answer.waits or not fallen(tx, decision, answer):
         return None
-    seats = tuple(sorted(one.seat for one in denials(tx, decision.id) if one.meeting == answer.meeting))
+    seats = tuple(sorted(denial.seat for denial in denials(tx, decision.id) if denial.meeting == answer.meeting))
     return FieldErrors(errors={"against": not_met(tx.terms_on(decision), "denied-before", "ratification", seats=seats)})
 
 
 def awaits(tx: Transaction, facts: DecisionFacts) -> bool:
-    """Whether a decision still waits to be ratified."""
     outcome = outcome_now(tx, facts)
     waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
     return waits and not opened_again(tx, facts.decision)
 
 
-def _bar(
+def _check_may_record(
     tx: Transaction, facts: DecisionFacts, meeting: Meeting | None, command: Ratify, now: datetime
 ) -> Finding | None:
-    """Why this person does not record this answer now. A disputed decision can be refused, and not ratified."""
+    """Return the reason why this person cannot record this answer now, or None if they can.
+
+    A meeting can refuse to ratify a disputed decision, but cannot ratify it.
+    """
     decision, person = facts.decision, command.act.person
     terms = tx.terms_on(decision)
-    there = in_the_chair(tx, meeting.id) if meeting is not None else None
-    presides = there is not None and there[1] == person
+    chair = in_the_chair(tx, meeting.id) if meeting is not None else None
+    presides = chair is not None and chair[1] == person
     roles = offices(tx, decision, terms, person) | ({Role.PRESIDING} if presides else set())
     finding = check_permission("ratification", roles, decision=decision, terms=terms, now=now)
     if finding is not None:
@@ -217,19 +223,19 @@ def _bar(
         return no_meeting(tx, decision)
     if (unruled := unruled_there(tx, decision, meeting)) is not None:
         return unruled
-    as_what = [*(terms.may_preside[:1] if presides else ()), *actors(tx, decision.body, terms, person)]
+    person_actors = [*(terms.may_preside[:1] if presides else ()), *actors(tx, decision.body, terms, person)]
     if person in tx.officers(decision.body, SECRETARIAT):
-        as_what.append(ROLE_SECRETARIAT)
+        person_actors.append(ROLE_SECRETARIAT)
     decided, held = days(terms, decision, meeting)
-    findings = [may_ratify(terms, by=actor, decided_on=decided, held_on=held) for actor in as_what]
+    findings = [may_ratify(terms, by=actor, decided_on=decided, held_on=held) for actor in person_actors]
     late = (finding for finding in findings if finding.code == "not-ratified-yet")
-    return None if any(f.met for f in findings) else next(late, findings[0])
+    return None if any(finding.met for finding in findings) else next(late, findings[0])
 
 
 def answer_of(tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify) -> MeetingVote | FieldErrors:
-    """How the meeting voted, as far as the record and whoever records it say; or why it could not answer so.
+    """Build the meeting's vote from the record and the form, or return errors if it could not have given this answer.
 
-    What hangs on a missing ruling is an answer.
+    An answer that depends on a missing ruling is accepted.
     """
     asked = asked_at(tx, facts, meeting)
     present = asked.vote.present if asked.noted else said_present(tx, asked, said.present)
