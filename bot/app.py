@@ -32,7 +32,7 @@ from bot.slack_connection import Connection, connect
 from bot.text import words
 from bot.web.calendar_feeds import FeedRoutes
 from bot.web.file_downloads import FileRoutes
-from bot.web.metrics import Metrics, metrics_site
+from bot.web.metrics import Metrics, build_metrics_app
 from bot.web.server import Health, listen, log_incidents
 from bot.web.slack_http import MAX_BYTES, SlackRoutes
 from bot.web.slack_socket import SocketConnection
@@ -196,7 +196,7 @@ class Quorate:
             site.add_routes(create_fault_routes(self.store).routes())
         self.url = await self._serve(site, self.settings.quorate_host, self.settings.quorate_port)
         if self.settings.quorate_metrics_port is not None:
-            metrics = metrics_site(lambda: self.metrics.page(self.store, self.clock))
+            metrics = build_metrics_app(lambda: self.metrics.page(self.store, self.clock))
             address = self.settings.quorate_metrics_host, self.settings.quorate_metrics_port
             self.metrics_url = await self._serve(metrics, *address)
 

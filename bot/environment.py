@@ -20,7 +20,7 @@ class SettingsError(Exception):
         self.problems = problems
 
 
-def as_meant(environ: Mapping[str, str], names: Collection[str]) -> dict[str, str]:
+def read_environment(environ: Mapping[str, str], names: Collection[str]) -> dict[str, str]:
     """Return the named settings that are not empty, without surrounding whitespace, Windows line endings or quotes.
 
     A shell strips the quotes in an env file, but a container that is given the same file keeps them. No valid setting

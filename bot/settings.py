@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 from pydantic import AfterValidator, Field, SecretStr, TypeAdapter, ValidationError
 from pydantic_settings import BaseSettings, InitSettingsSource, PydanticBaseSettingsSource, SettingsConfigDict
 
-from bot.environment import SettingsError, as_meant
+from bot.environment import SettingsError, read_environment
 
 LAST_PORT = 65_535
 
@@ -174,7 +174,7 @@ class Settings(BaseSettings):
         file_secret_settings: PydanticBaseSettingsSource,  # noqa: ARG003
     ) -> tuple[PydanticBaseSettingsSource, ...]:
         """Read the environment with `read_environment` instead of pydantic's own sources."""
-        return init_settings, InitSettingsSource(cls, as_meant(os.environ, cls.model_fields))
+        return init_settings, InitSettingsSource(cls, read_environment(os.environ, cls.model_fields))
 
     @property
     def socket_mode(self) -> bool:
@@ -206,10 +206,10 @@ def read_database_url(given: str = "") -> str:
             raise SettingsError(
                 tuple(f"--database: {_format_problem(problem)}" for problem in error.errors())
             ) from None
-    return settings_with().database_url
+    return build_settings().database_url
 
 
-def settings_with(**given: Any) -> Settings:
+def build_settings(**given: Any) -> Settings:
     """Build settings from the given values, and take the rest from the environment.
 
     Raises `SettingsError` for an invalid setting, but not for a missing one.
@@ -235,7 +235,7 @@ def port(typed: str) -> int:
 
 
 def _list_missing_settings(environ: Mapping[str, str]) -> tuple[str, ...]:
-    names = {name.upper() for name in as_meant(environ, Settings.model_fields)}
+    names = {name.upper() for name in read_environment(environ, Settings.model_fields)}
     problems = []
     if "SLACK_CLIENT_ID" in names:
         needed = ("SLACK_CLIENT_SECRET", "QUORATE_KEY", "QUORATE_URL")

@@ -12,7 +12,7 @@ from bot.clock import Clock
 from bot.delivery.gate import Gate
 from bot.delivery.slack_client import CountingClient, MultiWorkspaceClient, can_read_files
 from bot.handlers.core.context import HandlerContext
-from bot.handlers.core.slack_people import get_to_know_everybody
+from bot.handlers.core.slack_people import fetch_all_people
 from bot.oauth.accounts import Accounts
 from bot.oauth.routes import InstallRoutes, renewing
 from bot.oauth.vault import Vault
@@ -55,7 +55,7 @@ class Connection:
         while True:
             team = await self._teams_to_sync.get()
             TEAM.set(team)
-            await get_to_know_everybody(desk, team)
+            await fetch_all_people(desk, team)
 
     # Names from earlier releases.
     introduce = load_workspaces

@@ -23,7 +23,7 @@ from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.settings import Settings, settings_with
+from bot.settings import Settings, build_settings
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.frontend.guide import read_steps
 from bot.terms.bank_holidays import bank_holidays
@@ -93,7 +93,7 @@ class Demo:
             "quorate_port": self.bot_port,
             "quorate_sweep_seconds": 1,
         }
-        return settings_with(**values)
+        return build_settings(**values)
 
     def _make_act(self, person: str, team: str) -> Act:
         return Act(team=team, person=person, request="", via="story")

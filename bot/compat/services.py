@@ -15,8 +15,8 @@ from bot.rules.terms.parts import Terms
 from bot.services.alternates.mandate_messages import on_record as current_on_record
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Phase
-from bot.services.decisions.vote_reminders import Asked, asked_to_vote, owe_reminder
-from bot.services.decisions.vote_reminders import owe_reminders as current_owe_reminders
+from bot.services.decisions.vote_reminders import Asked, list_vote_reminders, queue_vote_reminder
+from bot.services.decisions.vote_reminders import queue_vote_reminders as current_owe_reminders
 from bot.services.imports.rosters import Doubt
 from bot.services.imports.rosters import Roster as CurrentRoster
 from bot.services.minutes.corrections import amended as current_amended
@@ -89,12 +89,14 @@ def on_record(mandate: Mandate) -> dict[str, object]:
 @old_form_of(current_owe_reminders)
 def owe_reminders(tx: Transaction, facts: Facts, terms: Terms, slot: str, latest: datetime) -> int:
     """Queue a reminder for each missing vote and ruling. Quiet hours delay none of them beyond `latest`."""
-    reminders = asked_to_vote(terms, facts)
+    reminders = list_vote_reminders(terms, facts)
     for conflict in missing_rulings(facts):
         if (person := presiding_over(tx, facts.decision, terms, conflict).person) is not None:
             reminders.append(Asked("conflict-ruling", conflict.id, person, {"conflict": conflict.id}))
     for reminder in reminders:
-        owe_reminder(tx, facts.decision, reminder, slot, when_awake(tx, reminder.person, terms, tx.now(), latest))
+        queue_vote_reminder(
+            tx, facts.decision, reminder, slot, when_awake(tx, reminder.person, terms, tx.now(), latest)
+        )
     return len(reminders)
 
 

@@ -47,7 +47,7 @@ async def remarks_in_time(draft: Draft) -> tuple[Remark, ...] | None:
         return None
 
 
-@old_form_of(meeting_answers.opens_next)
+@old_form_of(meeting_answers.make_meeting_command)
 def opens_next(draw: meeting_answers.Draw) -> Handler:
     """Return a command that opens a modal for the meeting that is in progress or comes next, without asking which."""
 

@@ -10,7 +10,7 @@ from bot.doctor.remark import Grade, Remark, trouble
 from bot.doctor.site import look_at_site
 from bot.doctor.workspace import look_at_slack
 from bot.environment import SettingsError
-from bot.settings import Settings, read_settings, settings_with
+from bot.settings import Settings, build_settings, read_settings
 from storage.database.failures import SchemaError
 from storage.facts import Body
 from storage.store import open_store
@@ -26,7 +26,7 @@ def doctor(*, out: TextIO) -> int:
     except SettingsError as error:
         found = [trouble(f"{problem}.", "docs/slack.md lists the settings.") for problem in error.problems]
         try:
-            settings = settings_with()
+            settings = build_settings()
         except SettingsError:
             _tell(found, out)
             return 2

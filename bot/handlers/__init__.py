@@ -28,7 +28,7 @@ from bot.handlers.bodies import (
 )
 from bot.handlers.core import slack_people
 from bot.handlers.core.context import Handler
-from bot.handlers.core.naming import chosen
+from bot.handlers.core.naming import make_choice_handler
 from bot.handlers.decisions import casting, looking_up, opening, practising, proposing, ratifying, signing
 from bot.handlers.meetings import (
     after_votes,
@@ -123,4 +123,4 @@ def merge_tables(name: str, handlers: tuple[ModuleType, ...] = HANDLERS) -> dict
 
 
 ACTIONS, VIEWS, VERBS, EVENTS = (merge_tables(name) for name in ("ACTIONS", "VIEWS", "VERBS", "EVENTS"))
-ACTIONS["decision.chosen"] = chosen(VERBS)
+ACTIONS["decision.chosen"] = make_choice_handler(VERBS)

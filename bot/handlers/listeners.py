@@ -20,7 +20,7 @@ from bot.handlers.core import interactions
 from bot.handlers.core.context import Handler, HandlerContext, restore_slack_ids
 from bot.handlers.core.incidents import log_unhandled_error, reject_malformed, report_incident
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import in_own_words
+from bot.handlers.core.naming import make_fallback_handler
 from bot.handlers.decisions import looking_up
 from bot.tenant import TEAM
 
@@ -60,7 +60,7 @@ def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = No
         attaching_function_token_enabled=False,
         attaching_conversation_kwargs_enabled=False,
     )
-    unknown_verb = in_own_words(VERBS)
+    unknown_verb = make_fallback_handler(VERBS)
 
     @app.action({"type": "block_actions", "action_id": _ANY})
     async def on_action(ack: AsyncAck, interaction: Interaction) -> None:

@@ -19,7 +19,7 @@ from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.opening import open_ready, ready_to_open
 from bot.services.decisions.reopening import tell_those_who_acted
 from bot.services.decisions.retired_messages import retire
-from bot.services.decisions.vote_reminders import OPENED, asked_at_opening
+from bot.services.decisions.vote_reminders import OPENED, list_opening_requests
 from bot.services.people.on_decision import offices
 from bot.services.record.owing_votes import reminder_key
 from bot.services.record.rules_input import load_facts
@@ -100,7 +100,7 @@ def _asked(tx: Transaction, decision: Decision) -> dict[str, str]:
     """By person: under which key they have the question, or a confidential decision whole."""
     if decision.confidential is not None:
         return {person: f"matter-told:{decision.id}:{person}" for person in list_members(tx, decision.body)}
-    asked = asked_at_opening(tx, decision)
+    asked = list_opening_requests(tx, decision)
     return {one.person: reminder_key(one.kind, decision, one.about, OPENED) for one in asked}
 
 

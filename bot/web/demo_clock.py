@@ -18,8 +18,8 @@ from storage.store import Store
 PATH = "/rehearsal/clock"
 SETTLE_SECONDS = 20.0
 """The longest that one request waits for due work to finish. The client can send another to keep waiting."""
-LOOK_SECONDS = 0.01
-TWICE = 2
+POLL_SECONDS = 0.01
+EMPTY_POLLS_NEEDED = 2
 
 
 class Carrier(Protocol):
@@ -106,9 +106,9 @@ class ClockRoutes:
         """Wait until the outbox is empty on two polls in a row, because one poll can miss a message just picked up."""
         loop = asyncio.get_running_loop()
         empty_polls = 0
-        while empty_polls < TWICE and loop.time() < deadline:
+        while empty_polls < EMPTY_POLLS_NEEDED and loop.time() < deadline:
             empty_polls = 0 if await self._has_unsent_messages() else empty_polls + 1
-            await asyncio.sleep(LOOK_SECONDS)
+            await asyncio.sleep(POLL_SECONDS)
 
     async def _has_unsent_messages(self) -> bool:
         return self.carrier.under_way or (await self.store.backlog(self.clock.now()))[0] > 0

@@ -128,7 +128,7 @@ class Metrics:
         self._database_up.set(1)
 
 
-def metrics_site(page: Callable[[], Awaitable[bytes]]) -> web.Application:
+def build_metrics_app(page: Callable[[], Awaitable[bytes]]) -> web.Application:
     """Build a separate web application for `/metrics`, so that the site that Slack reaches never serves it."""
 
     async def handle_metrics(_request: web.Request) -> web.Response:

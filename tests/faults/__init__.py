@@ -79,7 +79,7 @@ I12. Each message is posted once.
 I13. A reminder is sent at most once, and only to someone who still has to act.
     Tests: `tests/faults/test_lost_answers.py`, `tests/faults/test_delivery.py`, `tests/faults/test_replicas.py`
     * `storage/queries/claiming.py::_LEASE` moves a claimed reminder to the state `taken`.
-    - `bot/services/decisions/vote_reminders.py::asked_to_vote` chooses the recipients.
+    - `bot/services/decisions/vote_reminders.py::list_vote_reminders` chooses the recipients.
 
 I18. No secret appears in a log, in the database or on the terminal.
     Tests: `tests/faults/test_secrets.py`, `tests/test_cli.py`

@@ -12,7 +12,7 @@ from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
 from bot.handlers.core import slack_people as people
 from bot.handlers.core.context import HandlerContext
-from bot.handlers.core.slack_people import get_to_know, get_to_know_everybody, read_person
+from bot.handlers.core.slack_people import fetch_all_people, fetch_person_if_unknown, read_person
 from bot.services.bodies.known_people import PersonQuery, is_known
 from storage.facts import Act, PersonKind
 from storage.store import open_store
@@ -71,15 +71,15 @@ async def test_somebody_unknown_is_looked_up_once_and_then_known(store):
     slack = Slack({"user": profile("U9")})
     desk = HandlerContext(store, slack)
     desk.begin()
-    await get_to_know(desk, TAP, "U9")
-    await get_to_know(desk, TAP, "U9")
+    await fetch_person_if_unknown(desk, TAP, "U9")
+    await fetch_person_if_unknown(desk, TAP, "U9")
     assert slack.asked == [{"user": "U9", "include_locale": True}]
     assert await _known(store, "U9")
 
 
 @pytest.mark.parametrize("trouble", [refused(429), aiohttp.ClientConnectionError(), TimeoutError()])
 async def test_where_slack_does_not_answer_they_stay_unknown_and_nothing_breaks(store, trouble):
-    await get_to_know(HandlerContext(store, Slack(trouble)), TAP, "U9")
+    await fetch_person_if_unknown(HandlerContext(store, Slack(trouble)), TAP, "U9")
     assert not await _known(store, "U9")
 
 
@@ -93,9 +93,9 @@ async def test_all_pages_are_read_and_what_slack_refuses_is_asked_again(store, m
     first = {"members": [profile("U1"), profile("U2")], "response_metadata": {"next_cursor": "two"}}
     last = {"members": [profile("U3", is_restricted=True)], "response_metadata": {"next_cursor": ""}}
     slack = Slack(first, refused(429, **{"Retry-After": "7"}), aiohttp.ClientConnectionError(), last)
-    await asyncio.wait_for(get_to_know_everybody(HandlerContext(store, slack), TEAM), TIMEOUT_SECONDS)
+    await asyncio.wait_for(fetch_all_people(HandlerContext(store, slack), TEAM), TIMEOUT_SECONDS)
     assert [asked["cursor"] for asked in slack.asked] == ["", "two", "two", "two"]
-    assert pauses == [people.PAGE_PAUSE, 7.0, people.AGAIN_SECONDS]
+    assert pauses == [people.PAGE_PAUSE, 7.0, people.RETRY_SECONDS]
     assert all([await _known(store, one) for one in ("U1", "U2", "U3")])
 
 
@@ -108,7 +108,7 @@ async def test_a_list_whose_place_slack_has_forgotten_is_read_again_from_its_fir
     last = {"members": [profile("U2")], "response_metadata": {"next_cursor": ""}}
     cut_off = SlackApiError("half an answer", SimpleNamespace(status=200, headers={}))
     slack = Slack(first, cut_off, refused(200, "invalid_cursor"), first, last)
-    await asyncio.wait_for(get_to_know_everybody(HandlerContext(store, slack), TEAM), TIMEOUT_SECONDS)
+    await asyncio.wait_for(fetch_all_people(HandlerContext(store, slack), TEAM), TIMEOUT_SECONDS)
     assert [asked["cursor"] for asked in slack.asked] == ["", "two", "two", "", "two"]
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from bot.handlers import VERBS
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import in_own_words
+from bot.handlers.core.naming import make_fallback_handler
 from bot.text import words
 from bot.views.components.help import IN_WELSH
 from storage.facts import Act
@@ -36,7 +36,9 @@ async def taken(name, text="", language="en"):
         return handler
 
     act = Act(team="T1", person="U1", request="r", via="command")
-    await in_own_words({verb: by(verb) for verb in VERBS})(Reader(language), Interaction(act=act, name=name, text=text))
+    await make_fallback_handler({verb: by(verb) for verb in VERBS})(
+        Reader(language), Interaction(act=act, name=name, text=text)
+    )
     (one,) = found
     return one
 

@@ -16,7 +16,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.record.restored import AcceptLoss, LossAccepted, accept_loss
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.settings import Settings, SettingsError, read_settings, settings_with
+from bot.settings import Settings, SettingsError, build_settings, read_settings
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.database.failures import FrozenError
@@ -114,7 +114,7 @@ def test_a_file_that_cannot_be_a_setting_is_named_without_what_it_holds(file, mo
     file.write_text(TOKEN)
     monkeypatch.setenv("SLACK_BOT_TOKEN", TOKEN)
     with pytest.raises(SettingsError, match="both set"):
-        settings_with()
+        build_settings()
 
 
 def test_many_workspaces_need_a_secret_a_key_and_an_address(monkeypatch):

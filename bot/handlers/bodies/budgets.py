@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.handlers.bodies.members import not_recorded
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import privately
+from bot.handlers.core.naming import build_ephemeral
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
@@ -20,7 +20,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.name != "budgets":
         await desk.send_ephemeral(tap, message.text, message.blocks)
         return None
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:

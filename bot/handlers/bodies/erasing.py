@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import ask_in_a_body
-from bot.handlers.core.answers import after
+from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.services.bodies.erasure import Erase, erase
@@ -23,7 +23,7 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     shown = erasing.instead(await desk.store.now(), reason, await desk.words(tap))
     about = {"body": tap.value, "words": tap.entered("words"), "person": tap.entered("person")}
     result = await desk.run(erase, Erase(act=tap.act, reason=reason, instead=shown, **about))
-    return await after(desk, tap, result, "erase-done")
+    return await respond_to_form(desk, tap, result, "erase-done")
 
 
 ACTIONS = {ERASE: ask}

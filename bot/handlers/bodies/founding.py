@@ -19,7 +19,7 @@ from bot.handlers.bodies.founding_steps import (
 from bot.handlers.bodies.written_terms import read
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.uploaded_files import NotHandedOverError, file_in, read_file
+from bot.handlers.core.uploaded_files import NotHandedOverError, get_uploaded_file, read_file
 from bot.imports.files import LARGEST, UnreadableError, text_of
 from bot.rules.facts.findings import Refusal
 from bot.rules.lint.remarks import Grade
@@ -169,7 +169,7 @@ async def fill(desk: HandlerContext, tap: Interaction) -> Answer:
 async def submit_people(desk: HandlerContext, tap: Interaction) -> Answer:
     """Who was chosen for each place, and a list of people: pasted, or in a file, which goes before it."""
     listed = tap.entered("roster")
-    if (file := file_in(tap)) is not None:
+    if (file := get_uploaded_file(tap)) is not None:
         try:
             listed = await asyncio.to_thread(text_of, await read_file(desk, file, LARGEST))
         except (UnreadableError, NotHandedOverError) as error:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.answers import render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.slack_people import get_to_know
+from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import telling
 from bot.services.bodies.languages import (
@@ -58,7 +58,7 @@ async def set_channel(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(set_channel_language, SetChannelLanguage(act=tap.act, body=tap.value, language=language))
     said = await desk.words(tap)
     if isinstance(result, Refusal):
-        await desk.update_modal(tap, await refusal_page(desk, tap, result.finding))
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
         return None
     done = said.say("channel-language-set", languages=said.say(f"channel-language-{result.language}"))
     await desk.update_modal(tap, pages.receipt(done, said))
@@ -66,7 +66,7 @@ async def set_channel(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def _choose(desk: HandlerContext, tap: Interaction, language: Language) -> None:
-    await get_to_know(desk, tap, tap.act.person)
+    await fetch_person_if_unknown(desk, tap, tap.act.person)
     await desk.run(choose_language, ChooseLanguage(act=tap.act, language=language))
     desk.forget_language(tap)
 

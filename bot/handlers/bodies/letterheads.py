@@ -8,7 +8,7 @@ from functools import partial
 from bot.handlers.bodies.members import ask_in_a_body, not_recorded
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.uploaded_files import NotHandedOverError, file_in, read_file
+from bot.handlers.core.uploaded_files import NotHandedOverError, get_uploaded_file, read_file
 from bot.rules.facts.findings import Refusal
 from bot.services.read_models.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, letterhead_of
 from bot.text import plainly
@@ -27,7 +27,7 @@ async def give(desk: HandlerContext, tap: Interaction) -> Answer:
     said = await desk.words(tap)
     name, data = "", b""
     if tap.entered("what") != views.ENDED:
-        file = file_in(tap)
+        file = get_uploaded_file(tap)
         if file is None:
             return _wrong(said.say("letterhead-missing"))
         name = str(file.get("name", ""))

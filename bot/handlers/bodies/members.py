@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.answers import render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import privately
-from bot.handlers.core.slack_people import get_to_know
+from bot.handlers.core.naming import build_ephemeral
+from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment
 from bot.services.bodies.contacts import KeepContact, keep_contact
@@ -28,7 +28,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate members`: of the body whose channel this is, or of all one's bodies."""
     briefs = await desk.read(members, MembersQuery(act=tap.act, channel=tap.channel))
     message = views.members(briefs, await desk.words(tap))
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -56,7 +56,7 @@ async def ask_in_a_body(
 async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     """Somebody takes a place, or leaves it."""
     named = tap.entered("person")
-    await get_to_know(desk, tap, named)
+    await fetch_person_if_unknown(desk, tap, named)
     about = {"body": tap.value, "place": tap.entered("place"), "person": named, "agreed": tap.entered("agreed")}
     since = tap.entered("since")
     command: Appoint | EndAppointment
@@ -84,7 +84,7 @@ async def not_recorded(desk: HandlerContext, tap: Interaction, result: FieldErro
     said = await desk.words(tap)
     if isinstance(result, FieldErrors):
         return {"response_action": "errors", "errors": setup.errors_at(result.errors, tap.view, said)}
-    return {"response_action": "update", "view": await refusal_page(desk, tap, result.finding)}
+    return {"response_action": "update", "view": await render_refusal_page(desk, tap, result.finding)}
 
 
 def _recorded(result: Appointed | AppointmentEnded, said: Words) -> str:

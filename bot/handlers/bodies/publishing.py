@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.answers import render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
@@ -22,7 +22,7 @@ async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     public = tap.name == "publish.start"
     result = await desk.run(set_public, SetPublic(act=tap.act, body=tap.value, public=public))
     if isinstance(result, Refusal):
-        await desk.update_modal(tap, await refusal_page(desk, tap, result.finding))
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
         return None
     said = await desk.words(tap)
     bodies = await desk.read(to_publish, PublicQuery(act=tap.act, channel=tap.channel))

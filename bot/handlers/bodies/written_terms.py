@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after
+from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.services.bodies.guidance import EnterGuidance, enter_guidance
@@ -40,7 +40,7 @@ async def enter(desk: HandlerContext, tap: Interaction) -> Answer:
     title = tap.entered("title") or tap.entered("which")
     command = EnterGuidance(act=tap.act, body=tap.value, title=title, words=tap.entered("words"))
     result = await desk.run(enter_guidance, command)
-    return await after(desk, tap, result, "guidance-done")
+    return await respond_to_form(desk, tap, result, "guidance-done")
 
 
 ACTIONS = {READ: read, "guidance.enter": ask}

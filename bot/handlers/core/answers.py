@@ -19,15 +19,19 @@ from bot.views.decisions.translation import read_in
 from bot.views.votes import decision_forms, refused
 from bot.views.votes.refused import knowing
 
-CHOSEN = dict.fromkeys(("already-a-member", "acts-for-another", "not-in-workspace", "person-needed"), "person")
-CHOSEN |= dict.fromkeys(("alternate-too-late", "alternate-too-often"), "scope")
-CHOSEN |= dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "person")
-CHOSEN |= dict.fromkeys(("proxy-over-limit", "proxy-to-oneself", "holder-not-entitled", "holder-recused"), "holder")
+FIELD_BY_REFUSAL = dict.fromkeys(
+    ("already-a-member", "acts-for-another", "not-in-workspace", "person-needed"), "person"
+)
+FIELD_BY_REFUSAL |= dict.fromkeys(("alternate-too-late", "alternate-too-often"), "scope")
+FIELD_BY_REFUSAL |= dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "person")
+FIELD_BY_REFUSAL |= dict.fromkeys(
+    ("proxy-over-limit", "proxy-to-oneself", "holder-not-entitled", "holder-recused"), "holder"
+)
 """Maps each refusal about a selected person to the form field in which the user can correct it."""
 Draw = Callable[[DecisionBrief, Words], Mapping[str, Any]]
 
 
-async def modal_for(desk: HandlerContext, tap: Interaction, draw: Draw) -> None:
+async def open_decision_modal(desk: HandlerContext, tap: Interaction, draw: Draw) -> None:
     """Open the modal that `draw` renders for the decision, as this user may see it."""
     query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, names=True)
     decision = await desk.read(brief, query)
@@ -35,17 +39,17 @@ async def modal_for(desk: HandlerContext, tap: Interaction, draw: Draw) -> None:
     await desk.open_modal(tap, pages.not_found(words) if decision is None else draw(read_in(decision, words), words))
 
 
-def opens(draw: Draw) -> Handler:
+def make_modal_handler(draw: Draw) -> Handler:
     """Return a button handler that opens the modal that `draw` renders for the button's decision."""
 
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        await modal_for(desk, tap, draw)
+        await open_decision_modal(desk, tap, draw)
         return None
 
     return handle
 
 
-async def asking_money(desk: HandlerContext, tap: Interaction, result: object) -> Answer:
+async def ask_about_spending(desk: HandlerContext, tap: Interaction, result: object) -> Answer:
     """Add the question "does this involve spending?" to the form, if the service found that in doubt.
 
     Other field errors are shown first. Returns None if there is no doubt, or if the form already has the question.
@@ -60,7 +64,7 @@ async def asking_money(desk: HandlerContext, tap: Interaction, result: object) -
     return {"response_action": "update", "view": asking(tap.view, question, words)}
 
 
-async def place_of(desk: HandlerContext, tap: Interaction) -> DecisionBrief | Seated | None:
+async def read_refusal_context(desk: HandlerContext, tap: Interaction) -> DecisionBrief | Seated | None:
     """Read what is needed to explain a refusal: the terms, the members and the user's own seat.
 
     They come from the decision or, if there is none, from the committee.
@@ -72,22 +76,22 @@ async def place_of(desk: HandlerContext, tap: Interaction) -> DecisionBrief | Se
     return await desk.read(brief, decision_query) or await desk.read(seated, body_query)
 
 
-async def refusal_page(desk: HandlerContext, tap: Interaction, finding: Finding) -> Mapping[str, Any]:
+async def render_refusal_page(desk: HandlerContext, tap: Interaction, finding: Finding) -> Mapping[str, Any]:
     """Render a refusal as a modal that names the people involved, and offers a vote if the user can vote instead."""
-    return refused.page(finding, await place_of(desk, tap), await desk.words(tap))
+    return refused.page(finding, await read_refusal_context(desk, tap), await desk.words(tap))
 
 
-async def after(desk: HandlerContext, tap: Interaction, result: object, done: str, **facts: str) -> Answer:
+async def respond_to_form(desk: HandlerContext, tap: Interaction, result: object, done: str, **facts: str) -> Answer:
     """Respond to a form with a receipt, a refusal, or errors on its fields. `done` is the receipt's message key."""
     words = await desk.words(tap)
     if not isinstance(result, FieldErrors | Refusal):
         return {"response_action": "update", "view": pages.receipt(words.say(done, **facts), words)}
-    context = await place_of(desk, tap)
+    context = await read_refusal_context(desk, tap)
     terms, words_with_names = context.terms if context else None, knowing(words, context)
     if isinstance(result, FieldErrors):
         errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
-    field = CHOSEN.get(result.finding.code, "")
+    field = FIELD_BY_REFUSAL.get(result.finding.code, "")
     if field in tap.all_entered:
         return {"response_action": "errors", "errors": {field: words_with_names.finding(result.finding, terms)}}
-    return {"response_action": "update", "view": await refusal_page(desk, tap, result.finding)}
+    return {"response_action": "update", "view": await render_refusal_page(desk, tap, result.finding)}

@@ -8,10 +8,10 @@ from typing import Any
 
 from slack_sdk.errors import SlackApiError
 
-from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.answers import render_refusal_page
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import privately
+from bot.handlers.core.naming import build_ephemeral
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import TellUnseen, notify_unseen_refusal
@@ -35,7 +35,7 @@ RUN = "meeting.run"
 """The callback ID of the "Run meeting" modal."""
 
 
-async def meeting_for(desk: HandlerContext, tap: Interaction, draw: Draw, to: str = "") -> None:
+async def open_meeting_modal(desk: HandlerContext, tap: Interaction, draw: Draw, to: str = "") -> None:
     """Open the modal that `draw` renders for a meeting, as this user may see it.
 
     If the modal is a form, `to` names the action that the user needs permission for.
@@ -45,11 +45,11 @@ async def meeting_for(desk: HandlerContext, tap: Interaction, draw: Draw, to: st
     words = await desk.words(tap)
     if meeting is None:
         await desk.open_modal(tap, pages.not_found(words))
-    elif not await refused_form(desk, tap, meeting, to):
+    elif not await refuse_if_forbidden(desk, tap, meeting, to):
         await desk.open_modal(tap, draw(meeting, words))
 
 
-async def refused_form(desk: HandlerContext, tap: Interaction, about: MeetingBrief, to: str) -> bool:
+async def refuse_if_forbidden(desk: HandlerContext, tap: Interaction, about: MeetingBrief, to: str) -> bool:
     """Show a refusal and return True if the user may not perform the action `to`, so they never see its form."""
     finding = await desk.read(why_not, MayQuery(act=tap.act, meeting=about.meeting.id, to=to)) if to else None
     if finding is not None:
@@ -57,24 +57,24 @@ async def refused_form(desk: HandlerContext, tap: Interaction, about: MeetingBri
     return finding is not None
 
 
-def opens_meeting(draw: Draw, to: str = "") -> Handler:
+def make_meeting_handler(draw: Draw, to: str = "") -> Handler:
     """Return a button handler that opens the modal that `draw` renders for the button's meeting."""
 
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        await meeting_for(desk, tap, draw, to)
+        await open_meeting_modal(desk, tap, draw, to)
         return None
 
     return handle
 
 
-def opens_next(draw: Draw, button: str, *, ahead: bool = False) -> Handler:
+def make_meeting_command(draw: Draw, button: str, *, ahead: bool = False) -> Handler:
     """Return a subcommand handler that opens a modal for the current or next meeting.
 
     `button` is the action ID that does the same for a given meeting. `ahead` prefers a future meeting.
     """
 
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        result = await meant(desk, tap, button, ahead=ahead)
+        result = await resolve_meeting(desk, tap, button, ahead=ahead)
         if isinstance(result, MeetingBrief):
             await desk.open_modal(tap, draw(result, await desk.words(tap)))
             return None
@@ -83,13 +83,15 @@ def opens_next(draw: Draw, button: str, *, ahead: bool = False) -> Handler:
     return handle
 
 
-async def meant(desk: HandlerContext, tap: Interaction, button: str, *, ahead: bool = False) -> MeetingBrief | Answer:
+async def resolve_meeting(
+    desk: HandlerContext, tap: Interaction, button: str, *, ahead: bool = False
+) -> MeetingBrief | Answer:
     """Return the meeting that a subcommand refers to or, unless exactly one matches, a response that asks which."""
     meetings = await desk.read(meetings_meant, MeetingsQuery(act=tap.act, channel=tap.channel, ahead=ahead))
-    return meetings[0] if len(meetings) == 1 else await which(desk, tap, meetings, button)
+    return meetings[0] if len(meetings) == 1 else await ask_which_meeting(desk, tap, meetings, button)
 
 
-async def which(
+async def ask_which_meeting(
     desk: HandlerContext, tap: Interaction, found: tuple[MeetingBrief, ...], button: str, none: str = "meetings-none"
 ) -> Answer:
     """Ask which meeting the user means, with a button for each. `none` is the message key for an empty list."""
@@ -97,10 +99,10 @@ async def which(
     if not found:
         return words.say(none)
     message = meeting_pages.meant(found, button, words)
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
-async def done(
+async def respond_to_meeting_form(
     desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "", **facts: object
 ) -> Answer:
     """Respond to a meeting's form with field errors, a refusal or a confirmation.
@@ -109,27 +111,27 @@ async def done(
     """
     words = await desk.words(tap)
     if isinstance(result, FieldErrors):
-        brief = await look(desk, tap, meeting)
+        brief = await read_meeting_brief(desk, tap, meeting)
         words_with_names, terms = knowing(words, brief), brief.terms if brief else None
         errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
     if isinstance(result, Refusal):
-        brief = await look(desk, tap, meeting)
+        brief = await read_meeting_brief(desk, tap, meeting)
         return {"response_action": "update", "view": refused.page(result.finding, brief, words)}
     text = words.say(key, **facts)
-    if await back_to_run(desk, tap, text, meeting):
+    if await refresh_parent_modal(desk, tap, text, meeting):
         return None
     return {"response_action": "update", "view": pages.receipt(text, words)}
 
 
-async def back_to_run(desk: HandlerContext, tap: Interaction, text: str, meeting: str = "") -> bool:
+async def refresh_parent_modal(desk: HandlerContext, tap: Interaction, text: str, meeting: str = "") -> bool:
     """Refresh the modal beneath a form with `text`, so that closing the form leads back to it.
 
     It shows the agenda before the meeting, "Run meeting" during it, and the minutes afterwards. Returns False if there
     is no such modal, the user may not run the meeting, or the update fails.
     """
     parent_view_id = tap.view.get("previous_view_id")
-    brief = await look(desk, tap, meeting) if parent_view_id else None
+    brief = await read_meeting_brief(desk, tap, meeting) if parent_view_id else None
     if parent_view_id is None or brief is None:
         return False
     page = _PAGE_BY_STATE.get(brief.sitting.state, meeting_pages.run)(brief, await desk.words(tap), text)
@@ -142,44 +144,46 @@ async def back_to_run(desk: HandlerContext, tap: Interaction, text: str, meeting
     return True
 
 
-async def look(desk: HandlerContext, tap: Interaction, meeting: str = "") -> MeetingBrief | None:
+async def read_meeting_brief(desk: HandlerContext, tap: Interaction, meeting: str = "") -> MeetingBrief | None:
     query = MeetingQuery(act=tap.act, meeting=meeting or tap.value, reader=tap.act.person, channel=tap.channel)
     return await desk.read(meeting_brief, query)
 
 
-async def redrawn(desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "") -> None:
+async def refresh_run_modal(
+    desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = ""
+) -> None:
     """Refresh the "Run meeting" modal after a button in it was pressed, with a confirmation or a refusal."""
     if tap.view.get("type") != "modal":
         return
-    brief = await look(desk, tap, meeting)
+    brief = await read_meeting_brief(desk, tap, meeting)
     words = await desk.words(tap)
     if brief is None:
         return
     text = knowing(words, brief).reason(result.finding, brief.terms) if isinstance(result, Refusal) else words.say(key)
-    await seen(desk, tap, result, shown=await desk.update_modal(tap, meeting_pages.run(brief, words, text)))
+    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, meeting_pages.run(brief, words, text)))
 
 
-async def redrawn_here(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
+async def refresh_current_modal(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
     """Show a button's result in the "Run meeting" modal if it was pressed there, and otherwise as a result page."""
     if tap.view.get("callback_id") == RUN:
-        await redrawn(desk, tap, result, key, str(tap.view.get("private_metadata", "")))
+        await refresh_run_modal(desk, tap, result, key, str(tap.view.get("private_metadata", "")))
     else:
-        await page_after(desk, tap, result, key)
+        await show_result_page(desk, tap, result, key)
 
 
-async def page_after(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
+async def show_result_page(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
     """Replace the modal in which a button was pressed with a receipt or a refusal."""
     if tap.view.get("type") == "modal":
         words = await desk.words(tap)
         page = (
-            await refusal_page(desk, tap, result.finding)
+            await render_refusal_page(desk, tap, result.finding)
             if isinstance(result, Refusal)
             else pages.receipt(words.say(key), words)
         )
-        await seen(desk, tap, result, shown=await desk.update_modal(tap, page))
+        await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, page))
 
 
-async def seen(desk: HandlerContext, tap: Interaction, result: object, *, shown: bool) -> None:
+async def notify_if_unseen(desk: HandlerContext, tap: Interaction, result: object, *, shown: bool) -> None:
     """Send a refusal as a message if the modal could not show it."""
     if isinstance(result, Refusal) and not shown:
         act = replace(tap.act, request=f"{tap.act.request}:unseen")
@@ -187,7 +191,7 @@ async def seen(desk: HandlerContext, tap: Interaction, result: object, *, shown:
         await desk.store.run(notify_unseen_refusal, TellUnseen(act=act, meeting=meeting, finding=result.finding))
 
 
-def which_meeting(found: MeetingBrief, done: str, said: Words) -> str:
+def append_meeting_name(found: MeetingBrief, done: str, said: Words) -> str:
     """Add the committee and the meeting's time to the confirmation `done`, unless the meeting is in progress."""
     if found.sitting.state is SittingState.SITTING:
         return done

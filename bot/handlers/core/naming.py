@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from bot.handlers.core.answers import place_of
+from bot.handlers.core.answers import read_refusal_context
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
@@ -28,7 +28,7 @@ NONE = frozenset({"nothing-closed-here", "none-closed-here", "no-decision-here"}
 """Refusal codes for when no decision matches. The response has buttons for the open decisions instead."""
 
 
-def on_decision(handler: Handler, **meaning: Any) -> Handler:
+def make_decision_command(handler: Handler, **meaning: Any) -> Handler:
     """Turn a decision's button handler into a subcommand handler, which finds the decision by its reference.
 
     `meaning` holds fields of `MeantQuery`: which decision to use if none is named, and which permission is needed.
@@ -43,14 +43,14 @@ def on_decision(handler: Handler, **meaning: Any) -> Handler:
         if (code := result.finding.code) in SEVERAL | NONE:
             candidates_query = query if code in SEVERAL else replace(query, ended=False, either=False)
             message = which(result.finding, tap.name, await desk.read(meant_here, candidates_query), words)
-            return privately(message.text, message.blocks)
-        context = await place_of(desk, replace(tap, value=tap.text.partition(" ")[0]))
+            return build_ephemeral(message.text, message.blocks)
+        context = await read_refusal_context(desk, replace(tap, value=tap.text.partition(" ")[0]))
         return knowing(words, context).reason(result.finding, context.terms if context else None)
 
     return handle
 
 
-def chosen(verbs: Mapping[str, Handler]) -> Handler:
+def make_choice_handler(verbs: Mapping[str, Handler]) -> Handler:
     """Return a handler for the buttons that pick a decision. It runs the subcommand with that decision's reference."""
 
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -65,7 +65,7 @@ def chosen(verbs: Mapping[str, Handler]) -> Handler:
     return handle
 
 
-def in_own_words(verbs: Mapping[str, Handler]) -> Handler:
+def make_fallback_handler(verbs: Mapping[str, Handler]) -> Handler:
     """Return the handler for unknown subcommands, which tries to work out what the user meant.
 
     It recognises Welsh subcommands, typed votes (which never count as votes), the committee's own word for an
@@ -94,12 +94,12 @@ def in_own_words(verbs: Mapping[str, Handler]) -> Handler:
     return handle
 
 
-def asking(kind: str, *, ended: bool = False) -> Handler:
+def make_message_command(kind: str, *, ended: bool = False) -> Handler:
     """Return a subcommand handler that privately shows a decision's message of this kind, with its buttons."""
-    return on_decision(showing(kind), ended=ended)
+    return make_decision_command(make_message_handler(kind), ended=ended)
 
 
-def showing(kind: str) -> Handler:
+def make_message_handler(kind: str) -> Handler:
     """Return a handler that privately shows the message of this kind for the decision in `tap.value`."""
 
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -110,12 +110,12 @@ def showing(kind: str) -> Handler:
         message = RENDER[kind](read_in(decision, words), {}, words)
         if message is None:
             return words.say("nothing-asked", ref=decision.ref if decision else tap.text)
-        return privately(message.text, message.blocks)
+        return build_ephemeral(message.text, message.blocks)
 
     return handle
 
 
-async def told(desk: HandlerContext, tap: Interaction, result: object, done: str) -> Answer:
+async def confirm_command(desk: HandlerContext, tap: Interaction, result: object, done: str) -> Answer:
     """Confirm what a slash command recorded. `done` is the confirmation's message key.
 
     Button presses and most refusals get no response here, because the service sends a direct message. The exception is
@@ -137,13 +137,13 @@ async def _refuse_extension(desk: HandlerContext, tap: Interaction) -> Answer:
     message = reopening(
         words.reason(refusal.finding, decision.terms if decision else None, marked=True), decision, words
     )
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
-no_extension = on_decision(_refuse_extension)
+no_extension = make_decision_command(_refuse_extension)
 """Handler for `/quorate extend`. It never moves a deadline, and offers to reopen the decision instead."""
 
 
-def privately(text: str, blocks: list[dict[str, Any]]) -> Mapping[str, Any]:
+def build_ephemeral(text: str, blocks: list[dict[str, Any]]) -> Mapping[str, Any]:
     """Build a response that only the user who typed the command can see."""
     return {"response_type": "ephemeral", "text": text, "blocks": blocks}

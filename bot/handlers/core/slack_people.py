@@ -24,7 +24,7 @@ LOOK_UP_SECONDS = 1.0
 PAGE = 200
 PAGE_PAUSE = 3.0
 """Seconds between pages. Slack allows about 20 requests a minute."""
-AGAIN_SECONDS = 60.0
+RETRY_SECONDS = 60.0
 
 
 def read_person(team: str, profile: Mapping[str, Any]) -> Person:
@@ -56,7 +56,7 @@ def _is_in_workspace(team: str, profile: Mapping[str, Any]) -> bool:
     return profile.get("team_id", team) == team or team in workspaces
 
 
-async def get_to_know(desk: HandlerContext, tap: Interaction, person: str) -> None:
+async def fetch_person_if_unknown(desk: HandlerContext, tap: Interaction, person: str) -> None:
     """Fetch and store a person's Slack profile if they are not known yet. Call this before giving them a role.
 
     If Slack fails or times out, the person stays unknown and the service refuses the action as usual.
@@ -74,7 +74,7 @@ async def get_to_know(desk: HandlerContext, tap: Interaction, person: str) -> No
         log.warning("person not looked up", trouble=type(error).__name__)
 
 
-async def get_to_know_everybody(desk: HandlerContext, team: str) -> None:
+async def fetch_all_people(desk: HandlerContext, team: str) -> None:
     """Fetch and store everyone in the workspace, page by page, retrying failed pages. Runs in the background."""
     cursor = ""
     while True:
@@ -96,7 +96,7 @@ async def get_to_know_everybody(desk: HandlerContext, team: str) -> None:
 def _get_retry_delay(error: Exception) -> float:
     """Return the seconds to wait: Slack's `Retry-After` if it sent one, or else a minute."""
     retry_after = error.response.headers.get("Retry-After", "") if isinstance(error, SlackApiError) else ""
-    return float(retry_after) if str(retry_after).isdecimal() else AGAIN_SECONDS
+    return float(retry_after) if str(retry_after).isdecimal() else RETRY_SECONDS
 
 
 async def _store_profile(desk: HandlerContext, team: str, profile: Mapping[str, Any]) -> None:
@@ -104,10 +104,10 @@ async def _store_profile(desk: HandlerContext, team: str, profile: Mapping[str, 
     await desk.run(remember_person, RememberPerson(act=act, person=read_person(team, profile)))
 
 
-async def changed(desk: HandlerContext, tap: Interaction) -> Answer:
+async def on_user_change(desk: HandlerContext, tap: Interaction) -> Answer:
     person = read_person(tap.act.team, tap.event["user"])
     await desk.run(remember_person, RememberPerson(act=tap.act, person=person))
     return None
 
 
-EVENTS = {"user_change": changed}
+EVENTS = {"user_change": on_user_change}

@@ -20,7 +20,7 @@ class NotHandedOverError(Exception):
     """The file could not be downloaded from Slack, or the download timed out."""
 
 
-def file_in(tap: Interaction, name: str = "file") -> Mapping[str, Any] | None:
+def get_uploaded_file(tap: Interaction, name: str = "file") -> Mapping[str, Any] | None:
     """Return Slack's file object for the first file in a form's field, or None if the field is empty."""
     fields = tap.view.get("state", {}).get("values", {}).get(name, {})
     return next((file for element in fields.values() for file in element.get("files") or ()), None)

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after, opens, place_of
+from bot.handlers.core.answers import make_modal_handler, read_refusal_context, respond_to_form
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import on_decision, showing
+from bot.handlers.core.naming import make_decision_command, make_message_handler
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import (
@@ -31,7 +31,7 @@ async def give(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def confirm(desk: HandlerContext, tap: Interaction) -> Answer:
     command = ConfirmResult(act=tap.act, decision=tap.value, note=tap.entered("note"))
-    return await after(desk, tap, await desk.run(confirm_result, command), "result-confirmed-done")
+    return await respond_to_form(desk, tap, await desk.run(confirm_result, command), "result-confirmed-done")
 
 
 def _if_asked(kind: StepKind, handler: Handler) -> Handler:
@@ -41,17 +41,17 @@ def _if_asked(kind: StepKind, handler: Handler) -> Handler:
         refusal = await desk.read(not_asked, PresiderQuery(act=tap.act, decision=tap.value, kind=kind))
         if refusal is None:
             return await handler(desk, tap)
-        place = await place_of(desk, tap)
+        place = await read_refusal_context(desk, tap)
         return knowing(await desk.words(tap), place).reason(refusal.finding, place.terms if place else None)
 
-    return on_decision(verb, ended=True, waits=Waiting.CASTING_VOTE if kind is StepKind.CASTING else None)
+    return make_decision_command(verb, ended=True, waits=Waiting.CASTING_VOTE if kind is StepKind.CASTING else None)
 
 
-ask_confirmation = opens(statement_forms.confirm_result)
+ask_confirmation = make_modal_handler(statement_forms.confirm_result)
 
 ACTIONS = {**dict.fromkeys(_CHOICES, give), "result.confirm": ask_confirmation}
 VIEWS = {"result.confirm": confirm}
 VERBS = {
-    "casting": _if_asked(StepKind.CASTING, showing("casting-request")),
+    "casting": _if_asked(StepKind.CASTING, make_message_handler("casting-request")),
     "attest": _if_asked(StepKind.CONFIRMED, ask_confirmation),
 }

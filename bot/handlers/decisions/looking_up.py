@@ -8,10 +8,10 @@ import aiohttp
 import structlog
 from slack_sdk.errors import SlackClientError
 
-from bot.handlers.core.answers import opens
+from bot.handlers.core.answers import make_modal_handler
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import on_decision, privately
+from bot.handlers.core.naming import build_ephemeral, make_decision_command
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.register import RegisterQuery, register
@@ -32,7 +32,7 @@ async def decisions(desk: HandlerContext, tap: Interaction) -> Answer:
     budgets = [one for brief in there for one in brief.budgets]
     earlier = await desk.read(earlier_shown, EarlierQuery(act=tap.act, channel=tap.channel, words=tap.text))
     message = register_message(lines, await desk.words(tap), tap.text.strip(), budgets, earlier)
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -63,18 +63,18 @@ async def help_(desk: HandlerContext, tap: Interaction) -> Answer:
         message = help_page(said)
     else:
         message = first_help(said) if tap.name == "help" else first_help(said, tap.name, tap.text)
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
-needed = opens(explanation.needed)
-explain = opens(explanation.explanation)
+needed = make_modal_handler(explanation.needed)
+explain = make_modal_handler(explanation.explanation)
 
 ACTIONS = {"decision.needed": needed, "decision.explain": explain}
 VERBS = {
     "decisions": decisions,
     "register": decisions,
     "find": decisions,
-    "explain": on_decision(explain, ended=True, withdrawn=True),
+    "explain": make_decision_command(explain, ended=True, withdrawn=True),
     "help": help_,
 }
 EVENTS = {"app_home_opened": open_home}

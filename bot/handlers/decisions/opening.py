@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.core.answers import after, asking_money, opens
+from bot.handlers.core.answers import ask_about_spending, make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import page_after
-from bot.handlers.core.naming import no_extension, on_decision
+from bot.handlers.core.meeting_answers import show_result_page
+from bot.handlers.core.naming import make_decision_command, no_extension
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
@@ -124,7 +124,9 @@ async def correct(desk: HandlerContext, tap: Interaction) -> Answer:
         about = await desk.read(brief, BriefQuery(act=tap.act, decision=earlier, reader=tap.act.person, outlook=False))
         return {"response_action": "update", "view": filling.too_late(result.finding, about, said)}
     facts = {"ref": result.ref, "was": result.was} if isinstance(result, MistakeCorrected) else {}
-    return await asking_money(desk, tap, result) or await after(desk, tap, result, "corrected-done", **facts)
+    return await ask_about_spending(desk, tap, result) or await respond_to_form(
+        desk, tap, result, "corrected-done", **facts
+    )
 
 
 async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -152,24 +154,24 @@ async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(open_decision, _command(tap))
-    asked = await asking_money(desk, tap, result)
+    asked = await ask_about_spending(desk, tap, result)
     done = "petition-vote-done" if isinstance(result, ToBeSeconded) else _DONE.get(tap.name, "decision-opened-done")
-    return asked or await after(desk, tap, result, done)
+    return asked or await respond_to_form(desk, tap, result, done)
 
 
 async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
     command = WithdrawDecision(act=tap.act, decision=tap.value, reason=tap.entered("reason"))
-    return await after(desk, tap, await desk.run(withdraw_decision, command), "decision-withdrawn-done")
+    return await respond_to_form(desk, tap, await desk.run(withdraw_decision, command), "decision-withdrawn-done")
 
 
 async def open_up(desk: HandlerContext, tap: Interaction) -> Answer:
     """A decision is not confidential any more; the page says so."""
     result = await desk.run(disclose, Disclose(act=tap.act_on_page, decision=tap.value))
-    await page_after(desk, tap, result, "disclosed-done")
+    await show_result_page(desk, tap, result, "disclosed-done")
     return None
 
 
-ask_withdrawal = opens(decision_forms.withdraw)
+ask_withdrawal = make_modal_handler(decision_forms.withdraw)
 
 ACTIONS = {
     "decision.open": start,
@@ -184,7 +186,7 @@ VIEWS = {**dict.fromkeys(_FORMS, send), "decision.withdraw": withdraw, "decision
 VERBS = {
     "open": start,
     "urgent": start,
-    "withdraw": on_decision(ask_withdrawal, to="withdrawal"),
-    "again": on_decision(again, ended=True, withdrawn=True),
+    "withdraw": make_decision_command(ask_withdrawal, to="withdrawal"),
+    "again": make_decision_command(again, ended=True, withdrawn=True),
     "extend": no_extension,
 }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after
+from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.services.decisions.proposals import (
@@ -22,7 +22,7 @@ from bot.views.votes import proposals
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("title", "text", "amount")}
     result = await desk.run(propose, Propose(act=tap.act, body=tap.value, **facts))
-    return await after(desk, tap, result, "proposed-done")
+    return await respond_to_form(desk, tap, result, "proposed-done")
 
 
 async def take(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -45,7 +45,7 @@ async def ask_why(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def refuse(desk: HandlerContext, tap: Interaction) -> Answer:
     command = DeclineProposal(act=tap.act, proposal=tap.value, reason=tap.entered("reason"))
-    return await after(desk, tap, await desk.run(decline, command), "proposal-declined-done")
+    return await respond_to_form(desk, tap, await desk.run(decline, command), "proposal-declined-done")
 
 
 ACTIONS = {"proposal.take": take, "proposal.decline": ask_why}

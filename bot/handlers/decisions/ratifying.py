@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from functools import partial
 
-from bot.handlers.core.answers import after, modal_for
+from bot.handlers.core.answers import open_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import back_to_run, look
-from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, meeting_asked, ratify
+from bot.handlers.core.meeting_answers import read_meeting_brief, refresh_parent_modal
+from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
 from bot.services.people import meeting_facts
 from bot.services.read_models import meeting as meetings
 from bot.views.votes import decision_forms
@@ -16,10 +16,10 @@ from storage.facts import SittingState
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
-    asked = await desk.read(meeting_asked, AskedToRatify(act=tap.act, decision=tap.value))
+    asked = await desk.read(find_ratifying_meeting, AskedToRatify(act=tap.act, decision=tap.value))
     about = meeting_facts.MeetingQuery(act=tap.act, meeting=asked.meeting.id, reader=tap.act.person) if asked else None
     at = await desk.read(meetings.meeting_brief, about) if about else None
-    await modal_for(
+    await open_decision_modal(
         desk, tap, partial(decision_forms.ratify, ratified=tap.name == "ratification.ratified", asked=asked, at=at)
     )
     return None
@@ -38,20 +38,20 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     )
     result = await desk.run(ratify, command)
     if not isinstance(result, Ratified):
-        return await after(desk, tap, result, "")
+        return await respond_to_form(desk, tap, result, "")
     key, answer = f"ratification-{'waits' if result.waits else 'recorded'}-done", "yes" if result.ratified else "no"
     if await _run_from_here(desk, tap, result.meeting, (await desk.words(tap)).say(key, ratified=answer)):
         return None
-    return await after(desk, tap, result, key, ratified=answer)
+    return await respond_to_form(desk, tap, result, key, ratified=answer)
 
 
 async def _run_from_here(desk: HandlerContext, tap: Interaction, meeting: str, text: str) -> bool:
     """Back to the page from which a meeting is run, while it is held. False: the form was opened elsewhere."""
-    about = await look(desk, tap, meeting)
+    about = await read_meeting_brief(desk, tap, meeting)
     return (
         about is not None
         and about.sitting.state is SittingState.SITTING
-        and await back_to_run(desk, tap, text, meeting)
+        and await refresh_parent_modal(desk, tap, text, meeting)
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after, opens
+from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.services.decisions.signature import Sign, sign
@@ -16,8 +16,8 @@ async def give(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def decline(desk: HandlerContext, tap: Interaction) -> Answer:
     command = Sign(act=tap.act, decision=tap.value, signed=False, reason=tap.entered("reason"))
-    return await after(desk, tap, await desk.run(sign, command), "signature-declined-done")
+    return await respond_to_form(desk, tap, await desk.run(sign, command), "signature-declined-done")
 
 
-ACTIONS = {"signature.sign": give, "signature.decline": opens(decision_forms.decline_signature)}
+ACTIONS = {"signature.sign": give, "signature.decline": make_modal_handler(decision_forms.decline_signature)}
 VIEWS = {"signature.decline": decline}

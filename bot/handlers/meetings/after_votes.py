@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import refusal_page
+from bot.handlers.core.answers import render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
@@ -20,7 +20,7 @@ async def bring(desk: HandlerContext, tap: Interaction) -> Answer:
     on_page = tap.act_on_page.on_page
     if isinstance(result, Refusal):
         if on_page:
-            await desk.update_modal(tap, await refusal_page(desk, tap, result.finding))
+            await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
         return None
     about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, outlook=False))
     calls = await desk.read(where_to_call, DatesQuery(act=tap.act, body=about.body.id)) if about else ""

@@ -7,8 +7,8 @@ from typing import Any
 
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction, Payload
-from bot.handlers.core.meeting_answers import done, redrawn, refused_form
-from bot.handlers.core.slack_people import get_to_know
+from bot.handlers.core.meeting_answers import refresh_run_modal, refuse_if_forbidden, respond_to_meeting_form
+from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
@@ -28,7 +28,7 @@ def _by_name(draw: Callable[[NamedMeeting, Words], Mapping[str, Any]], to: str) 
         said = await desk.words(tap)
         if call is None:
             await desk.open_modal(tap, pages.not_found(said))
-        elif not await refused_form(desk, tap, call.brief, to):
+        elif not await refuse_if_forbidden(desk, tap, call.brief, to):
             await desk.open_modal(tap, draw(call, said))
         return None
 
@@ -47,7 +47,7 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     seats |= dict.fromkeys(was_away - away, "expected") | dict.fromkeys(away - was_away, "apologies")
     seats |= dict.fromkeys(here - was_here, "present")
     result = await desk.run(note_others, NoteOthers(act=tap.act, meeting=tap.value, seats=seats))
-    return await done(desk, tap, result, "attendance-done")
+    return await respond_to_meeting_form(desk, tap, result, "attendance-done")
 
 
 def _ticked(tap: Interaction, name: str) -> tuple[set[str], set[str]]:
@@ -61,28 +61,28 @@ def _list(tap: Interaction, name: str) -> Payload:
 
 
 async def acting(desk: HandlerContext, tap: Interaction) -> Answer:
-    await get_to_know(desk, tap, tap.entered("person"))
+    await fetch_person_if_unknown(desk, tap, tap.entered("person"))
     command = NoteActing(act=tap.act, meeting=tap.value, seat=tap.entered("seat"), person=tap.entered("person"))
-    return await done(desk, tap, await desk.run(note_acting, command), "acting-done")
+    return await respond_to_meeting_form(desk, tap, await desk.run(note_acting, command), "acting-done")
 
 
 async def everybody(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap notes all as being there; whoever is not is taken out of the list."""
     result = await desk.run(note_everybody, NoteEverybody(act=tap.act_on_page, meeting=tap.value))
-    await redrawn(desk, tap, result, "everybody-done")
+    await refresh_run_modal(desk, tap, result, "everybody-done")
     return None
 
 
 async def nobody(desk: HandlerContext, tap: Interaction) -> Answer:
     """One tap says of all who are there that they have nothing to declare."""
     result = await desk.run(nobody_declares, NobodyDeclares(act=tap.act_on_page, meeting=tap.value))
-    await redrawn(desk, tap, result, "nobody-declares-done")
+    await refresh_run_modal(desk, tap, result, "nobody-declares-done")
     return None
 
 
 async def chair(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(preside, Preside(act=tap.act, meeting=tap.value, seat=tap.entered("seat")))
-    return await done(desk, tap, result, "preside-done")
+    return await respond_to_meeting_form(desk, tap, result, "preside-done")
 
 
 ACTIONS = {

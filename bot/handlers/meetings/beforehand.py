@@ -4,7 +4,14 @@ from __future__ import annotations
 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import done, meant, opens_meeting, opens_next, page_after, which_meeting
+from bot.handlers.core.meeting_answers import (
+    append_meeting_name,
+    make_meeting_command,
+    make_meeting_handler,
+    resolve_meeting,
+    respond_to_meeting_form,
+    show_result_page,
+)
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.meetings.apologies import ShareView, share_view
@@ -17,25 +24,27 @@ async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(declare_nothing, DeclareNothing(act=tap.act_on_page, meeting=tap.value))
     if not isinstance(result, Refusal):
         await desk.send_ephemeral(tap, (await desk.words(tap)).say("nothing-to-declare-done"))
-    await page_after(desk, tap, result, "nothing-to-declare-done")
+    await show_result_page(desk, tap, result, "nothing-to-declare-done")
     return None
 
 
 async def type_nothing(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate nothing`: of the meeting that is being held or comes next."""
-    found = await meant(desk, tap, "meeting.nothing-to-declare")
+    found = await resolve_meeting(desk, tap, "meeting.nothing-to-declare")
     if not isinstance(found, MeetingBrief):
         return found
     said = await desk.words(tap)
     result = await desk.run(declare_nothing, DeclareNothing(act=tap.act, meeting=found.meeting.id))
-    return None if isinstance(result, Refusal) else which_meeting(found, said.say("nothing-to-declare-done"), said)
+    return (
+        None if isinstance(result, Refusal) else append_meeting_name(found, said.say("nothing-to-declare-done"), said)
+    )
 
 
 async def view(desk: HandlerContext, tap: Interaction) -> Answer:
     command = ShareView(act=tap.act, meeting=tap.value, item=tap.entered("item"), words=tap.entered("words"))
-    return await done(desk, tap, await desk.run(share_view, command), "view-shared-done")
+    return await respond_to_meeting_form(desk, tap, await desk.run(share_view, command), "view-shared-done")
 
 
-ACTIONS = {"meeting.nothing-to-declare": nothing, "meeting.share-view": opens_meeting(apologies.share_view)}
+ACTIONS = {"meeting.nothing-to-declare": nothing, "meeting.share-view": make_meeting_handler(apologies.share_view)}
 VIEWS = {"meeting.share-view": view}
-VERBS = {"nothing": type_nothing, "share": opens_next(apologies.share_view, "meeting.share-view", ahead=True)}
+VERBS = {"nothing": type_nothing, "share": make_meeting_command(apologies.share_view, "meeting.share-view", ahead=True)}

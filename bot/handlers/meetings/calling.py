@@ -9,16 +9,16 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
     RUN,
-    done,
-    look,
-    meant,
-    meeting_for,
-    opens_meeting,
-    opens_next,
-    redrawn,
-    which_meeting,
+    append_meeting_name,
+    make_meeting_command,
+    make_meeting_handler,
+    open_meeting_modal,
+    read_meeting_brief,
+    refresh_run_modal,
+    resolve_meeting,
+    respond_to_meeting_form,
 )
-from bot.handlers.core.naming import privately
+from bot.handlers.core.naming import build_ephemeral
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.beginning import Begin, begin
@@ -49,7 +49,7 @@ async def meetings(desk: HandlerContext, tap: Interaction) -> Answer:
     calls = await desk.read(where_to_call, DatesQuery(act=tap.act, channel=tap.channel))
     asks = None if calls else await desk.read(where_to_ask, AskingQuery(act=tap.act, channel=tap.channel))
     message = meeting_pages.meetings(found, await desk.words(tap), calls, asks=asks.body.id if asks else "")
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def ask_call(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -94,13 +94,13 @@ async def call(desk: HandlerContext, tap: Interaction) -> Answer:
         matters=tap.entered("matters"),
         lasts=tap.entered("lasts"),
     )
-    return await done(desk, tap, await desk.run(call_meeting, command), "meeting-called-done")
+    return await respond_to_meeting_form(desk, tap, await desk.run(call_meeting, command), "meeting-called-done")
 
 
 async def stand(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(stand_down, StandDown(act=tap.act, meeting=tap.value, reason=tap.entered("reason")))
     asked = bool(getattr(result, "missing", ()))
-    return await done(desk, tap, result, "stand-down-asked-done" if asked else "stood-down-done")
+    return await respond_to_meeting_form(desk, tap, result, "stand-down-asked-done" if asked else "stood-down-done")
 
 
 async def agree_stand_down(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -141,19 +141,19 @@ async def type_me(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate here`, `apologies`, `coming`, `leaving`: of the meeting that is being held or comes next."""
     state = _TYPED[tap.name]
     button = next(action for action, does in _SAID.items() if does is state)
-    found = await meant(desk, tap, button, ahead=state in AHEAD)
+    found = await resolve_meeting(desk, tap, button, ahead=state in AHEAD)
     if not isinstance(found, MeetingBrief):
         return found
     said = await desk.words(tap)
     result = await desk.run(note_self, NoteSelf(act=tap.act, meeting=found.meeting.id, state=state))
-    return None if isinstance(result, Refusal) else which_meeting(found, said.say(f"noted-{state.value}"), said)
+    return None if isinstance(result, Refusal) else append_meeting_name(found, said.say(f"noted-{state.value}"), said)
 
 
 async def run(desk: HandlerContext, tap: Interaction) -> Answer:
     """The page from which a meeting is run, anew where it is open; for those who do not run it, its agenda."""
-    about = await look(desk, tap) if tap.view.get("callback_id") == RUN else None
+    about = await read_meeting_brief(desk, tap) if tap.view.get("callback_id") == RUN else None
     if about is None:
-        await meeting_for(desk, tap, _run_page)
+        await open_meeting_modal(desk, tap, _run_page)
     else:
         await desk.update_modal(tap, _run_page(about, await desk.words(tap)))
     return None
@@ -166,7 +166,7 @@ def _run_page(brief: MeetingBrief, said: Words) -> Mapping[str, Any]:
 
 async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(begin, Begin(act=tap.act_on_page, meeting=tap.value))
-    await redrawn(desk, tap, result, "meeting-begun-done")
+    await refresh_run_modal(desk, tap, result, "meeting-begun-done")
     return None
 
 
@@ -174,7 +174,7 @@ async def take(desk: HandlerContext, tap: Interaction) -> Answer:
     """Another item was chosen."""
     chosen = next((said for name, said in tap.all_entered.items() if name.startswith("rest.")), "")
     result = await desk.run(take_item, TakeItem(act=tap.act_on_page, item=chosen))
-    await redrawn(desk, tap, result, "item-taken-done", str(tap.view.get("private_metadata", "")))
+    await refresh_run_modal(desk, tap, result, "item-taken-done", str(tap.view.get("private_metadata", "")))
     return None
 
 
@@ -186,7 +186,7 @@ async def ask_move(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def ask_move_now(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate reschedule`: of the next meeting."""
-    found = await meant(desk, tap, "meeting.move", ahead=True)
+    found = await resolve_meeting(desk, tap, "meeting.move", ahead=True)
     if not isinstance(found, MeetingBrief):
         return found
     await _ask_move(desk, tap, found.meeting.id)
@@ -213,13 +213,13 @@ async def redraw_move(desk: HandlerContext, tap: Interaction) -> Answer:
 async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("date", "time", "which", "place", "reason")}
     result = await desk.run(move_meeting, MoveMeeting(act=tap.act, meeting=tap.value, **facts))
-    return await done(desk, tap, result, "meeting-moved-done")
+    return await respond_to_meeting_form(desk, tap, result, "meeting-moved-done")
 
 
 ACTIONS = {
     "meeting.call": ask_call,
     **dict.fromkeys(("call.body", "call.kind", "call.date", "call.time"), redraw_call),
-    "meeting.stand-down": opens_meeting(meeting_forms.stand_down),
+    "meeting.stand-down": make_meeting_handler(meeting_forms.stand_down),
     "meeting.agree-stand-down": agree_stand_down,
     **dict.fromkeys(_SAID, note_me),
     RUN: run,
@@ -237,7 +237,7 @@ VIEWS = {
 VERBS = {
     "meeting": meetings,
     "meetings": meetings,
-    "run": opens_next(_run_page, RUN),
+    "run": make_meeting_command(_run_page, RUN),
     **dict.fromkeys(_TYPED, type_me),
     "reschedule": ask_move_now,
 }

@@ -6,7 +6,7 @@ import re
 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import privately
+from bot.handlers.core.naming import build_ephemeral
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.dates import DatesQuery, dates_of
 from bot.views.components import home_pages, pages
@@ -24,7 +24,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     if brief is None:
         return said.say("calendar-nobody")
     message = views.dates(brief, said)
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def open_page(desk: HandlerContext, tap: Interaction) -> Answer:

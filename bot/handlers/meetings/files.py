@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from bot.handlers.core.answers import after, refusal_page
+from bot.handlers.core.answers import render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
@@ -41,7 +41,7 @@ async def _notice(desk: HandlerContext, tap: Interaction, named: str) -> Answer:
     query = DocumentQuery(act=tap.act, document=Document.NOTICE, about=named, channel=tap.channel)
     found = await desk.read(document, query)
     if isinstance(found, Refusal):
-        await desk.open_modal(tap, await refusal_page(desk, tap, found.finding))
+        await desk.open_modal(tap, await render_refusal_page(desk, tap, found.finding))
     elif isinstance(found.about, NoticeBrief):
         about = found.about.decision.id
         await _open(desk, tap, OfferQuery(act=tap.act, about=about, channel=tap.channel), Document.NOTICE.value)
@@ -77,7 +77,7 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     if chosen["form"] not in forms:  # also where it was sent off before it was drawn for this document
         chosen["form"] = forms[0]
     command = AskFile(act=tap.act, query=query, forms=(chosen["form"],), tongue=Tongue(chosen["tongue"]))
-    return await after(desk, tap, await desk.run(ask_file, command), "file-comes")
+    return await respond_to_form(desk, tap, await desk.run(ask_file, command), "file-comes")
 
 
 def _day(tap: Interaction, name: str) -> date | None:

@@ -4,8 +4,13 @@ from __future__ import annotations
 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import done, look, meant, seen
-from bot.handlers.core.slack_people import get_to_know
+from bot.handlers.core.meeting_answers import (
+    notify_if_unseen,
+    read_meeting_brief,
+    resolve_meeting,
+    respond_to_meeting_form,
+)
+from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back, why_not_invite
 from bot.services.meetings.guests_invited import InviteGuest, invite_guest
@@ -17,7 +22,7 @@ from bot.views.meetings import invitations
 
 async def invite_now(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate invite` and `/quorate uninvite`: the meeting that is being held or comes next."""
-    found = await meant(desk, tap, "meeting.invite", ahead=True)
+    found = await resolve_meeting(desk, tap, "meeting.invite", ahead=True)
     if not isinstance(found, MeetingBrief):
         return found
     await _ask(desk, tap, found)
@@ -26,7 +31,7 @@ async def invite_now(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """The button below an agenda, or on the page from which a meeting is run."""
-    await _ask(desk, tap, await look(desk, tap))
+    await _ask(desk, tap, await read_meeting_brief(desk, tap))
     return None
 
 
@@ -43,13 +48,13 @@ async def _ask(desk: HandlerContext, tap: Interaction, about: MeetingBrief | Non
 
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.entered("person"):
-        await get_to_know(desk, tap, tap.entered("person"))
+        await fetch_person_if_unknown(desk, tap, tap.entered("person"))
     if tap.entered("item") == invitations.WHOLE or not tap.entered("person"):
         guest = InviteGuest(act=tap.act, meeting=tap.value, person=tap.entered("person"), name=tap.entered("name"))
-        return await done(desk, tap, await desk.run(invite_guest, guest), "invite-guest-done")
+        return await respond_to_meeting_form(desk, tap, await desk.run(invite_guest, guest), "invite-guest-done")
     facts = {name: tap.entered(name) for name in ("item", "person")}
     command = Invite(act=tap.act, access=tap.entered("access") == "yes", **facts)
-    return await done(desk, tap, await desk.run(invite, command), "invite-done")
+    return await respond_to_meeting_form(desk, tap, await desk.run(invite, command), "invite-done")
 
 
 async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -58,10 +63,10 @@ async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.view.get("type") != "modal":
         return None
     said = await desk.words(tap)
-    about = await look(desk, tap, str(tap.view.get("private_metadata", "")))
+    about = await read_meeting_brief(desk, tap, str(tap.view.get("private_metadata", "")))
     if isinstance(result, Refusal):
         page = pages.refusal(result.finding, about.terms if about else None, said)
-        await seen(desk, tap, result, shown=await desk.update_modal(tap, page))
+        await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, page))
     elif about is not None:
         await desk.update_modal(tap, invitations.inviting(about, said, said.say("take-back-done")))
     return None

@@ -8,7 +8,14 @@ from functools import partial
 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import done, meeting_for, opens_meeting, page_after, refused_form, which
+from bot.handlers.core.meeting_answers import (
+    ask_which_meeting,
+    make_meeting_handler,
+    open_meeting_modal,
+    refuse_if_forbidden,
+    respond_to_meeting_form,
+    show_result_page,
+)
 from bot.services.minutes.copies import SEND, CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.corrections import (
     AmendNotes,
@@ -48,7 +55,7 @@ def notes_elsewhere(tap: Interaction) -> dict[str, dict[str, str]]:
 
 async def amend(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AmendNotes(act=tap.act, meeting=tap.value, notes=notes_entered(tap), elsewhere=notes_elsewhere(tap))
-    return await done(desk, tap, await desk.run(amend_notes, command), "notes-amended-done")
+    return await respond_to_meeting_form(desk, tap, await desk.run(amend_notes, command), "notes-amended-done")
 
 
 PUT_RIGHT = "right"
@@ -56,12 +63,14 @@ PUT_RIGHT = "right"
 
 async def ask_correction(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(correct, Correct(act=tap.act, meeting=tap.value, words=tap.entered("words")))
-    return await done(desk, tap, result, "correction-done")
+    return await respond_to_meeting_form(desk, tap, result, "correction-done")
 
 
 async def open_answer(desk: HandlerContext, tap: Interaction) -> Answer:
     meeting, _, asked = tap.value.partition(" ")
-    await meeting_for(desk, replace(tap, value=meeting), partial(corrections.answering, asked=asked), "minutes-noting")
+    await open_meeting_modal(
+        desk, replace(tap, value=meeting), partial(corrections.answering, asked=asked), "minutes-noting"
+    )
     return None
 
 
@@ -76,7 +85,9 @@ async def answer_asked(desk: HandlerContext, tap: Interaction) -> Answer:
         notes=notes_entered(tap),
         elsewhere=notes_elsewhere(tap),
     )
-    return await done(desk, tap, await desk.run(answer_correction, command), "correction-answered-done", meeting)
+    return await respond_to_meeting_form(
+        desk, tap, await desk.run(answer_correction, command), "correction-answered-done", meeting
+    )
 
 
 async def ask_copies(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -89,7 +100,7 @@ async def ask_copies_now(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate copies`: of the last meeting."""
     found = await desk.read(minutes_meant, MeetingsQuery(act=tap.act, channel=tap.channel))
     if len(found) != 1:
-        return await which(desk, tap, found, "minutes.copy", "minutes-nothing")
+        return await ask_which_meeting(desk, tap, found, "minutes.copy", "minutes-nothing")
     await _ask_copies(desk, tap, found[0].meeting.id)
     return None
 
@@ -102,7 +113,7 @@ async def _ask_copies(desk: HandlerContext, tap: Interaction, meeting: str) -> N
     wanted = about.brief.around.copying if about is not None else None
     if about is None:
         await desk.open_modal(tap, pages.not_found(said))
-    elif await refused_form(desk, tap, about.brief, "minutes-copying"):
+    elif await refuse_if_forbidden(desk, tap, about.brief, "minutes-copying"):
         return
     elif wanted is None or not wanted.missing or wanted.due is None:
         over = about.brief.sitting.state is SittingState.CLOSED
@@ -118,12 +129,12 @@ async def copied(desk: HandlerContext, tap: Interaction) -> Answer:
     recipients = tuple(filter(None, tap.entered("recipients").split(",")))
     command = CopyMinutes(act=tap.act, meeting=tap.value, recipients=recipients, way=tap.entered("way"))
     done_so = "copies-going-done" if command.way == SEND else "minutes-copied-done"
-    return await done(desk, tap, await desk.run(copy_minutes, command), done_so)
+    return await respond_to_meeting_form(desk, tap, await desk.run(copy_minutes, command), done_so)
 
 
 async def release(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(release_minutes, ReleaseMinutes(act=tap.act_on_page, meeting=tap.value))
-    await page_after(desk, tap, result, "minutes-released-done")
+    await show_result_page(desk, tap, result, "minutes-released-done")
     return None
 
 
@@ -135,8 +146,8 @@ async def witness(desk: HandlerContext, tap: Interaction) -> Answer:
 
 ACTIONS = {
     "minutes.witness": witness,
-    "minutes.notes": opens_meeting(notes.notes, "minutes-noting"),
-    "minutes.correct": opens_meeting(forms.correct, "correction"),
+    "minutes.notes": make_meeting_handler(notes.notes, "minutes-noting"),
+    "minutes.correct": make_meeting_handler(forms.correct, "correction"),
     "correction.answer": open_answer,
     "minutes.copy": ask_copies,
     "minutes.release": release,

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after
+from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import page_after
+from bot.handlers.core.meeting_answers import show_result_page
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.petitions.joining import Join, join
@@ -33,7 +33,7 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def begin(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(ask_for_meeting, AskForMeeting(act=tap.act, body=tap.value, title=tap.entered("title")))
-    return await after(desk, tap, result, "petition-asked-done")
+    return await respond_to_form(desk, tap, result, "petition-asked-done")
 
 
 async def add(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -47,7 +47,7 @@ async def add(desk: HandlerContext, tap: Interaction) -> Answer:
 async def stop(desk: HandlerContext, tap: Interaction) -> Answer:
     """On the page about a decision; the page says so."""
     result = await desk.run(ask_to_stop, AskToStop(act=tap.act_on_page, decision=tap.value))
-    await page_after(desk, tap, result, "petition-stop-done")
+    await show_result_page(desk, tap, result, "petition-stop-done")
     return None
 
 

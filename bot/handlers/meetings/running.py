@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import asking_money
+from bot.handlers.core.answers import ask_about_spending
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
-    done,
-    look,
-    opens_meeting,
-    opens_next,
-    redrawn,
-    redrawn_here,
-    refused_form,
-    which,
+    ask_which_meeting,
+    make_meeting_command,
+    make_meeting_handler,
+    read_meeting_brief,
+    refresh_current_modal,
+    refresh_run_modal,
+    refuse_if_forbidden,
+    respond_to_meeting_form,
 )
-from bot.handlers.core.naming import privately
+from bot.handlers.core.naming import build_ephemeral
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.closing_checks import still_to_ask
@@ -54,7 +54,9 @@ async def item(desk: HandlerContext, tap: Interaction) -> Answer:
         confidential=tap.entered("confidential"),
     )
     result = await desk.run(add_item, command)
-    return await done(desk, tap, result, "item-late-done" if getattr(result, "late", False) else "item-added-done")
+    return await respond_to_meeting_form(
+        desk, tap, result, "item-late-done" if getattr(result, "late", False) else "item-added-done"
+    )
 
 
 async def mark(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -62,19 +64,19 @@ async def mark(desk: HandlerContext, tap: Interaction) -> Answer:
     command = KeepConfidential(act=tap.act, item=tap.entered("item"), reason=tap.entered("reason"))
     result = await desk.run(keep_confidential, command)
     key = "confidential-done" if getattr(result, "confidential", False) else "confidential-ended"
-    return await done(desk, tap, result, key)
+    return await respond_to_meeting_form(desk, tap, result, key)
 
 
 async def agree(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(agree_agenda, AgreeAgenda(act=tap.act_on_page, meeting=tap.value))
     key = "agenda-agreed-waits" if getattr(result, "missing", ()) else "agenda-agreed-done"
-    await redrawn_here(desk, tap, result, key)
+    await refresh_current_modal(desk, tap, result, key)
     return None
 
 
 async def leave(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(leave_out, LeaveOut(act=tap.act_on_page, item=tap.value))
-    await redrawn_here(desk, tap, result, "item-left-out-done")
+    await refresh_current_modal(desk, tap, result, "item-left-out-done")
     return None
 
 
@@ -86,7 +88,7 @@ async def ask_put(desk: HandlerContext, tap: Interaction) -> Answer:
     said = await desk.words(tap)
     if found is None:
         await desk.open_modal(tap, pages.not_found(said))
-    elif not await refused_form(desk, tap, found[0], "tabling"):
+    elif not await refuse_if_forbidden(desk, tap, found[0], "tabling"):
         await desk.open_modal(tap, meeting_forms.put(*found, said))
     return None
 
@@ -111,10 +113,10 @@ async def put(desk: HandlerContext, tap: Interaction) -> Answer:
         supported_by=(tap.entered("proposed_by"), *filter(None, tap.entered("seconded_by").split(","))),
     )
     result = await desk.run(put_decision, command)
-    if (asked := await asking_money(desk, tap, result)) is not None:
+    if (asked := await ask_about_spending(desk, tap, result)) is not None:
         return asked
     key = "put-decided-done" if getattr(result, "result", "") else "put-open-done"
-    return await done(desk, tap, result, key, await _meeting(desk, tap))
+    return await respond_to_meeting_form(desk, tap, result, key, await _meeting(desk, tap))
 
 
 async def _meeting(desk: HandlerContext, tap: Interaction) -> str:
@@ -128,7 +130,7 @@ async def ask_settle(desk: HandlerContext, tap: Interaction) -> Answer:
     said = await desk.words(tap)
     if found is None:
         await desk.open_modal(tap, pages.not_found(said))
-    elif not await refused_form(desk, tap, found[0], "item"):
+    elif not await refuse_if_forbidden(desk, tap, found[0], "item"):
         await desk.open_modal(tap, meeting_forms.settle(*found, said))
     return None
 
@@ -137,7 +139,7 @@ async def settle(desk: HandlerContext, tap: Interaction) -> Answer:
     outcome = ItemState(tap.entered("outcome") or ItemState.DONE)
     command = SettleItem(act=tap.act, item=tap.value, outcome=outcome, note=tap.entered("note"))
     result = await desk.run(settle_item, command)
-    return await done(desk, tap, result, "settled-done", await _meeting(desk, tap))
+    return await respond_to_meeting_form(desk, tap, result, "settled-done", await _meeting(desk, tap))
 
 
 async def end_vote(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -145,13 +147,13 @@ async def end_vote(desk: HandlerContext, tap: Interaction) -> Answer:
     left = await desk.read(still_to_ask, ItemQuery(act=tap.act, about=tap.value))
     about = await desk.read(meeting_of_decision, ItemQuery(act=tap.act, about=tap.value))
     if left is not None:
-        meeting, said = await look(desk, tap, about or ""), await desk.words(tap)
+        meeting, said = await read_meeting_brief(desk, tap, about or ""), await desk.words(tap)
         await desk.open_modal(
             tap, before_vote.unheard(left, tap.value, said if meeting is None else said.naming(meeting.held))
         )
         return None
     result = await desk.run(close_vote, CloseVote(act=tap.act_on_page, decision=tap.value))
-    await redrawn(desk, tap, result, "vote-closed-done", about or "")
+    await refresh_run_modal(desk, tap, result, "vote-closed-done", about or "")
     return None
 
 
@@ -160,7 +162,7 @@ async def end_asked(desk: HandlerContext, tap: Interaction) -> Answer:
         close_vote, CloseVote(act=tap.act, decision=tap.value, asked=True, money=tap.entered(MONEY))
     )
     about = await desk.read(meeting_of_decision, ItemQuery(act=tap.act, about=tap.value))
-    return await done(desk, tap, result, "vote-closed-done", about or "")
+    return await respond_to_meeting_form(desk, tap, result, "vote-closed-done", about or "")
 
 
 async def action(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -172,7 +174,7 @@ async def action(desk: HandlerContext, tap: Interaction) -> Answer:
         due=tap.entered("due"),
         keeps=tap.entered("keeps") == "yes",
     )
-    return await done(desk, tap, await desk.run(add_action, command), "action-added-done")
+    return await respond_to_meeting_form(desk, tap, await desk.run(add_action, command), "action-added-done")
 
 
 async def finish(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -186,7 +188,7 @@ async def actions(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate actions`: what is to be done, the late ones first."""
     lines = await desk.read(actions_listed, ActionsQuery(act=tap.act, channel=tap.channel))
     message = points.action_list(lines, await desk.words(tap))
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 # --- the close and the minutes ------------------------------------------------------------------------
@@ -196,43 +198,43 @@ async def close(desk: HandlerContext, tap: Interaction) -> Answer:
     confirmed = tap.entered("confirmed") == "yes"
     taken = tap.entered("taken") == "done"
     command = CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"), taken=taken)
-    return await done(desk, tap, await desk.run(close_meeting, command), "meeting-closed-done")
+    return await respond_to_meeting_form(desk, tap, await desk.run(close_meeting, command), "meeting-closed-done")
 
 
 async def read_minutes(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate minutes`: of the last meeting."""
     found = await desk.read(minutes_meant, MeetingsQuery(act=tap.act, channel=tap.channel))
     if len(found) != 1:
-        return await which(desk, tap, found, "minutes.show", "minutes-nothing")
+        return await ask_which_meeting(desk, tap, found, "minutes.show", "minutes-nothing")
     await desk.open_modal(tap, drafted.minutes(found[0], await desk.words(tap)))
     return None
 
 
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(send_minutes, SendMinutes(act=tap.act_on_page, meeting=tap.value))
-    await redrawn_here(desk, tap, result, "minutes-sent-done")
+    await refresh_current_modal(desk, tap, result, "minutes-sent-done")
     return None
 
 
 async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(approve_minutes, ApproveMinutes(act=tap.act_on_page, meeting=tap.value))
-    await redrawn_here(desk, tap, result, "minutes-approved-done")
+    await refresh_current_modal(desk, tap, result, "minutes-approved-done")
     return None
 
 
 ACTIONS = {
-    "agenda.show": opens_meeting(meeting_pages.agenda),
-    "agenda.add": opens_meeting(meeting_forms.add_item, "agenda-item"),
+    "agenda.show": make_meeting_handler(meeting_pages.agenda),
+    "agenda.add": make_meeting_handler(meeting_forms.add_item, "agenda-item"),
     "agenda.agree": agree,
-    "agenda.confidential": opens_meeting(confidences.marking),
+    "agenda.confidential": make_meeting_handler(confidences.marking),
     "agenda.leave-out": leave,
     "meeting.put": ask_put,
     "meeting.settle": ask_settle,
     "meeting.close-vote": end_vote,
-    "meeting.action": opens_meeting(meeting_forms.action, "action"),
+    "meeting.action": make_meeting_handler(meeting_forms.action, "action"),
     "action.done": finish,
-    "meeting.close": opens_meeting(closing.closing),
-    "minutes.show": opens_meeting(drafted.minutes),
+    "meeting.close": make_meeting_handler(closing.closing),
+    "minutes.show": make_meeting_handler(drafted.minutes),
     "minutes.send": send,
     "minutes.approve": approve,
 }
@@ -245,4 +247,8 @@ VIEWS = {
     "meeting.action": action,
     "meeting.close": close,
 }
-VERBS = {"agenda": opens_next(meeting_pages.agenda, "agenda.show"), "actions": actions, "minutes": read_minutes}
+VERBS = {
+    "agenda": make_meeting_command(meeting_pages.agenda, "agenda.show"),
+    "actions": actions,
+    "minutes": read_minutes,
+}

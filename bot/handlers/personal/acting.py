@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from bot.handlers.core.answers import after
+from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import privately
-from bot.handlers.core.slack_people import get_to_know
+from bot.handlers.core.naming import build_ephemeral
+from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
@@ -34,7 +34,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     if brief is None:
         return said.say("acting-nobody")
     message = views.acting(brief, said)
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def ask_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -71,7 +71,7 @@ async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def send_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
-    await get_to_know(desk, tap, tap.entered("person"))
+    await fetch_person_if_unknown(desk, tap, tap.entered("person"))
     command = NameAlternate(
         act=tap.act,
         body=tap.value,
@@ -86,8 +86,8 @@ async def send_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
     )
     given = await desk.run(name_alternate, command)
     if isinstance(given, StandInNamed):
-        return await after(desk, tap, given, "stand-in-named-done", who=person(given.person))
-    return await after(desk, tap, given, "mandate-given-done")
+        return await respond_to_form(desk, tap, given, "stand-in-named-done", who=person(given.person))
+    return await respond_to_form(desk, tap, given, "mandate-given-done")
 
 
 async def send_proxy(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -103,7 +103,7 @@ async def send_proxy(desk: HandlerContext, tap: Interaction) -> Answer:
         first=tap.entered("first"),
         last=tap.entered("last"),
     )
-    return await after(desk, tap, await desk.run(give_standing_proxy, command), "mandate-given-done")
+    return await respond_to_form(desk, tap, await desk.run(give_standing_proxy, command), "mandate-given-done")
 
 
 async def answer(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import privately
+from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.personal.feed_addresses import address, digest_of, new_secret
 from bot.rules.facts.findings import Refusal
 from bot.services.reminders.calendars import CalendarQuery, MakeFeed, StopFeed, calendar_of, make_feed, stop_feed
@@ -19,7 +19,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     if brief is None:
         return said.say("calendar-nobody")
     message = views.calendar(brief, said, site=desk.site)
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def make(desk: HandlerContext, tap: Interaction) -> Answer:

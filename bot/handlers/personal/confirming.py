@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.core.answers import after
+from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.terms.interests import Confirms
@@ -31,13 +31,13 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     if going := tap.entered("membership"):
         result = await desk.run(confirm_yearly, _command(tap, Confirms.MEMBERSHIP, confirmed=going == "yes"))
         if not isinstance(result, YearlyConfirmed):
-            return await after(desk, tap, result, "")
+            return await respond_to_form(desk, tap, result, "")
         done.append("confirm-done-membership" if result.confirmed else "confirm-done-stops")
     declared = tap.entered("declarations")
     if declared == "right":
         result = await desk.run(confirm_yearly, _command(tap, Confirms.DECLARATIONS))
         if not isinstance(result, YearlyConfirmed):
-            return await after(desk, tap, result, "")
+            return await respond_to_form(desk, tap, result, "")
         done.append("confirm-done-nothing" if result.nothing else "confirm-done-declarations")
     if declared == "changed":
         found = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))

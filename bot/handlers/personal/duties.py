@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import privately
+from bot.handlers.core.naming import build_ephemeral
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.duties.lists import DutiesQuery, duties_of, duties_to_say
@@ -18,7 +18,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate duties`: what one owes; for whoever runs a body, what everybody owes there."""
     brief = await desk.read(duties_of, DutiesQuery(act=tap.act, channel=tap.channel))
     message = duty_pages.duties(brief, await desk.words(tap))
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:

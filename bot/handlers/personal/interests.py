@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.core.answers import after, modal_for, refusal_page
+from bot.handlers.core.answers import open_decision_modal, render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.votes import conflicts
@@ -45,7 +45,7 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     if words in _ITEM:
         return await conflicts.ask_for_item(desk, tap)
     if words and words not in _INTEREST:
-        await modal_for(desk, replace(tap, value=tap.text), decision_forms.conflict)
+        await open_decision_modal(desk, replace(tap, value=tap.text), decision_forms.conflict)
         return None
     places = await desk.read(bodies_to_declare_in, InterestsQuery(act=tap.act, channel=tap.channel))
     said = await desk.words(tap)
@@ -59,7 +59,7 @@ async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(declare_interest, command)
     if isinstance(result, InterestDeclared) and (result.suggested or result.late):
         return _told(result, "interest-declared-done", "interest-late-done", await desk.words(tap))
-    return await after(
+    return await respond_to_form(
         desk, tap, result, "interest-nothing-done" if command.kind == NOTHING else "interest-declared-done"
     )
 
@@ -70,7 +70,7 @@ async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.view.get("type") != "modal":
         return None
     if isinstance(result, Refusal):
-        await desk.update_modal(tap, await refusal_page(desk, tap, result.finding))
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
     else:
         await _redraw(desk, tap)
     return None
@@ -86,12 +86,12 @@ async def change(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(change_interest, command)
     if isinstance(result, InterestDeclared) and (result.suggested or result.late):
         return _told(result, "interest-changed-done", "interest-change-late-done", await desk.words(tap))
-    return await after(desk, tap, result, "interest-changed-done")
+    return await respond_to_form(desk, tap, result, "interest-changed-done")
 
 
 async def end(desk: HandlerContext, tap: Interaction) -> Answer:
     command = EndInterest(act=tap.act, interest=tap.value, ends_on=tap.entered("ends_on"))
-    return await after(desk, tap, await desk.run(end_interest, command), "interest-ended-done")
+    return await respond_to_form(desk, tap, await desk.run(end_interest, command), "interest-ended-done")
 
 
 async def use(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from bot.handlers.core.answers import after, modal_for
+from bot.handlers.core.answers import open_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.slack_people import get_to_know
+from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.rules.facts.findings import Finding
 from bot.services.alternates.candidates import CandidatesQuery, who_can_be_sent
 from bot.services.alternates.nominations import (
@@ -34,12 +34,12 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
             return decision_forms.has_voted(brief, words) or pages.refusal(found, brief.terms, words)
         return decision_forms.alternate(brief, words, found)
 
-    await modal_for(desk, tap, draw)
+    await open_decision_modal(desk, tap, draw)
     return None
 
 
 async def nominate(desk: HandlerContext, tap: Interaction) -> Answer:
-    await get_to_know(desk, tap, tap.entered("person"))
+    await fetch_person_if_unknown(desk, tap, tap.entered("person"))
     command = NominateAlternate(
         act=tap.act,
         decision=tap.value,
@@ -50,7 +50,7 @@ async def nominate(desk: HandlerContext, tap: Interaction) -> Answer:
     done = "alternate-nominated-done"
     if isinstance(result, AlternateNominated) and (result.barred or result.signs):
         done = "alternate-nominated-conflict-done" if result.barred else "alternate-nominated-signatory-done"
-    return await after(desk, tap, result, done)
+    return await respond_to_form(desk, tap, result, done)
 
 
 async def answer(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after, opens
+from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import done
+from bot.handlers.core.meeting_answers import respond_to_meeting_form
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
@@ -44,9 +44,9 @@ async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
     command = DeclareConflict(act=tap.act, decision=tap.value, votes=_votes(tap), **facts)
     result = await desk.run(declare_conflict, command)
     if not isinstance(result, ConflictDeclared):
-        return await after(desk, tap, result, "")
+        return await respond_to_form(desk, tap, result, "")
     if result.ruling is not None:
-        return await after(desk, tap, result, f"own-ruling-done-{result.ruling.value}")
+        return await respond_to_form(desk, tap, result, f"own-ruling-done-{result.ruling.value}")
     about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False))
     said = await desk.words(tap)
     told = rulings.declared(result.asked, result.asked_as, about.terms if about else None, said)
@@ -72,11 +72,11 @@ async def declare_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("item", "kind", "nature")}
     result = await desk.run(declare_on_item, DeclareOnItem(act=tap.act, votes=_votes(tap), **facts))
     if isinstance(result, ItemConflictDeclared) and result.ruling is not None:
-        return await after(desk, tap, result, f"own-ruling-done-{result.ruling.value}")
+        return await respond_to_form(desk, tap, result, f"own-ruling-done-{result.ruling.value}")
     asked = result.asked if isinstance(result, ItemConflictDeclared) else None
     if asked is None:
-        return await after(desk, tap, result, "item-declared-nobody")
-    return await after(desk, tap, result, "item-declared-done", who=person(asked))
+        return await respond_to_form(desk, tap, result, "item-declared-nobody")
+    return await respond_to_form(desk, tap, result, "item-declared-done", who=person(asked))
 
 
 async def rule_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -110,13 +110,13 @@ async def abstain(desk: HandlerContext, tap: Interaction) -> Answer:
     found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
     who = person(result.person) if isinstance(result, AskedToAbstain) else ""
     if found is not None:
-        return await done(desk, tap, result, "abstain-done", found[0].meeting.id, who=who)
-    return await after(desk, tap, result, "abstain-done", who=who)
+        return await respond_to_meeting_form(desk, tap, result, "abstain-done", found[0].meeting.id, who=who)
+    return await respond_to_form(desk, tap, result, "abstain-done", who=who)
 
 
 ACTIONS = {
     "abstain.ask": ask_abstain,
-    "conflict.declare": opens(decision_forms.conflict),
+    "conflict.declare": make_modal_handler(decision_forms.conflict),
     **dict.fromkeys(_RULINGS, rule),
     "item.conflict": ask_for_item,
     **dict.fromkeys(_ITEM_RULINGS, rule_for_item),

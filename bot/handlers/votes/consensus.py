@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
-from bot.handlers.core.answers import after, modal_for
+from bot.handlers.core.answers import open_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import on_decision, told
+from bot.handlers.core.naming import confirm_command, make_decision_command
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
 from bot.views.votes import statement_forms
 from storage.facts import Said
@@ -16,32 +16,32 @@ from storage.facts import Said
 async def agree(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AnswerConsensus(act=tap.act, decision=tap.value, answer=Said.AGREE)
     result = await desk.run(answer_consensus, command)
-    return await told(desk, tap, result, "agree-done")
+    return await confirm_command(desk, tap, result, "agree-done")
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """What the concern is, or why the member blocks, is asked for in a form."""
     block = tap.name in {"consensus.block", "block"}
-    await modal_for(desk, tap, partial(statement_forms.concern, block=block))
+    await open_decision_modal(desk, tap, partial(statement_forms.concern, block=block))
     return None
 
 
 async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     kind = Said.BLOCK if tap.name == "consensus.block" else Said.CONCERN
     command = AnswerConsensus(act=tap.act, decision=tap.value, answer=kind, words=tap.entered("words"))
-    return await after(desk, tap, await desk.run(answer_consensus, command), "concern-done")
+    return await respond_to_form(desk, tap, await desk.run(answer_consensus, command), "concern-done")
 
 
 async def move_on(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(move_to_vote, MoveToVote(act=tap.act, decision=tap.value))
-    return await told(desk, tap, result, "moved-on-done")
+    return await confirm_command(desk, tap, result, "moved-on-done")
 
 
 ACTIONS = {"consensus.agree": agree, "consensus.concern": ask, "consensus.block": ask, "consensus.vote": move_on}
 VIEWS = {"consensus.concern": answer, "consensus.block": answer}
 VERBS = {
-    "agree": on_decision(agree),
-    "concern": on_decision(ask),
-    "block": on_decision(ask),
-    "move-on": on_decision(move_on),
+    "agree": make_decision_command(agree),
+    "concern": make_decision_command(ask),
+    "block": make_decision_command(ask),
+    "move-on": make_decision_command(move_on),
 }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after, opens
+from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.record import Choice
@@ -20,7 +20,7 @@ async def give(desk: HandlerContext, tap: Interaction) -> Answer:
         instruction=None if tap.entered("instruction") == FREE else Choice(tap.entered("instruction")),
     )
     chosen = instruction(command.instruction, await desk.words(tap))
-    return await after(desk, tap, await desk.run(give_proxy, command), "proxy-given-done", choice=chosen)
+    return await respond_to_form(desk, tap, await desk.run(give_proxy, command), "proxy-given-done", choice=chosen)
 
 
 async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -35,7 +35,7 @@ async def revoke(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ACTIONS = {
-    "proxy.give": opens(decision_forms.proxy),
+    "proxy.give": make_modal_handler(decision_forms.proxy),
     "proxy.accept": answer,
     "proxy.decline": answer,
     "proxy.revoke": revoke,

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after, opens
+from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import on_decision, privately
+from bot.handlers.core.naming import build_ephemeral, make_decision_command
 from bot.rules.facts.record import Choice
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.decisions.presence_denied import Deny, deny
@@ -27,15 +27,15 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         evidence=tap.entered("evidence"),
         reason=tap.entered("reason"),
     )
-    return await after(desk, tap, await desk.run(record_vote, command), "vote-recorded-done")
+    return await respond_to_form(desk, tap, await desk.run(record_vote, command), "vote-recorded-done")
 
 
 async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
     if said := tap.entered("said"):
         denial = Deny(act=tap.act, decision=tap.value, said=Denies(said), words=tap.entered("words"))
-        return await after(desk, tap, await desk.run(deny, denial), "not-so-done")
+        return await respond_to_form(desk, tap, await desk.run(deny, denial), "not-so-done")
     command = ObjectToVote(act=tap.act, decision=tap.value, words=tap.entered("words"))
-    return await after(desk, tap, await desk.run(object_to_vote, command), "objected-done")
+    return await respond_to_form(desk, tap, await desk.run(object_to_vote, command), "objected-done")
 
 
 async def withdraws(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -46,12 +46,16 @@ async def withdraws(desk: HandlerContext, tap: Interaction) -> Answer:
 async def votes(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate votes`: one's own votes and receipts, shown to nobody else."""
     message = message_of(await desk.read(my_votes, VotesQuery(act=tap.act)), await desk.words(tap))
-    return privately(message.text, message.blocks)
+    return build_ephemeral(message.text, message.blocks)
 
 
-ask = opens(statement_forms.record)
-ask_objection = opens(presence_denied.objection)
+ask = make_modal_handler(statement_forms.record)
+ask_objection = make_modal_handler(presence_denied.objection)
 
 ACTIONS = {"vote.record": ask, "vote.object": ask_objection, "objection.withdraw": withdraws}
 VIEWS = {"vote.record": record, "vote.object": objects}
-VERBS = {"record": on_decision(ask, to="recording"), "object": on_decision(ask_objection, either=True), "votes": votes}
+VERBS = {
+    "record": make_decision_command(ask, to="recording"),
+    "object": make_decision_command(ask_objection, either=True),
+    "votes": votes,
+}

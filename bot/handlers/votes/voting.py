@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import after, modal_for
+from bot.handlers.core.answers import open_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import asking
+from bot.handlers.core.naming import make_message_command
 from bot.rules.facts.record import Choice
 from bot.services.common.fields import FieldErrors
 from bot.services.votes.ballots import CastBallot, cast_ballot
@@ -24,14 +24,14 @@ async def on_vote_button(desk: HandlerContext, tap: Interaction) -> Answer:
     asked_at = (tap.channel, tap.message) if tap.channel.startswith("D") else ("", "")
     command = CastBallot(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name], asked_at=asked_at)
     if isinstance(await desk.run(cast_ballot, command), FieldErrors):
-        await modal_for(desk, tap, statement_forms.against)
+        await open_decision_modal(desk, tap, statement_forms.against)
     return None
 
 
 async def on_against_form(desk: HandlerContext, tap: Interaction) -> Answer:
     """Cast a vote against, with the reason entered in the form."""
     command = CastBallot(act=tap.act, decision=tap.value, choice=Choice.AGAINST, reason=tap.entered("reason"))
-    return await after(desk, tap, await desk.run(cast_ballot, command), "against-done")
+    return await respond_to_form(desk, tap, await desk.run(cast_ballot, command), "against-done")
 
 
 async def on_vote_command(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -39,7 +39,7 @@ async def on_vote_command(desk: HandlerContext, tap: Interaction) -> Answer:
 
     Typed text never counts as a vote, so "vote for" and the like get the buttons and a note that says so.
     """
-    return await asking("nudge" if is_like_a_vote(tap.text) else "card")(desk, tap)
+    return await make_message_command("nudge" if is_like_a_vote(tap.text) else "card")(desk, tap)
 
 
 ACTIONS = dict.fromkeys(_CHOICES, on_vote_button)

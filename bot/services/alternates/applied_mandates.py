@@ -12,7 +12,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_card
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.at_meeting import lasts
-from bot.services.people.on_decision import sitting_in
+from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import recusals_on
 from storage.facts import Act, DecisionState, LodgedProxy, Mandate, MandateKind, Nomination, OfferState, PersonKind
 
@@ -69,7 +69,7 @@ def _join(tx: Transaction, ident: str, lasting: list[Mandate]) -> None:
     now = tx.now()
     if decision is None or decision.state is not DecisionState.OPEN or (decision.closes_at or now) <= now:
         return
-    sitting = sitting_in(tx, decision, tx.electorate(ident))
+    sitting = get_seat_holders(tx, decision, tx.electorate(ident))
     carried = _carry(tx, decision, sitting, [one for one in lasting if _wanted(tx, decision, one)], now)
     for one in carried:
         if one.kind is MandateKind.ALTERNATE:

@@ -15,7 +15,7 @@ from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft
-from bot.services.decisions.vote_reminders import ask_to_vote, owe_reminders
+from bot.services.decisions.vote_reminders import ask_to_vote, queue_vote_reminders
 from bot.services.record.rules_input import build_record, load_facts
 from storage.facts import Decision, DecisionState
 
@@ -71,7 +71,7 @@ def _extend_vote(tx: Transaction, decision: Decision, days: int) -> NotDue:
     refresh_card(tx, extended)
     send_confidential_copies(tx, extended)
     tx.redraw(decision=decision.id)
-    owe_reminders(tx, load_facts(tx, extended), tx.terms_on(extended), EXTENDED)
+    queue_vote_reminders(tx, load_facts(tx, extended), tx.terms_on(extended), EXTENDED)
     return NotDue(decision=decision.id, state=decision.state.value, closes_at=deadline.isoformat())
 
 

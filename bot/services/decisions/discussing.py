@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.periods import voting_begins
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import list_members, refresh_card, send_confidential_copies
-from bot.services.decisions.vote_reminders import OPENED, Asked, ask_to_vote, owe_reminder, owe_reminders
+from bot.services.decisions.vote_reminders import OPENED, Asked, ask_to_vote, queue_vote_reminder, queue_vote_reminders
 from bot.services.people.clocks import when_awake
 from bot.services.record.rules_input import load_facts
 from bot.terms.bank_holidays import bank_holidays
@@ -49,7 +49,7 @@ def ask_members(tx: Transaction, decision: Decision) -> None:
         return
     for person in (one for one in members if one != decision.opened_by):
         awake = when_awake(tx, person, tx.terms_on(decision), tx.now(), decision.votes_from)
-        owe_reminder(tx, decision, Asked("reminder", person, person, {}), DISCUSSION, awake)
+        queue_vote_reminder(tx, decision, Asked("reminder", person, person, {}), DISCUSSION, awake)
 
 
 def voting_due(decision: Decision, now: datetime) -> bool:
@@ -69,5 +69,5 @@ def begin_voting(tx: Transaction, command: BeginVoting) -> bool:
     refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
     tx.redraw(decision=decision.id)
-    owe_reminders(tx, load_facts(tx, decision), tx.terms_on(decision), OPENED)
+    queue_vote_reminders(tx, load_facts(tx, decision), tx.terms_on(decision), OPENED)
     return True

@@ -16,7 +16,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.amounts import money_named
 from bot.services.decisions.reopening import tell_those_who_acted
-from bot.services.people.on_decision import Right, not_confirmed, without_authority
+from bot.services.people.on_decision import Right, check_alternate_authority, check_alternate_confirmed
 from bot.services.people.places import in_charge
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
@@ -129,7 +129,7 @@ def take_money_back(tx: Transaction, command: TakeMoneyBack) -> MoneySaid | Refu
         finding = not_met(terms, "money-stands" if words else "no-money-said", "membership")
     if finding is None and not own and presiding is not None:
         acting = Right(seat=presiding.seat, capacity=Capacity.ALTERNATE)
-        finding = not_confirmed(tx, decision, terms, acting, presiding.person)
+        finding = check_alternate_confirmed(tx, decision, terms, acting, presiding.person)
     if finding is not None:
         return refuse(tx, "money-end", finding, decision)
     reason = clean_text(command.reason, lines=True)
@@ -209,7 +209,9 @@ def _bar(tx: Transaction, decision: Decision, terms: Terms, right: Right) -> Fin
         return away
     if not decision.said_money and any(one.commits and one.person == person for one in tx.money_words(decision.id)):
         return not_met(terms, "money-said-before", "membership")
-    return without_authority(tx, decision, terms, right, person) or not_confirmed(tx, decision, terms, right, person)
+    return check_alternate_authority(tx, decision, terms, right, person) or check_alternate_confirmed(
+        tx, decision, terms, right, person
+    )
 
 
 def _deadline(terms: Terms, kind: DecisionClass, decision: Decision, now: datetime) -> datetime | None:

@@ -11,7 +11,7 @@ from bot.services.common.crowds import is_crowd
 from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.decisions.vote_reminders import asked_to_vote, owe_reminder, remind_all
+from bot.services.decisions.vote_reminders import list_vote_reminders, queue_vote_reminder, remind_all
 from bot.services.people.on_decision import offices
 from bot.services.people.presiding import presider
 from bot.services.record.rules_input import load_facts
@@ -69,7 +69,7 @@ def remind_now(tx: Transaction, command: RemindNow) -> RemindedNow | Refusal:
     if is_crowd(asked):
         remind_all(tx, decision, slot)
     for one in () if is_crowd(asked) else asked:
-        owe_reminder(tx, decision, one, slot, now)
+        queue_vote_reminder(tx, decision, one, slot, now)
     return RemindedNow(decision=decision.id, ref=decision.ref, people=people)
 
 
@@ -96,4 +96,4 @@ def _bar(
 
 def _others(terms: Terms, facts: DecisionFacts, person: str) -> list[Asked]:
     """Those who are reminded: nobody needs to remind themselves."""
-    return [one for one in asked_to_vote(terms, facts) if one.person != person]
+    return [one for one in list_vote_reminders(terms, facts) if one.person != person]

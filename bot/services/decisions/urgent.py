@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
 from bot.services.interests.suggestions import bearing
-from bot.services.people.on_decision import decides_alone
+from bot.services.people.on_decision import find_urgent_seat
 from bot.services.people.presiding import presiding_over
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
 from bot.services.record.outcomes import ended
@@ -57,7 +57,7 @@ def bring_own(tx: Transaction, decision: Decision, before: tuple[Decision, ...],
     That is an interest on the same matter that nobody has ruled on, and each in the register that the words name.
     """
     terms = tx.terms_on(decision)
-    seat = decides_alone(terms, decision, tx.electorate(decision.id))
+    seat = find_urgent_seat(terms, decision, tx.electorate(decision.id))
     for kind, nature in dict.fromkeys(_declared(tx, decision, before, now)) if seat else ():
         conflict = Conflict(
             team=decision.team,

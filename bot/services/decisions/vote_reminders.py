@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from storage.facts import Decision
     from storage.transaction import Transaction
 
-SENSELESS_MINUTES = 15
+CUTOFF_MINUTES = 15
 """A reminder this close to the deadline is too late to help."""
 MIN_TOLERANCE = timedelta(minutes=30)
 OPENED = "opened"
@@ -76,7 +76,7 @@ def remind(tx: Transaction, command: Remind) -> Reminded:
     slot = due_slot(terms, decision, now)
     if slot is None:
         return Reminded(count=0)
-    return Reminded(count=owe_reminders(tx, load_facts(tx, decision), terms, slot))
+    return Reminded(count=queue_vote_reminders(tx, load_facts(tx, decision), terms, slot))
 
 
 def ask_to_vote(tx: Transaction, decision: Decision) -> None:
@@ -85,13 +85,13 @@ def ask_to_vote(tx: Transaction, decision: Decision) -> None:
     Alternates are left out, because the message that appoints them has the same buttons. So are the members for a
     confidential decision, who get a copy of the card.
     """
-    requests = asked_at_opening(tx, decision)
+    requests = list_opening_requests(tx, decision)
     # A very large electorate uses the card in the channel, which has the same buttons.
     for request in () if is_crowd(requests) else requests:
-        owe_reminder(tx, decision, request, OPENED, _choose_send_time(tx, decision, request.person))
+        queue_vote_reminder(tx, decision, request, OPENED, _choose_send_time(tx, decision, request.person))
 
 
-def asked_at_opening(tx: Transaction, decision: Decision) -> list[Asked]:
+def list_opening_requests(tx: Transaction, decision: Decision) -> list[Asked]:
     """List the requests to vote that are sent when a vote opens."""
     if decision.closes_at is None or decision.confidential is not None:
         return []
@@ -128,7 +128,7 @@ def due_slot(terms: Terms, decision: Decision, now: datetime) -> str | None:
     longer. It is never sent in the last 15 minutes, or for a slot from before voting opened.
     """
     deadline = decision.closes_at
-    if deadline is None or now >= deadline - timedelta(minutes=SENSELESS_MINUTES):
+    if deadline is None or now >= deadline - timedelta(minutes=CUTOFF_MINUTES):
         return None
     for slot, at in reversed(reminder_times(terms, decision)):
         if at <= now:
@@ -137,12 +137,12 @@ def due_slot(terms: Terms, decision: Decision, now: datetime) -> str | None:
     return None
 
 
-def owe_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, slot: str) -> int:
+def queue_vote_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, slot: str) -> int:
     """Queue this slot's reminder for each outstanding vote, proxy and conflict ruling, and return how many there are.
 
     If very many votes are outstanding, post a single reminder in the channel instead.
     """
-    reminders = asked_to_vote(terms, facts)
+    reminders = list_vote_reminders(terms, facts)
     if is_crowd(reminders):
         remind_all(tx, facts.decision, slot)
         return len(reminders)
@@ -150,7 +150,7 @@ def owe_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, slot: str
         if (person := presiding_over(tx, facts.decision, terms, conflict).person) is not None:
             reminders.append(Asked("conflict-ruling", conflict.id, person, {"conflict": conflict.id}))
     for reminder in reminders:
-        owe_reminder(tx, facts.decision, reminder, slot, _choose_send_time(tx, facts.decision, reminder.person))
+        queue_vote_reminder(tx, facts.decision, reminder, slot, _choose_send_time(tx, facts.decision, reminder.person))
     return len(reminders)
 
 
@@ -165,11 +165,11 @@ def remind_all(tx: Transaction, decision: Decision, slot: str) -> None:
 def _choose_send_time(tx: Transaction, decision: Decision, person: str) -> datetime:
     """Return now or, during the person's quiet hours, the next morning unless that is too late to help."""
     now = tx.now()
-    latest = (decision.closes_at or now) - timedelta(minutes=SENSELESS_MINUTES)
+    latest = (decision.closes_at or now) - timedelta(minutes=CUTOFF_MINUTES)
     return when_awake(tx, person, tx.terms_on(decision), now, latest)
 
 
-def asked_to_vote(terms: Terms, facts: DecisionFacts) -> list[Asked]:
+def list_vote_reminders(terms: Terms, facts: DecisionFacts) -> list[Asked]:
     """List a reminder for each seat that has not voted or responded, and for each proxy that has not been used."""
     votes = [Asked("reminder", seat, person, {"seat": seat}) for seat, person in owing(terms, facts)]
     return votes + [
@@ -177,7 +177,7 @@ def asked_to_vote(terms: Terms, facts: DecisionFacts) -> list[Asked]:
     ]
 
 
-def owe_reminder(tx: Transaction, decision: Decision, asked: Asked, slot: str, not_before: datetime) -> None:
+def queue_vote_reminder(tx: Transaction, decision: Decision, asked: Asked, slot: str, not_before: datetime) -> None:
     """Queue one reminder. Its key prevents a duplicate in the same slot."""
     tx.post(
         asked.kind,

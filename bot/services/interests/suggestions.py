@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.terms.interests import concerns
 from bot.services.common.messages import notify
 from bot.services.interests.form import day_in, stands
-from bot.services.people.on_decision import sitting_in
+from bot.services.people.on_decision import get_seat_holders
 from storage.facts import DecisionState, OfferState
 
 if TYPE_CHECKING:
@@ -63,7 +63,7 @@ def _suggest_all(tx: Transaction, decision: Decision, interests: tuple[Interest,
     """Suggest each interest to whoever has it and votes, and to whoever acts in the seat of somebody who has it."""
     if not interests:
         return 0
-    holders = sitting_in(tx, decision, tx.electorate(decision.id))
+    holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
     accepted = (n for n in tx.nominations(decision=decision.id) if n.state is OfferState.ACCEPTED)
     voters = [*holders.items(), *((nomination.seat, nomination.person) for nomination in accepted)]
     return sum(

@@ -17,7 +17,7 @@ from bot.services.decisions.ratification import ask_to_record
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.meetings.attendance import note, noted
-from bot.services.meetings.ratification import to_be_asked
+from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.people.at_meeting import (
     after_votes,
     announce_at,
@@ -124,7 +124,7 @@ def _ask_presider_to_rule(tx: Transaction, house: MeetingFacts) -> None:
 
 def _ask_again(tx: Transaction, house: MeetingFacts) -> None:
     """What the meeting could not ratify for want of those whom their members had not confirmed may be recorded now."""
-    for decision, meeting in to_be_asked(tx, house.body.id, tx.now()):
+    for decision, meeting in find_pending_ratifications(tx, house.body.id, tx.now()):
         if meeting.id == house.meeting.id:
             ask_to_record(tx, decision, meeting, anew=True)
 

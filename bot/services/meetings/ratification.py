@@ -101,7 +101,7 @@ def prompt_ratification(tx: Transaction, command: PromptRatification) -> Prompte
     Each decision is prompted for once per meeting, until it is settled.
     """
     count = 0
-    for decision, meeting in to_be_asked(tx, command.body, tx.now()):
+    for decision, meeting in find_pending_ratifications(tx, command.body, tx.now()):
         count += 1
         ask_to_record(tx, decision, meeting)
     return Prompted(count=count)
@@ -111,21 +111,21 @@ def ratification_due(tx: Transaction, query: PromptRatification) -> bool:
     """Whether a meeting that has been held is due to ratify a decision, even if already prompted. Read-only."""
     now = tx.now()
     held = any(meeting.held_at <= now for meeting in tx.meetings(query.body))
-    return held and any(True for _ in to_be_asked(tx, query.body, now))
+    return held and any(True for _ in find_pending_ratifications(tx, query.body, now))
 
 
-def to_be_asked(tx: Transaction, body: str, now: datetime) -> Iterator[tuple[Decision, Meeting]]:
+def find_pending_ratifications(tx: Transaction, body: str, now: datetime) -> Iterator[tuple[Decision, Meeting]]:
     """Yield each decision that awaits ratification, with the meeting that is asked to ratify it."""
     for decision in tx.decisions(body=body, state=DecisionState.CLOSED, limit=WAITING_LIMIT):
         announced = decision.outcome.waiting_for if decision.outcome else frozenset()
         if announced.isdisjoint(STILL_OPEN) or ratified_since(tx, decision) is not None:
             continue
         meeting = may_be_asked(tx, decision, now)
-        if meeting is not None and awaits(tx, load_facts(tx, decision)):
+        if meeting is not None and is_awaiting_ratification(tx, load_facts(tx, decision)):
             yield decision, meeting
 
 
-def meeting_asked(tx: Transaction, query: AskedToRatify) -> MeetingAsked | None:
+def find_ratifying_meeting(tx: Transaction, query: AskedToRatify) -> MeetingAsked | None:
     """Return the ratifying meeting's details for the form, or None if none has been held since the decision closed."""
     decision = tx.decision(query.decision)
     meeting = None if decision is None else meeting_since(tx, decision, tx.now())
@@ -153,7 +153,7 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
     note = clean_text(command.note, lines=True)
     if (note_error := check_words(note, name="note", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"note": note_error})
-    vote = answer_of(tx, facts, meeting, command)
+    vote = build_meeting_vote(tx, facts, meeting, command)
     vote = declarations_first(tx, meeting, command.declared, vote)
     if isinstance(vote, FieldErrors):
         return vote
@@ -190,7 +190,7 @@ def _check_denials(tx: Transaction, decision: Decision, answer: Ratification) ->
     return FieldErrors(errors={"against": not_met(tx.terms_on(decision), "denied-before", "ratification", seats=seats)})
 
 
-def awaits(tx: Transaction, facts: DecisionFacts) -> bool:
+def is_awaiting_ratification(tx: Transaction, facts: DecisionFacts) -> bool:
     outcome = outcome_now(tx, facts)
     waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
     return waits and not opened_again(tx, facts.decision)
@@ -211,7 +211,7 @@ def _check_may_record(
     finding = check_permission("ratification", roles, decision=decision, terms=terms, now=now)
     if finding is not None:
         return finding
-    if not awaits(tx, facts):
+    if not is_awaiting_ratification(tx, facts):
         outcome = outcome_now(tx, facts)
         if outcome is not None and Waiting.RATIFICATION in outcome.waiting_for:
             return overtaken(tx, decision, "ratification")
@@ -232,7 +232,9 @@ def _check_may_record(
     return None if any(finding.met for finding in findings) else next(late, findings[0])
 
 
-def answer_of(tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify) -> MeetingVote | FieldErrors:
+def build_meeting_vote(
+    tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify
+) -> MeetingVote | FieldErrors:
     """Build the meeting's vote from the record and the form, or return errors if it could not have given this answer.
 
     An answer that depends on a missing ruling is accepted.

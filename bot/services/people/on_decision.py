@@ -104,7 +104,7 @@ def doubled_seats(terms: Terms, electorate: Iterable[Elector]) -> frozenset[str]
     return frozenset(doubled)
 
 
-def decides_alone(terms: Terms, decision: Decision, electorate: Iterable[Elector]) -> str | None:
+def find_urgent_seat(terms: Terms, decision: Decision, electorate: Iterable[Elector]) -> str | None:
     """Return the seat in which an urgent decision was taken, or None for any other decision.
 
     If the person holds several seats, prefer the one whose office has that power under the terms.
@@ -119,7 +119,7 @@ def decides_alone(terms: Terms, decision: Decision, electorate: Iterable[Elector
     return min(held, key=lambda seat: seat not in empowered_seats, default=None)
 
 
-def sitting_in(tx: Transaction, decision: Decision, electorate: tuple[Elector, ...]) -> dict[str, str | None]:
+def get_seat_holders(tx: Transaction, decision: Decision, electorate: tuple[Elector, ...]) -> dict[str, str | None]:
     """Map each seat of the electorate to its current holder.
 
     Once the decision has closed or its meeting is over, use the holder from when it opened. A seat maps to None if it
@@ -145,10 +145,10 @@ def _explain_no_seat(tx: Transaction, decision: Decision, terms: Terms, person: 
     former_seats = tx.elector_seats(decision.id, person)
     if former_seats:
         return not_met(terms, "seat-left", "membership", seat=former_seats[0])
-    return stranger(tx, decision, terms, person)
+    return explain_non_voter(tx, decision, terms, person)
 
 
-def stranger(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding:
+def explain_non_voter(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding:
     """Explain why a person without a seat cannot vote, citing the clause that says who can."""
     actor = ATTENDEE if _is_invited(tx, decision, person) else actor_without_seat(tx, decision.body, person)
     finding = may_cast(terms, by=actor, channel=decision.channel)
@@ -178,7 +178,9 @@ def acting_for(tx: Transaction, decision: Decision, person: str) -> tuple[str, .
     )
 
 
-def without_authority(tx: Transaction, decision: Decision, terms: Terms, right: Right, person: str) -> Finding | None:
+def check_alternate_authority(
+    tx: Transaction, decision: Decision, terms: Terms, right: Right, person: str
+) -> Finding | None:
     """Return a `Finding` if an alternate may only attend: the terms require authority and the member gave none."""
     if right.capacity is Capacity.SELF:
         return None
@@ -200,7 +202,9 @@ def without_authority(tx: Transaction, decision: Decision, terms: Terms, right: 
     return None if finding.met else finding
 
 
-def not_confirmed(tx: Transaction, decision: Decision, terms: Terms, right: Right, person: str) -> Finding | None:
+def check_alternate_confirmed(
+    tx: Transaction, decision: Decision, terms: Terms, right: Right, person: str
+) -> Finding | None:
     """Return a `Finding` if the member has not confirmed their alternate at a meeting.
 
     An unconfirmed alternate may vote, but may do nothing else that is binding.

@@ -11,7 +11,7 @@ from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Choice, Proxy, Record, Weighed
 from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_on
-from bot.services.people.on_decision import decides_alone, doubled_seats, sitting_in
+from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get_seat_holders
 from bot.services.people.recusals import recusals
 from bot.services.people.room import room_of
 from bot.services.people.unconfirmed_alternates import latest
@@ -43,10 +43,10 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
     facts = DecisionFacts(
         decision=decision,
         electorate=electorate,
-        holders=sitting_in(tx, decision, electorate),
+        holders=get_seat_holders(tx, decision, electorate),
         doubled=doubled_seats(terms, electorate),
         lapses=lapsed_on(tx, decision, terms),
-        alone=decides_alone(terms, decision, electorate),
+        alone=find_urgent_seat(terms, decision, electorate),
         room=room,
         put_there=frozenset() if room is None else put_there(tx, terms, room.meeting, seated, decision.closed_at),
         sendings=() if room is None else tx.sendings(room.meeting),

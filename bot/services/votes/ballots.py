@@ -15,7 +15,7 @@ from bot.services.common.messages import notify, refresh_card, refresh_receipt
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.people.missed import vote_lost
-from bot.services.people.on_decision import Right, right_to_vote, without_authority
+from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import not_in_the_room
 from bot.services.record.consensus_sought import at_consensus
@@ -127,7 +127,7 @@ def _check_eligibility(
         return absent
     if at_consensus(tx, terms, decision):
         return not_met(terms, "vote-comes-later", "consensus", ref=decision.ref)
-    if (unauthorised := without_authority(tx, decision, terms, right, person)) is not None:
+    if (unauthorised := check_alternate_authority(tx, decision, terms, right, person)) is not None:
         return unauthorised
     if (lapsed := vote_lost(tx, decision, terms, right.seat)) is not None:
         return lapsed

@@ -16,7 +16,7 @@ from bot.services.common.permissions import check_permission, check_timing, not_
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
-from bot.services.people.on_decision import Right, right_to_vote, without_authority
+from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
@@ -111,7 +111,7 @@ def _bar(tx: Transaction, decision: Decision, terms: Terms, right: Right, comman
         return not_met(terms, "no-consensus-sought", "consensus", ref=decision.ref)
     if command.answer is Said.BLOCK and not can_block(terms):
         return not_met(terms, "no-block", "consensus", ref=decision.ref)
-    if (powerless := without_authority(tx, decision, terms, right, command.act.person)) is not None:
+    if (powerless := check_alternate_authority(tx, decision, terms, right, command.act.person)) is not None:
         return powerless
     if (lost := vote_lost(tx, decision, terms, right.seat)) is not None:
         return lost

@@ -12,7 +12,7 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.messages import announce, notify, refresh_card
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.people.on_decision import offices, sitting_in
+from bot.services.people.on_decision import get_seat_holders, offices
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.periods import still_discussed
@@ -61,7 +61,7 @@ def record_vote(tx: Transaction, command: RecordVote) -> VoteRecorded | Refusal 
     now, terms = tx.now(), tx.terms_on(decision)
     roles = offices(tx, decision, terms, command.act.person)
     finding = check_permission("recording", roles, decision=decision, terms=terms, now=now)
-    holder = sitting_in(tx, decision, tx.electorate(decision.id)).get(command.seat)
+    holder = get_seat_holders(tx, decision, tx.electorate(decision.id)).get(command.seat)
     if (finding := finding or _bar(tx, decision, terms, command, holder)) is not None or holder is None:
         nobody = not_met(terms, "nobody-in-seat", "membership", seat=command.seat)
         return refuse(tx, "recording", finding or nobody, decision)

@@ -11,7 +11,7 @@ from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import notify, refresh_card
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.people.on_decision import Right, not_confirmed, right_to_vote
+from bot.services.people.on_decision import Right, check_alternate_confirmed, right_to_vote
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from storage.facts import Act, Said, Statement
@@ -93,7 +93,7 @@ def state_position(tx: Transaction, command: StatePosition) -> Stated | Refusal 
     if isinstance(both, Refusal):
         return both
     decision, terms, right = both
-    doubted = not_confirmed(tx, decision, terms, right, command.act.person)
+    doubted = check_alternate_confirmed(tx, decision, terms, right, command.act.person)
     organisation = doubted or _organisation(terms, right.seat, command.organisation)
     if isinstance(organisation, Finding):
         return refuse(tx, "position", organisation, decision)
@@ -153,7 +153,7 @@ def _unfit_to_defer(tx: Transaction, decision: Decision, terms: Terms, right: Ri
         return not_met(terms, "not-a-voting-member", "membership")
     if seat in recusals_on(tx, decision.id).barred({seat: tx.act.person}, acting=acting):
         return not_met(terms, "recused", "conflicts", by=seat)
-    return not_confirmed(tx, decision, terms, right, tx.act.person)
+    return check_alternate_confirmed(tx, decision, terms, right, tx.act.person)
 
 
 def _organisation(terms: Terms, seat: str, asked: str) -> str | Finding:

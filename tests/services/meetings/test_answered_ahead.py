@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.meetings.ratification import AskedToRatify, meeting_asked
+from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.read_models.explanation import VerifyQuery, verify
@@ -67,6 +67,6 @@ async def test_it_is_known_before_the_form_whether_those_who_are_there_can_answe
     decision = await carried(world, decision_class="ordinary", amount="")
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
     await sits(world, meeting, seats=there, at=MEETING)
-    asked = await world.ask(meeting_asked, AskedToRatify, LEAD, decision=decision)
+    asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
     assert (asked.short is None) is enough
     assert hasattr(await ratifies(world, decision), "ratified") is enough

@@ -12,7 +12,7 @@ from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, e
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.ratification import AskedToRatify, meeting_asked
+from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
@@ -114,7 +114,7 @@ async def test_members_in_renamed_seats_ratify_what_was_decided_under_the_old_te
     await renamed(world)
     seats = [seat if seat in KEPT else f"{seat}-2" for seat in SEVEN]
     await sitting(world, seats)
-    asked = await world.ask(meeting_asked, AskedToRatify, LEAD, decision=decision)
+    asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
     assert "Community Nursing" in str(ratify(await world.brief(decision), words("en"), ratified=True, asked=asked))
     assert (await ratifies(world, decision)).ratified
     vote = (await world.look(lambda tx: tx.ratification(decision))).vote
@@ -219,5 +219,5 @@ async def test_the_form_to_ratify_opens_where_the_class_of_the_decision_has_anot
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
     world.now = MEETING
     await world.do(begin, Begin, LEAD, meeting=meeting)
-    asked = await world.ask(meeting_asked, AskedToRatify, LEAD, decision=decision)
+    asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
     assert asked.short.code == "quorum-heads"
