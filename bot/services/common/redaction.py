@@ -102,8 +102,10 @@ def redact(value: _T) -> _T:
 def _redact(value: Any) -> Any:
     if is_dataclass(value) and not isinstance(value, type):
         return _redact_dataclass(value)
-    if type(value) in (tuple, list):
+    if type(value) in (tuple, list, set, frozenset):
         return type(value)(_redact(entry) for entry in value)
+    if isinstance(value, tuple | list):
+        raise TypeError(f"Cannot hide the fields of {type(value).__name__}: make it a dataclass")
     if isinstance(value, Mapping):
         return {key: _redact(entry) for key, entry in value.items()}
     return value

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, fields, make_dataclass, replace
+from typing import NamedTuple
 
 import pytest
 
@@ -196,3 +197,16 @@ async def test_views_and_earlier_decisions_around_a_meeting_are_redacted(world):
     redacted = await world.look(lambda tx: told_to(tx, brief, OUTSIDER))
     assert SECRET not in repr(redacted)
     assert [view.words for view in redacted.around.views] == ["", "Yes."]
+
+
+def test_no_kind_of_collection_lets_a_field_through():
+    @dataclass(frozen=True)
+    class Supplier:
+        name: str
+
+    class Quote(NamedTuple):
+        supplier: str
+
+    assert redact(frozenset({Supplier("Bryn Builders")})) == {Supplier("")}
+    with pytest.raises(TypeError, match="make it a dataclass"):
+        redact((Quote("Bryn Builders"),))
