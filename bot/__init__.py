@@ -3,7 +3,8 @@
 import sys
 import zoneinfo
 
-from bot.moved import Finder
+from bot.moved import Finder, add_old_names
 
 zoneinfo.reset_tzpath(())  # Use the pinned tzdata package, not the system's time zones.
 sys.meta_path.insert(0, Finder())
+add_old_names(__name__)

@@ -37,6 +37,10 @@ _MOVED_PACKAGES = {
     if old.endswith(_PACKAGE_SUFFIX)
 }
 _PARENTS = frozenset(module.rpartition(".")[0] for module in OLD)
+_RENAMES: dict[str, list[str]] = {}
+for _old, _new in NOW.items():
+    if ":" in _old:
+        _RENAMES.setdefault(_old.partition(":")[2], []).append(_new)
 
 
 def _to_path(module: str) -> Path:
@@ -67,13 +71,27 @@ def _is_submodule(package: str, name: str) -> bool:
     return child in OLD or _exists(child) or bool(_find_new_module(child))
 
 
+def _list_moved_names(module: str) -> list[str]:
+    return [old.partition(":")[2] for old, new in NOW.items() if old.startswith(f"{module}:") and new[0] != GONE]
+
+
 def _list_public_names(module: str) -> list[str]:
     """Return what `from module import *` imports: the module's own public names, and those that moved away."""
-    names = {old.partition(":")[2] for old, new in NOW.items() if old.startswith(f"{module}:") and new[0] != GONE}
-    names.update(vars(sys.modules[module]))
+    names = {*_list_moved_names(module), *vars(sys.modules[module])}
     if (new_module := _find_new_module(module)) and not new_module.startswith(GONE):
         names.update(name for name in vars(import_module(new_module)) if not _is_submodule(module, name))
     return sorted(name for name in names if name[0] != "_" and not NOW.get(f"{module}:{name}", "").startswith(GONE))
+
+
+def _find_renamed_import(module: str, name: str) -> str | None:
+    """Return the new location of a name that this module used to import, and now imports under its new name."""
+    if module.startswith(GONE) or name in (members := vars(import_module(module))):
+        return None
+    for location in _RENAMES.get(name, ()):
+        new_module, _, new_name = location.partition(":")
+        if new_name in members and members[new_name] is getattr(sys.modules.get(new_module), new_name, None):
+            return location
+    return None
 
 
 def old_name(module: str, name: str) -> Any:
@@ -81,9 +99,13 @@ def old_name(module: str, name: str) -> Any:
     if name == "__all__":
         return _list_public_names(module)
     location = NOW.get(f"{module}:{name}")
-    # Python imports a submodule only after the package has raised AttributeError for its name.
-    if location is None and not name.startswith("__") and not _is_submodule(module, name):
-        location = _find_new_module(module)
+    if location is None and not name.startswith("__"):
+        child = f"{module}.{name}"
+        if not _is_submodule(module, name):
+            new_module = _find_new_module(module)
+            location = _find_renamed_import(new_module or module, name) or new_module
+        elif not _exists(child):
+            return import_module(child)  # Programs reach `bot.sweep` as an attribute, after importing `bot.app`.
     if not location:
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
     if location.startswith(GONE):
@@ -125,16 +147,26 @@ class _FallbackLoader(SourceFileLoader):
 
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
-        vars(module).setdefault("__getattr__", partial(old_name, module.__name__))
+        add_old_names(module.__name__)
+
+
+def add_old_names(name: str) -> None:
+    """Make a loaded module offer the names that have moved out of it, also to a star import."""
+    members = vars(sys.modules[name])
+    members.setdefault("__getattr__", partial(old_name, name))
+    if "__all__" in members:
+        members["__all__"] = [*members["__all__"], *_list_moved_names(name)]
 
 
 class Finder(MetaPathFinder):
-    """An import hook for the modules in `moved.txt`. It leaves every other module to Python."""
+    """An import hook for the modules of `bot` and `storage`. It leaves every other module to Python."""
 
     def find_spec(
         self, fullname: str, path: Sequence[str] | None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        if fullname not in OLD and not _find_new_module(fullname):
+        if not fullname.startswith(("bot.", "storage.")):
+            return None
+        if not (_exists(fullname) or fullname in OLD or _find_new_module(fullname)):
             return None
         spec = PathFinder.find_spec(fullname, path, target)
         # An old package's folder can survive an upgrade with only __pycache__ in it. It then has no origin.

@@ -4,4 +4,6 @@ Start with `store`, which runs each service in one transaction, and `transaction
 the database. SQL belongs in this package only.
 """
 
-import bot  # noqa: F401  it finds modules of earlier versions, also those of this package
+from bot.moved import add_old_names
+
+add_old_names(__name__)

@@ -155,6 +155,10 @@ def test_an_old_module_does_not_hide_a_function_of_the_same_name():
         "from bot.rehearsal.blocks import elements; from bot.rehearsal import Rehearsal; assert callable(Rehearsal)",
         "from bot.handlers.desk.taps import *; assert Tap.__name__ == 'Interaction' and callable(from_action)",
         "from bot.web.slack_http import *; assert SlackRoutes and MAX_BYTES",
+        "from storage.facts import *; assert Parcel is OutboxMessage",
+        "import bot.tenant; assert bot.team_now.TEAM is bot.tenant.TEAM and bot.site.server.Health",
+        "import storage; assert storage.lately.Lately.__name__ == 'RecentActivity'",
+        "from storage.database.sqlite import PATIENCE_MS; assert PATIENCE_MS == 2000",
         "import pickle; assert pickle.loads(b'cstorage.facts.acts\\nParcel\\n.').__name__ == 'OutboxMessage'",
     ],
 )
