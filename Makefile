@@ -19,6 +19,7 @@ LOCK = $(BIN)/uv pip compile pyproject.toml --quiet --universal --python-version
 .NOTPARALLEL:
 
 demo: $(VENV)/.run $(VENV)/.bytecode
+	@echo "Starting the demo ..."
 	@exec $(BIN)/quorate demo $(DEMO)
 
 test: $(VENV)/.dev $(VENV)/.bytecode

@@ -124,7 +124,7 @@ class Quorate:
         syncing = asyncio.create_task(self._slack.sync_people(desk))
         self._on_stop(FINISH_SECONDS, _cancel, syncing)
         interval = timedelta(seconds=self.settings.quorate_sweep_seconds)
-        self._scheduler = Scheduler(list_jobs(self.store, interval, self._record_sweep))
+        self._scheduler = Scheduler(list_jobs(self.store, interval, self.sweep))
         self._scheduler.start()
         self._on_stop(FINISH_SECONDS, self._scheduler.stop, PART_SECONDS)
         tune_python()
@@ -221,13 +221,10 @@ class Quorate:
                 self._requests.discard(task)
 
     async def sweep(self, rest: timedelta = timedelta()) -> None:
-        """Do everything that is due now, without waiting for the scheduler."""
+        """Do the work that is due in every committee. The scheduler calls this, and so does the demo's clock."""
         started = time.perf_counter()
         await sweep(self.store, rest)
-        self._record_sweep(time.perf_counter() - started)
-
-    def _record_sweep(self, seconds: float) -> None:
-        self.metrics.swept(seconds, self.clock.now())
+        self.metrics.swept(time.perf_counter() - started, self.clock.now())
 
 
 async def _cancel(task: asyncio.Task[None]) -> None:

@@ -56,17 +56,17 @@ async def close_due_votes(store: Store) -> None:
     await _close_due_votes(store, await store.now())
 
 
-async def check_bodies(store: Store, cooldown: timedelta = NO_COOLDOWN) -> None:
+async def sweep(store: Store, rest: timedelta = NO_COOLDOWN) -> None:
     """Queue reminders and ratification prompts, and do everything else that has become due in each committee.
 
     A committee is checked when its next check is due, or when something has happened in it. In the second case it is
-    not checked again until `cooldown` has passed.
+    not checked again until `rest` has passed.
     """
     checks: Counter[tuple[str, str]] = Counter()
     while True:
         now = await store.now()
         await _close_due_votes(store, now)  # After downtime, no one must be reminded of a vote that is already over.
-        due = await store.bodies_to_check(now, rest=cooldown, most=BATCH_SIZE)
+        due = await store.bodies_to_check(now, rest=rest, most=BATCH_SIZE)
         bodies = [body for body in due if checks[body] < MAX_CHECKS]
         if not bodies:
             return
@@ -85,12 +85,6 @@ async def offer_new_terms(store: Store) -> None:
     with contextlib.suppress(NotStoredError):
         for body in await store.bodies():
             await _run_step(store, offer_terms, OfferTerms(act=_system_act(body.team), body=body.id))
-
-
-async def sweep(store: Store, rest: timedelta = NO_COOLDOWN) -> None:
-    """Do everything that is due now, without the scheduler. The demo calls this after moving its clock."""
-    await check_bodies(store, rest)
-    await store.clearing.clear(await store.now())
 
 
 async def _close_due_votes(store: Store, now: datetime) -> None:

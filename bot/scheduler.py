@@ -7,7 +7,6 @@ restart loses nothing, and several processes can run the same jobs.
 from __future__ import annotations
 
 import asyncio
-import time
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -15,7 +14,6 @@ from functools import partial
 
 import structlog
 from apscheduler.schedulers.asyncio import AsyncIOScheduler
-from apscheduler.triggers.date import DateTrigger
 from apscheduler.triggers.interval import IntervalTrigger
 
 from bot import jobs
@@ -25,34 +23,34 @@ log = structlog.get_logger(__name__)
 
 COOLDOWN_INTERVALS = 2
 """A committee with constant activity is checked only once in this many intervals."""
+RETRY_DELAY = timedelta(minutes=1)
+"""The longest wait before a failed job runs again."""
+_DAILY = timedelta(days=1)
 
 
 @dataclass(frozen=True, slots=True)
 class Job:
-    """One row of the table. A job with no interval runs once."""
+    """One row of the table."""
 
     name: str
     run: Callable[[], Awaitable[None]]
-    interval: timedelta | None
-    at_start: bool = False
-    """Start-up work runs at once, and `/healthz` does not watch it. Other jobs first run after one interval."""
-    on_success: Callable[[float], None] | None = None
-    """Receives the duration of each successful run, in seconds."""
+    interval: timedelta
+    is_housekeeping: bool = False
+    """Housekeeping first runs at start-up, and `/healthz` does not watch it. Other jobs wait one interval."""
 
 
-def list_jobs(store: Store, interval: timedelta, record_sweep: Callable[[float], None]) -> list[Job]:
-    """Return all periodic work. `interval` is the setting `QUORATE_SWEEP_SECONDS`."""
-    check_bodies = partial(jobs.check_bodies, store, COOLDOWN_INTERVALS * interval)
+def list_jobs(store: Store, interval: timedelta, sweep: Callable[[timedelta], Awaitable[None]]) -> list[Job]:
+    """Return all periodic work. `interval` is `QUORATE_SWEEP_SECONDS`, and `sweep` runs and times `jobs.sweep`."""
     return [
         Job("close-due-votes", partial(jobs.close_due_votes, store), interval),
-        Job("reminders-and-ratification-prompts", check_bodies, interval, on_success=record_sweep),
-        Job("clean-up", partial(jobs.clean_up, store), timedelta(days=1), at_start=True),
-        Job("offer-new-terms", partial(jobs.offer_new_terms, store), None, at_start=True),
+        Job("reminders-and-ratification-prompts", partial(sweep, COOLDOWN_INTERVALS * interval), interval),
+        Job("clean-up", partial(jobs.clean_up, store), _DAILY, is_housekeeping=True),
+        Job("offer-new-terms", partial(jobs.offer_new_terms, store), _DAILY, is_housekeeping=True),
     ]
 
 
 class Scheduler:
-    """Runs jobs on the event loop. A job never overlaps itself, and a failed job runs again at its next interval."""
+    """Runs jobs on the event loop. A job never overlaps itself, and a failed job is retried."""
 
     def __init__(self, table: Iterable[Job]) -> None:
         self._jobs = tuple(table)
@@ -65,19 +63,15 @@ class Scheduler:
 
     def start(self) -> None:
         for job in self._jobs:
-            trigger = (
-                IntervalTrigger(seconds=job.interval.total_seconds(), timezone=UTC)
-                if job.interval
-                else DateTrigger(timezone=UTC)
-            )
-            first_run = {"next_run_time": datetime.now(UTC)} if job.at_start else {}
+            trigger = IntervalTrigger(seconds=job.interval.total_seconds(), timezone=UTC)
+            first_run = {"next_run_time": datetime.now(UTC)} if job.is_housekeeping else {}
             self._apscheduler.add_job(self._run, trigger, args=[job], id=job.name, name=job.name, **first_run)
             self._finished_at[job.name] = asyncio.get_running_loop().time()
         self._apscheduler.start()
 
     def list_heartbeats(self) -> list[float]:
         """Return when each watched job last finished, by the event loop's clock."""
-        return [self._finished_at[job.name] for job in self._jobs if not job.at_start]
+        return [self._finished_at[job.name] for job in self._jobs if not job.is_housekeeping]
 
     async def stop(self, timeout: float) -> None:  # noqa: ASYNC109  running jobs are cancelled, not the caller
         """Start no more jobs, give those that are running `timeout` seconds to finish, then cancel them."""
@@ -97,15 +91,14 @@ class Scheduler:
         if self._stopping or task is None:
             return
         self._running.add(task)
-        started = time.perf_counter()
         try:
             await job.run()
-            if job.on_success is not None:
-                job.on_success(time.perf_counter() - started)
         except asyncio.CancelledError:
             pass  # The job was stopped. APScheduler would log that as an error, with a traceback.
         except Exception as error:  # noqa: BLE001  usually the database is unavailable; the next run tries again
             log.warning("sweep out of reach", job=job.name, trouble=type(error).__name__)
+            if job.interval > RETRY_DELAY and not self._stopping:
+                self._apscheduler.modify_job(job.name, next_run_time=datetime.now(UTC) + RETRY_DELAY)
         finally:
             self._running.discard(task)
             self._finished_at[job.name] = asyncio.get_running_loop().time()
@@ -122,8 +115,7 @@ class _ClockSafeScheduler(AsyncIOScheduler):  # type: ignore[misc]
         try:
             now = datetime.now(UTC)
             for job in self.get_jobs():
-                is_scheduled = isinstance(job.trigger, IntervalTrigger) and job.next_run_time is not None
-                if is_scheduled and abs(job.next_run_time - now) > job.trigger.interval:
+                if job.next_run_time is not None and abs(job.next_run_time - now) > job.trigger.interval:
                     job.modify(next_run_time=now)
         finally:
             super().wakeup()

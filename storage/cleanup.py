@@ -19,11 +19,11 @@ ANSWERS_KEPT = 30
 """Days for which a repeated request gets its stored answer. Slack retries for at most an hour."""
 MESSAGES_KEPT = timedelta(days=400)
 """How long a sent message can be rendered again. A task in a digest is followed for 366 days."""
-AT_ONCE = 500
+BATCH_SIZE = 500
 """Rows of each table in one batch, so that its transaction takes no longer than a vote's."""
 
 _i = t.table_of(t.Inbox)
-_old = select(_i.c.team, _i.c.request).where(_i.c.day < bindparam("before")).limit(AT_ONCE)
+_old = select(_i.c.team, _i.c.request).where(_i.c.day < bindparam("before")).limit(BATCH_SIZE)
 _ANSWERS = Prepared(delete(_i).where(tuple_(_i.c.team, _i.c.request).in_(_old)))
 _LAST = Prepared(select(func.max(OUTBOX.c.number)))
 _MESSAGES = Prepared(
@@ -48,7 +48,7 @@ class Cleanup:
         """Make one whole pass. Votes are written between its batches."""
         after = 0
         while not await self._write(partial(_clear_batch, now=now, after=after), repeatable=True):
-            after += AT_ONCE
+            after += BATCH_SIZE
 
     async def clear(self, now: datetime) -> None:
         """Clear one batch, for a caller with no scheduler. After a whole pass, do nothing for a day."""
@@ -59,13 +59,13 @@ class Cleanup:
             self._after = 0
             self._next_pass_at = time.monotonic() + timedelta(days=1).total_seconds()
         else:
-            self._after = after + AT_ONCE
+            self._after = after + BATCH_SIZE
 
 
 def _clear_batch(link: DbConnection, now: datetime, after: int) -> bool:
     """Clear some old answers, and the outbox messages numbered from `after`. Return True if nothing is left."""
     answers = link.change(_ANSWERS, before=today() - ANSWERS_KEPT)
-    until = after + AT_ONCE
+    until = after + BATCH_SIZE
     last = link.row(_LAST)
     link.change(_MESSAGES, after=after, until=until, before=now - MESSAGES_KEPT, nothing={})
-    return answers < AT_ONCE and (last is None or last[0] is None or until >= last[0])
+    return answers < BATCH_SIZE and (last is None or last[0] is None or until >= last[0])

@@ -6,12 +6,17 @@ import asyncio
 import logging
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from structlog.testing import capture_logs
 
 from bot import jobs
+from bot.app import Quorate
 from bot.scheduler import Job, Scheduler, list_jobs
+from bot.settings import Settings
+from tests.bench import SECRET
+from tests.bench.servers import stand_in
 from tests.databases import sqlite_url
 from tests.services.world import DEADLINE, World
 from tests.waiting import TIMEOUT_SECONDS, until
@@ -50,15 +55,12 @@ class Work:
 
 
 async def test_each_kind_of_job_runs_when_the_table_says(start):
-    frequent, daily, later, once = Work(), Work(), Work(), Work()
+    frequent, daily, later = Work(), Work(), Work()
     scheduler = start(
-        Job("frequent", frequent, TICK),
-        Job("daily", daily, NEVER, at_start=True),
-        Job("later", later, NEVER),
-        Job("once", once, None, at_start=True),
+        Job("frequent", frequent, TICK), Job("daily", daily, NEVER, is_housekeeping=True), Job("later", later, NEVER)
     )
     await until(lambda: frequent.finished > 5, "several runs")
-    assert (daily.finished, later.started, once.finished) == (1, 0, 1)
+    assert (daily.finished, later.started) == (1, 0)
     assert len(scheduler.list_heartbeats()) == 2, "a daily job would look stuck to /healthz"
 
 
@@ -73,16 +75,19 @@ async def test_a_slow_job_neither_overlaps_itself_nor_holds_up_another(start):
     await until(lambda: slow.finished > 1, "the slow job's next run")
 
 
-async def test_a_failed_job_is_logged_without_its_message_and_runs_again(start):
-    failures, durations = [OSError("canary")], []
+@pytest.mark.parametrize("interval", [TICK, NEVER], ids=["frequent", "daily"])
+async def test_a_failed_job_is_logged_without_its_message_and_soon_runs_again(start, monkeypatch, interval):
+    monkeypatch.setattr("bot.scheduler.RETRY_DELAY", 2 * TICK)
+    failures, successes = [OSError("canary")], []
 
     async def flaky():
         if failures:
             raise failures.pop()
+        successes.append(1)
 
     with capture_logs() as lines:
-        start(Job("flaky", flaky, TICK, on_success=durations.append))
-        await until(lambda: durations, "a successful run")
+        start(Job("flaky", flaky, interval, is_housekeeping=True))
+        await until(lambda: successes, "a successful run")
     assert lines == [{"event": "sweep out of reach", "job": "flaky", "trouble": "OSError", "log_level": "warning"}]
 
 
@@ -117,7 +122,7 @@ async def test_a_stop_cancels_a_job_that_hangs_and_logs_no_error(start, caplog):
 
 async def test_a_stop_straight_after_the_start_logs_no_error(start, caplog):
     for turns in range(4):
-        scheduler = start(Job("once", Work(), None, at_start=True))
+        scheduler = start(Job("daily", Work(), NEVER, is_housekeeping=True))
         for _ in range(turns):
             await asyncio.sleep(0)
         await scheduler.stop(0)
@@ -126,12 +131,12 @@ async def test_a_stop_straight_after_the_start_logs_no_error(start, caplog):
 
 
 def test_the_table_holds_all_periodic_work():
-    table = list_jobs(None, timedelta(seconds=5), print)
-    assert [(job.run.func, job.interval, job.at_start) for job in table] == [
+    table = list_jobs(None, timedelta(seconds=5), jobs.sweep)
+    assert [(job.run.func, job.interval, job.is_housekeeping) for job in table] == [
         (jobs.close_due_votes, timedelta(seconds=5), False),
-        (jobs.check_bodies, timedelta(seconds=5), False),
+        (jobs.sweep, timedelta(seconds=5), False),
         (jobs.clean_up, timedelta(days=1), True),
-        (jobs.offer_new_terms, None, True),
+        (jobs.offer_new_terms, timedelta(days=1), True),
     ]
 
 
@@ -144,8 +149,13 @@ async def test_a_vote_closes_at_its_deadline_and_not_before(tmp_path, start, row
     await world.opened()
     world.now = DEADLINE - timedelta(microseconds=1)
     runs = []
-    table = [replace(job, on_success=runs.append) for job in list_jobs(world.store, TICK, print)[rows]]
-    scheduler = start(*table)
+
+    async def count(run):
+        await run()
+        runs.append(1)
+
+    table = list_jobs(world.store, TICK, partial(jobs.sweep, world.store))[rows]
+    scheduler = start(*(replace(job, run=partial(count, job.run)) for job in table))
     await until(lambda: len(runs) > 6, "several runs")
     assert len(await world.store.open_decisions()) == 1
     world.now = DEADLINE
@@ -156,3 +166,23 @@ async def test_a_vote_closes_at_its_deadline_and_not_before(tmp_path, start, row
     await until(is_closed, "the vote to close")
     await scheduler.stop(TIMEOUT_SECONDS)
     await world.store.stop()
+
+
+async def test_the_running_app_sweeps_through_its_own_method(tmp_path):
+    """A program can override `Quorate.sweep`, and that method also feeds the metrics."""
+    cooldowns = []
+
+    class Watched(Quorate):
+        async def sweep(self, rest=timedelta()):
+            cooldowns.append(rest)
+
+    settings = Settings(
+        slack_bot_token="xoxb-test", slack_signing_secret=SECRET, slack_api_url=await stand_in(0), quorate_port=0,
+        database_url=sqlite_url(tmp_path), quorate_sweep_seconds=1,
+    )  # fmt: skip
+    app = Watched(settings)
+    await app.start()
+    try:
+        assert (await until(lambda: cooldowns, "a sweep"))[0] == timedelta(seconds=2)
+    finally:
+        await app.stop()

@@ -1,4 +1,4 @@
-"""The released timer for periodic work. `bot.scheduler` replaces it."""
+"""The released timer and round of periodic work. `bot.scheduler` replaces them."""
 
 from __future__ import annotations
 
@@ -6,7 +6,9 @@ from collections.abc import Awaitable, Callable
 from datetime import timedelta
 from functools import partial
 
+from bot import jobs
 from bot.scheduler import COOLDOWN_INTERVALS, Job, Scheduler
+from storage.store import Store
 
 
 class Alarm:
@@ -25,3 +27,9 @@ class Alarm:
     async def silence(self, seconds: float) -> None:
         """Stop, giving a running round this long to finish."""
         await self._scheduler.stop(seconds)
+
+
+async def sweep(store: Store, rest: timedelta = jobs.NO_COOLDOWN) -> None:
+    """Do everything that is due, including a little of the clean-up, which is now a job of its own."""
+    await jobs.sweep(store, rest)
+    await store.clearing.clear(await store.now())

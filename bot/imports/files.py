@@ -14,7 +14,7 @@ from bot.rules.parsing.encodings import decode_text
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
 
-LARGEST = 2_000_000
+MAX_BYTES = 2_000_000
 UNPACKED = 50_000_000
 _OLD = b"\xd0\xcf\x11\xe0"
 """How a workbook of before 2007 begins, and every one with a password."""
@@ -53,7 +53,7 @@ def sheets_of(data: bytes) -> Mapping[str, list[list[str]]]:
 def _workbook(data: bytes) -> Any:
     from openpyxl import load_workbook  # noqa: PLC0415  half a second that only whoever hands in a workbook waits
 
-    if len(data) > LARGEST:
+    if len(data) > MAX_BYTES:
         raise UnreadableError("too-large")
     if data.startswith(_OLD):
         raise UnreadableError("old")
@@ -92,7 +92,7 @@ def _said(value: object) -> str:
 
 def _decoded(data: bytes) -> str:
     """Decode a text file, replacing undecodable bytes. Refuse a file that is too large or is not text."""
-    if len(data) > LARGEST:
+    if len(data) > MAX_BYTES:
         raise UnreadableError("too-large")
     if data.startswith(_OLD):
         raise UnreadableError("old")

@@ -29,7 +29,7 @@ _HAND_WRITTEN: Mapping[str, JsonSchemaValue] = {
     "CountedSets": {"anyOf": [{"type": "string"}, {"type": "array", "items": {"type": "string"}}]},
     "Threshold": {
         "anyOf": [
-            {"type": "integer", "minimum": 0, "maximum": basics.LARGEST},
+            {"type": "integer", "minimum": 0, "maximum": basics.MAX_NUMBER},
             {"type": "string", "pattern": f"^(?:{basics.TABLE}|{basics.SHARE.pattern})$"},
             _BLANK,
         ]

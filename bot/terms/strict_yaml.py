@@ -16,7 +16,7 @@ from bot.rules.parsing.encodings import decode_text
 from bot.terms.saved import TAB, copied, tabbed, unquoted
 
 NO_TEXT = "is no text that can be read: save it as UTF-8"
-LARGEST = 1024 * 1024
+MAX_BYTES = 1024 * 1024
 DEEPEST = 12
 MAX_ENTRIES = 5000
 """The most entries of one list, or of one group of names with values."""
@@ -178,8 +178,8 @@ def _scalar(event: yaml.ScalarEvent) -> str | int | bool | None:
 
 def read_yaml(text: str, name: str) -> Document:
     """A document's data with its lines. ReadingError: not YAML, too large or deep, repeated keys, aliases, tags."""
-    if len(text.encode("utf-8", "surrogatepass")) > LARGEST:
-        raise ReadingError(name, [(0, Problem((), f"is larger than {LARGEST // 1024} KiB"))])
+    if len(text.encode("utf-8", "surrogatepass")) > MAX_BYTES:
+        raise ReadingError(name, [(0, Problem((), f"is larger than {MAX_BYTES // 1024} KiB"))])
     text = copied(text)
     events = _Events(yaml.parse(text, Loader=yaml.CSafeLoader))
     data: Any = None
@@ -207,10 +207,10 @@ def read_file(path: Path) -> str:
     """A file's text. ReadingError when it is not there, is no text, or is too large."""
     try:
         with path.open("rb") as file:
-            raw = file.read(2 * LARGEST + 3)
+            raw = file.read(2 * MAX_BYTES + 3)
         text = decode_text(raw)
-        if len(raw) > 2 * LARGEST + 2 or len(text.encode("utf-8", "surrogatepass")) > LARGEST:
-            raise ReadingError(str(path), [(0, Problem((), f"is larger than {LARGEST // 1024} KiB"))])
+        if len(raw) > 2 * MAX_BYTES + 2 or len(text.encode("utf-8", "surrogatepass")) > MAX_BYTES:
+            raise ReadingError(str(path), [(0, Problem((), f"is larger than {MAX_BYTES // 1024} KiB"))])
     except OSError as error:
         raise ReadingError(str(path), [(0, Problem((), f"cannot be read: {error.strerror}"))]) from None
     except UnicodeDecodeError as error:

@@ -1,7 +1,7 @@
 """The HTTP endpoint for Slack. It verifies a request, then passes it to Bolt.
 
-Bolt's own verification runs after it has parsed the body, so the check is made here instead. Unsigned and unreadable
-requests are refused and not logged.
+Bolt's own verification runs after it has parsed the body, so the check is made here instead. An unsigned request is
+refused and not logged.
 """
 
 from __future__ import annotations

@@ -8,7 +8,7 @@ from datetime import date
 import pytest
 from openpyxl import Workbook
 
-from bot.imports.files import LARGEST, UnreadableError, text_of
+from bot.imports.files import MAX_BYTES, UnreadableError, text_of
 from bot.imports.rows import read_rows
 
 TEXT = "Swydd;Enw\r\nOptometreg;Siân Maddocks\r\n"
@@ -58,7 +58,7 @@ def test_a_workbook_gives_its_longest_table_with_days_and_merged_cells():
         (b"\xd0\xcf\x11\xe0" + bytes(100), "old"),
         (b"PK\x03\x04 no zip", "no-table"),
         (bytes(range(4)) * 100, "no-table"),
-        (b"a" * (LARGEST + 1), "too-large"),
+        (b"a" * (MAX_BYTES + 1), "too-large"),
         (b"", "no-table"),
         (",,,\r\n".encode("utf-16"), "no-table"),
         (saved(Workbook()), "no-table"),

@@ -2,12 +2,14 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from importlib import import_module
+from unittest.mock import AsyncMock
 
 import pytest
 
 from bot.jobs import clean_up
 from bot.rules.facts.record import Choice
-from storage.cleanup import ANSWERS_KEPT, AT_ONCE, MESSAGES_KEPT, Cleanup
+from storage.cleanup import ANSWERS_KEPT, BATCH_SIZE, MESSAGES_KEPT, Cleanup
 from storage.queries.inbox import today
 from storage.store import open_store
 from tests.storage.acting import BallotIn, Do, act
@@ -58,7 +60,7 @@ async def test_nobody_is_told_again_what_was_cleared_away_and_what_waits_stays(p
 
 
 async def test_a_pass_goes_through_all_a_little_at_a_time_and_then_rests(posting, url):
-    await post(posting, *map(str, range(2 * AT_ONCE + 5)), to="C2", data={"words": "for all"})
+    await post(posting, *map(str, range(2 * BATCH_SIZE + 5)), to="C2", data={"words": "for all"})
     execute(url, "UPDATE outbox SET state = 'sent', sent_ts = '7.0'")
     later = await posting.now() + 2 * MESSAGES_KEPT
     left = []
@@ -78,11 +80,21 @@ async def test_a_pass_goes_through_all_a_little_at_a_time_and_then_rests(posting
 
 
 async def test_the_daily_job_clears_every_batch_in_one_run(posting, url):
-    await post(posting, *map(str, range(2 * AT_ONCE + 5)), to="C2", data={"words": "for all"})
+    await post(posting, *map(str, range(2 * BATCH_SIZE + 5)), to="C2", data={"words": "for all"})
     execute(url, "UPDATE outbox SET state = 'sent', sent_ts = '7.0'")
     await posting.clearing.clear_all(await posting.now() + 2 * MESSAGES_KEPT)
     assert execute(url, "SELECT count(*) FROM outbox WHERE sent_ts != ''")[0][0] == 0
     await answer(posting, "first")
     execute(url, f"UPDATE inbox SET day = {today() - ANSWERS_KEPT - 1}")
     await clean_up(posting)
+    assert await answer(posting, "again") == "again"
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+async def test_the_released_sweep_still_cleans_up(posting, url, monkeypatch):
+    monkeypatch.setattr("bot.jobs.sweep", check_committees := AsyncMock())
+    await answer(posting, "first")
+    execute(url, f"UPDATE inbox SET day = {today() - ANSWERS_KEPT - 1}")
+    await import_module("bot.sweep").sweep(posting)
+    check_committees.assert_awaited_once()
     assert await answer(posting, "again") == "again"

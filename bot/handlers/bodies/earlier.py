@@ -9,7 +9,7 @@ from bot.handlers.bodies.members import ask_in_a_body, not_recorded
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.uploaded_files import NotHandedOverError, get_uploaded_file, read_file
-from bot.imports.files import LARGEST, UnreadableError, sheets_of
+from bot.imports.files import MAX_BYTES, UnreadableError, sheets_of
 from bot.rules.facts.findings import Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.imports.taking_in import TakeEarlier, take_earlier
@@ -27,7 +27,7 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
 async def give(desk: HandlerContext, tap: Interaction) -> Answer:
     said = await desk.words(tap)
     try:
-        data = await read_file(desk, get_uploaded_file(tap) or {}, LARGEST)
+        data = await read_file(desk, get_uploaded_file(tap) or {}, MAX_BYTES)
         sheets = await asyncio.to_thread(sheets_of, data)
     except UnreadableError as error:
         return _wrong(said.say("earlier-no-workbook" if error.why == "no-table" else f"list-file-{error.why}"))

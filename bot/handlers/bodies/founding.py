@@ -20,7 +20,7 @@ from bot.handlers.bodies.written_terms import read
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.uploaded_files import NotHandedOverError, get_uploaded_file, read_file
-from bot.imports.files import LARGEST, UnreadableError, text_of
+from bot.imports.files import MAX_BYTES, UnreadableError, text_of
 from bot.rules.facts.findings import Refusal
 from bot.rules.lint.remarks import Grade
 from bot.services.common.fields import FieldErrors
@@ -171,7 +171,7 @@ async def submit_people(desk: HandlerContext, tap: Interaction) -> Answer:
     listed = tap.entered("roster")
     if (file := get_uploaded_file(tap)) is not None:
         try:
-            listed = await asyncio.to_thread(text_of, await read_file(desk, file, LARGEST))
+            listed = await asyncio.to_thread(text_of, await read_file(desk, file, MAX_BYTES))
         except (UnreadableError, NotHandedOverError) as error:
             key = f"list-file-{error.why}" if isinstance(error, UnreadableError) else "file-not-read"
             return {"response_action": "errors", "errors": {"file": plainly((await desk.words(tap)).say(key))}}

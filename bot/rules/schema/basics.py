@@ -10,7 +10,7 @@ from pydantic import BaseModel, ConfigDict, Field, PlainValidator, field_validat
 
 from bot.rules.facts.sets import SUM
 
-LARGEST = 1_000_000_000
+MAX_NUMBER = 1_000_000_000
 ALL = "all"
 TABLE = "table"
 MAX_SEATS = 5000
@@ -24,7 +24,7 @@ Small = Annotated[int, Field(ge=0, le=1000)]
 Positive = Annotated[int, Field(ge=1, le=1000)]
 Heads = Annotated[int, Field(ge=0, le=MAX_SEATS)]
 """So many members, or votes of members."""
-Weight = Annotated[int, Field(ge=0, le=LARGEST)]
+Weight = Annotated[int, Field(ge=0, le=MAX_NUMBER)]
 Weekday = Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"]
 TimeOfDay = Annotated[str, Field(pattern=r"^([01]\d|2[0-3]):[0-5]\d$")]
 
@@ -101,7 +101,7 @@ def _vote_or_blank(value: object) -> bool | BlankRef:
 
 def _threshold(value: object) -> int | str | BlankRef:
     """A number of heads or votes, an exact share, the word `table`, or a blank that gives the number."""
-    if isinstance(value, int) and not isinstance(value, bool) and 0 <= value <= LARGEST:
+    if isinstance(value, int) and not isinstance(value, bool) and 0 <= value <= MAX_NUMBER:
         return value
     if isinstance(value, str) and (value == TABLE or SHARE.fullmatch(value)):
         return value

@@ -14,7 +14,7 @@ from bot.rules.lint.run import lint
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import canonical, from_canonical
 from bot.terms.reading import parse_terms
-from bot.terms.strict_yaml import LARGEST, ReadingError
+from bot.terms.strict_yaml import MAX_BYTES, ReadingError
 from tests.proofs import tries
 
 pytestmark = pytest.mark.e2e
@@ -176,7 +176,7 @@ GROWN = {
 def test_what_grows_as_far_as_a_file_may_is_refused_in_a_few_lines(grown):
     text = GROWN[grown](TERMS[-1])
     assert text != TERMS[-1]
-    assert len(text.encode()) <= LARGEST
+    assert len(text.encode()) <= MAX_BYTES
     result = read(text)
     assert isinstance(result, ReadingError)
     assert is_clean(result)

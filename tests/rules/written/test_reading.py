@@ -3,7 +3,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.terms.reading import load_terms, read_terms_data
-from bot.terms.strict_yaml import DEEPEST, LARGEST, ReadingError, read_file, read_yaml
+from bot.terms.strict_yaml import DEEPEST, MAX_BYTES, ReadingError, read_file, read_yaml
 
 
 def lines(text):
@@ -62,9 +62,9 @@ def test_depth_has_an_end():
 
 
 def test_size_has_an_end(tmp_path):
-    assert any("larger than 1024 KiB" in one for one in lines("a: " + "x" * LARGEST))
+    assert any("larger than 1024 KiB" in one for one in lines("a: " + "x" * MAX_BYTES))
     path = tmp_path / "big.yaml"
-    path.write_text("é" * LARGEST)
+    path.write_text("é" * MAX_BYTES)
     with pytest.raises(ReadingError, match="larger than 1024 KiB"):
         read_file(path)
 
