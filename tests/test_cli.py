@@ -12,6 +12,8 @@ import pytest
 from tests.commands import PASSWORD, ROOT, SECRET, run, slack
 from tests.databases import postgres_url
 
+pytestmark = pytest.mark.e2e
+
 __all__ = ["slack"]
 WRONG = {
     "SLACK_BOT_TOKEN": "xoxp-c4nary",

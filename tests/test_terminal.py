@@ -9,6 +9,8 @@ import pytest
 from tests.commands import PASSWORD, ROOT, run
 from tests.databases import postgres_url, sqlite_url
 
+pytestmark = pytest.mark.e2e
+
 
 @pytest.mark.postgres
 def test_a_role_that_is_none_is_said_plainly(tmp_path):

@@ -14,6 +14,8 @@ from tests.commands import run
 from tests.databases import sqlite_url
 from tests.test_terminal import own_file
 
+pytestmark = pytest.mark.e2e
+
 PEOPLE = {"U0SECRETARY": "Mair Hopkin", "U0STEWARD": "Siân Maddocks"}
 
 

@@ -18,6 +18,8 @@ from tests.databases import postgres_url, sqlite_url
 from tests.storage.acting import BODY, DECISION, Cast, Do, act, cast, found_body, open_decision
 from tests.storage.raw import REFUSED, execute
 
+pytestmark = pytest.mark.e2e
+
 LATER = '''
 """Later: decisions have a colour, and conflicts a longer kind."""
 import sqlalchemy as sa

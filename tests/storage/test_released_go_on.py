@@ -62,6 +62,8 @@ from tests.storage.released.story import Told
 from tests.storage.released.valley import AMENDED, PUT_AGAIN, TIED
 from tests.storage.released.voting import CLINIC, FREEZER, LIFTS, TALKS
 
+pytestmark = pytest.mark.e2e
+
 _inbox, _outbox, _issued, _states = (t.METADATA.tables[name] for name in ("inbox", "outbox", "issued", "installstates"))
 DEADLINE = datetime(2026, 12, 18, 17, 0, tzinfo=UTC)
 
