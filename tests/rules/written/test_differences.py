@@ -91,7 +91,7 @@ def set_first(key, **values):
             "Rheolau eraill ar gyfer cymeradwyaeth gan sefydliad aelod",
         ),
         (lambda data: data.update(guidance=[{"title": "Nolan principles"}]), "the guidance", "y canllawiau"),
-        (set_first("offices", seat="gp"), "who chairs", "pwy sy’n cadeirio"),
+        (set_first("offices", seat="gp"), "who takes the chair", "pwy sy’n cadeirio"),
         (set_first("seats", classes=["core", "clinical"]), "for a member: ", "gwahanol i aelod: "),
         (set_first("attendees", title="Observer"), "for an attendee: Observer", "sy’n bresennol: Observer"),
         (lambda data: data.update(time_zone="Europe/Dublin"), "the time zone", "y gylchfa amser"),
