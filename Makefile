@@ -11,7 +11,10 @@ WORKERS = 5
 # `make test-sample` runs one in SAMPLE of the long tests, chosen by SEED.
 SAMPLE = 12
 SEED = $(shell git rev-parse HEAD 2>/dev/null)
+# A lock file lists every package, so pip has nothing to resolve (--no-deps). Without that flag, older versions of pip
+# reject the lock as soon as a package that is required with an extra has a newer release.
 INSTALL = $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-compile
+INSTALL_QUORATE = echo "Installing Quorate ..." && $(INSTALL) --no-build-isolation -e .
 LOCK = $(BIN)/uv pip compile pyproject.toml --quiet --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --extra build
 
@@ -61,23 +64,21 @@ $(BIN)/python:
 	@echo "Creating a virtual environment in $(VENV) ..."
 	@$(PYTHON) -m venv $(VENV)
 
-# A lock file lists every package, so pip has nothing to resolve (--no-deps). Without that flag, older versions of pip
-# reject the lock as soon as a package that is required with an extra has a newer release.
-define install_from
-echo "Installing the packages in $(1) ..." && \
-$(INSTALL) --require-hashes -r $(1) && \
-echo "Installing Quorate ..." && \
-$(INSTALL) --no-build-isolation -e .
-endef
-
 # The stamp files record what is installed, so that a second run installs nothing. The dev lock includes the other.
 $(VENV)/.run: requirements.lock pyproject.toml | $(BIN)/python
 	@if test ! -f $(VENV)/.dev || test $(VENV)/.dev -ot requirements.lock || test $(VENV)/.dev -ot pyproject.toml; then \
-	$(call install_from,requirements.lock); fi
+	echo "Installing the packages in requirements.lock ..." && \
+	$(INSTALL) --require-hashes -r requirements.lock && $(INSTALL_QUORATE); fi
 	@touch $@
 
+# uv installs the dev lock several times as fast as pip. It ignores pip's configuration, so pip is the fallback.
 $(VENV)/.dev: requirements-dev.lock pyproject.toml | $(BIN)/python
-	@$(call install_from,requirements-dev.lock)
+	@echo "Installing the packages in requirements-dev.lock ..."
+	@sed -n '/^uv==/,/# via/p' requirements-dev.lock > $(VENV)/uv.lock
+	@$(INSTALL) --require-hashes -r $(VENV)/uv.lock
+	@$(BIN)/uv pip install --quiet --python $(BIN)/python --link-mode copy --no-deps --require-hashes -r requirements-dev.lock || \
+	$(INSTALL) --require-hashes -r requirements-dev.lock
+	@$(INSTALL_QUORATE)
 	@touch $@ $(VENV)/.run
 
 # Compiling halves the start-up time. Python checks each cached file against its source, so none can be stale.

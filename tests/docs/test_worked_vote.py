@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.databases import sqlite_url
 from tests.docs.pages import ROOT, text_of
 from tests.stories.workspace import open_workspace
@@ -9,6 +11,7 @@ from tests.stories.workspace import open_workspace
 STEPS = text_of(ROOT / "docs/demo.md").split("## A worked vote")[1].split("\n## ")[0]
 
 
+@pytest.mark.e2e
 async def test_the_worked_vote_ends_as_its_page_says(tmp_path):
     assert "| 9 of 11 |" in STEPS
     async with open_workspace(sqlite_url(tmp_path)) as workspace:
