@@ -22,18 +22,18 @@ def _namespace(module_name):
     return names
 
 
-def _dataclasses_in(annotation):
-    if isinstance(annotation, type) and is_dataclass(annotation):
+def _records_in(annotation):
+    if isinstance(annotation, type) and (is_dataclass(annotation) or hasattr(annotation, "_fields")):
         yield annotation
     for argument in get_args(annotation):
-        yield from _dataclasses_in(argument)
+        yield from _records_in(argument)
 
 
 def nested_classes(cls):
-    """Return (field name, dataclass) for each dataclass that a field of `cls` can hold, alone or in a collection."""
+    """Return (field name, class) for each dataclass or named tuple that a field of `cls` can hold, at any depth."""
     hints = get_type_hints(cls, _namespace(cls.__module__))
-    return [(field.name, nested) for field in fields(cls) for nested in _dataclasses_in(hints[field.name])]
+    return [(name, nested) for name in sorted(field_names(cls)) for nested in _records_in(hints[name])]
 
 
 def field_names(cls):
-    return {field.name for field in fields(cls)}
+    return {field.name for field in fields(cls)} if is_dataclass(cls) else set(cls._fields)

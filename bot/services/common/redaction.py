@@ -85,7 +85,7 @@ _PUBLIC_FIELDS = {
 PUBLIC_FIELDS: Mapping[str, frozenset[str]] = {name: frozenset(text.split()) for name, text in _PUBLIC_FIELDS.items()}
 """The fields that stay visible, by class name. Names are used because most of the classes are in higher layers."""
 
-PUBLIC_CLASSES = frozenset({"Body", "Meeting", "Person", "Terms", "MeetingVote", "Outcome", "Outlook"})
+PUBLIC_CLASSES = frozenset({"Body", "Meeting", "Person", "Terms", "MeetingVote", "Outcome", "Outlook", "Quorum"})
 """Classes that are kept whole. They describe the committee, or come from the rules engine, which only counts."""
 
 _EMPTY_BY_TYPE: Mapping[str, object] = {"str": "", "int": 0, "bool": False, "tuple": (), "frozenset": frozenset()}
@@ -104,7 +104,7 @@ def _redact(value: Any) -> Any:
         return _redact_dataclass(value)
     if type(value) in (tuple, list, set, frozenset):
         return type(value)(_redact(entry) for entry in value)
-    if isinstance(value, tuple | list):
+    if isinstance(value, tuple | list) and type(value).__name__ not in PUBLIC_CLASSES:
         raise TypeError(f"Cannot hide the fields of {type(value).__name__}: make it a dataclass")
     if isinstance(value, Mapping):
         return {key: _redact(entry) for key, entry in value.items()}

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 import pytest
 
+from bot.rules.decision.quorum import Quorum
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
@@ -207,6 +208,8 @@ def test_no_kind_of_collection_lets_a_field_through():
     class Quote(NamedTuple):
         supplier: str
 
+    quorum = Quorum(*range(len(Quorum._fields)))
+    assert redact((quorum,)) == (quorum,)
     assert redact(frozenset({Supplier("Bryn Builders")})) == {Supplier("")}
     with pytest.raises(TypeError, match="make it a dataclass"):
         redact((Quote("Bryn Builders"),))

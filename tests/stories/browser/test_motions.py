@@ -8,7 +8,10 @@ import pytest
 
 from bot.cli import adopt
 from bot.terms.reading import read_terms_data
+from tests.databases import sqlite_url
 from tests.stories.acts import OPEN, Step, play
+from tests.stories.sent_forms import each_sent_twice
+from tests.stories.workspace import open_workspace
 
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
@@ -20,11 +23,15 @@ PUT = {
 }
 
 
-@pytest.fixture(autouse=True)
-def seconders(monkeypatch):
+@pytest.fixture
+async def demo(tmp_path, monkeypatch):
+    """Built from the start, because the prepared demo has already adopted the shipped terms."""
     own = deepcopy(read_terms_data("pcpg"))
     own["channels"]["meeting"]["seconded"] = {"clause": "9", "rule": {"count": "present", "at_least": 2}}
     monkeypatch.setattr(adopt, "read_terms_data", lambda name, **_: own if name == "pcpg" else read_terms_data(name))
+    async with open_workspace(sqlite_url(tmp_path)) as workspace:
+        with each_sent_twice(workspace.slack):
+            yield workspace
 
 
 async def test_a_motion_is_proposed_and_seconded(demo, visit):
