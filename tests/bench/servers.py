@@ -146,9 +146,19 @@ async def quorate(slack: str, database: str = "", members: int = 0) -> dict:
     bot = Quorate(settings)
     await bot.start()
     decision = await (crowd.seat(bot.store, members) if members else open_cluster(bot.store, TEAM))
+    await _warm_up(bot)
     gc.collect()
     gc.freeze()
     return {"port": int(bot.url.rpartition(":")[2]), "decision": decision}
+
+
+async def _warm_up(bot: Quorate) -> None:
+    """Pay the costs that a process pays once: lazy imports and compiling SQL, in its first sweep and first messages."""
+    await bot.sweep()
+    for _ in range(50):
+        if bot.delivery.carried and not bot.delivery.under_way:
+            return
+        await asyncio.sleep(0.1)
 
 
 async def _main(kind: str, delay: str, slack: str = "", database: str = "") -> None:
