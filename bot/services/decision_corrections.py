@@ -69,7 +69,9 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     finding = _bar(tx, facts, terms, offices(tx, decision, terms, command.act.person))
     if finding is not None:
         return refuse(tx, "mistake", finding, decision)
-    form = replace(command.form, act=command.act, body=decision.body, after=decision.again_of or "")
+    form = replace(
+        command.form, act=command.act, body=decision.body, after=decision.again_of or "", matter=decision.matter
+    )
     found = ready_to_open(tx, form)
     if isinstance(found, Refusal | FieldErrors):
         return found

@@ -19,7 +19,7 @@ from storage.facts.decisions import (
     Person,
     PersonKind,
 )
-from storage.facts.interests import Confirmation, Conflict, Interest, InterestEnd, ItemConflict, Round
+from storage.facts.interests import Confirmation, Conflict, Interest, InterestEnd, ItemConflict, MatterRuling, Round
 from storage.facts.meetings import (
     ActionPoint,
     AgendaItem,
@@ -72,6 +72,7 @@ __all__ = [
     "LodgedProxy",
     "Mandate",
     "MandateKind",
+    "MatterRuling",
     "Meeting",
     "MinutesState",
     "MoneyWord",

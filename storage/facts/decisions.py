@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
@@ -137,6 +137,8 @@ class Decision:
 
     The store keeps this: whoever asks for the decision gets words that know their translations (see `Title`).
     """
+    matter: str = field(default="", compare=False)
+    """The ID of the matter that it belongs to. If it is stored without one, it starts a matter under its own ID."""
 
     def discussed_at(self, now: datetime) -> bool:
         """Whether it is still being discussed, so that nobody votes yet."""

@@ -123,3 +123,20 @@ class Conflict:
     """Who was asked to rule, and keeps the right to; None: there was nobody who may."""
     raised_by: str | None = None
     """Who asked the member to abstain, which counts as a ruling; None: the member declared it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MatterRuling:
+    """A ruling on an interest in a matter. The latest one applies on every occasion that is not over."""
+
+    team: str
+    id: str
+    body: str
+    matter: str
+    conflict: str
+    """The ID of the `Conflict` or `ItemConflict` on which it was given."""
+    ruling: Ruling
+    ruled_by: str
+    ruled_at: datetime
+    reason: str = ""
+    """Why it changes an earlier ruling."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
@@ -134,6 +134,8 @@ class AgendaItem:
     """Why it is kept among the members; None: it is not."""
     translated: Mapping[str, str] | None = None
     """By language, under which id the note stands in it; for storage alone."""
+    matter: str = field(default="", compare=False)
+    """The ID of the matter that it belongs to. If it is stored without one, it starts a matter under its own ID."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

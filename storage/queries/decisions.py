@@ -110,6 +110,7 @@ class DecisionQueries(PeopleQueries):
         """Store a new decision and its electorate. Its terms, text and electorate never change after this."""
         ids_by_field = {name: self._translate(getattr(decision, name)) for name in _TRANSLATED_FIELDS}
         translated = {name: ids for name, ids in ids_by_field.items() if ids} or None
+        decision = replace(decision, matter=decision.matter or decision.id)
         self._add(DECISIONS, replace(decision, translated=translated) if translated else decision)
         for elector in electorate:
             row = {"seat": elector.seat, "person": elector.person}

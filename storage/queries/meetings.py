@@ -97,7 +97,7 @@ class MeetingQueries(OutcomeQueries):
         SITTINGS.update(self._link, self.team, meeting, changes)
 
     def add_item(self, item: AgendaItem) -> None:
-        self._add(ITEMS, item)
+        self._add(ITEMS, replace(item, matter=item.matter or item.id))
 
     def item(self, item: str) -> AgendaItem | None:
         found = self._find(ITEMS, item)

@@ -35,7 +35,7 @@ from storage.tables.earlier import EarlierDecisions
 from storage.tables.feeds import Feeds
 from storage.tables.guidance import Guidances
 from storage.tables.installed import Installations, InstallStates
-from storage.tables.interests import Asked, Confirmations, Interests, ItemConflicts, Rounds
+from storage.tables.interests import Asked, Confirmations, Interests, ItemConflicts, MatterRulings, Rounds
 from storage.tables.issued import IssuedFiles, Letterheads
 from storage.tables.ledger import Checkpoints, Erasing, Events, Heads, Inbox, Instance, Outbox, Texts, Witnesses
 from storage.tables.matters import Marks, SubGroups
@@ -102,6 +102,7 @@ __all__ = [
     "Letterheads",
     "Mandates",
     "Marks",
+    "MatterRulings",
     "Meetings",
     "MinutesCopies",
     "MoneyWords",

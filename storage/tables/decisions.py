@@ -57,6 +57,7 @@ class Decisions(Row, table=True):
     edition: int = Field(sa_column=Column(Integer, nullable=False, server_default="1"))
     """Of what opened before there was another edition it is the first."""
     translated: Mapping[str, Mapping[str, str]] | None = column(Document(), nullable=True)
+    matter: str | None = None
     unsettled: bool = flag(default=True)
     """Something of it may still be open; False only once somebody has looked, and until something is done about it."""
     __table_args__ = (
@@ -73,6 +74,7 @@ class Decisions(Row, table=True):
         where("unsettled", "ix_decisions_unsettled", "team", "body"),
         Index(None, "team", "body", "opened_at"),
         Index(None, "team", "again_of"),
+        Index(None, "team", "matter"),
         Index("ix_decisions_newest", "team", "body", "state", "opened_at", "id"),
     )
 

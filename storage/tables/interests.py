@@ -115,3 +115,22 @@ class ItemConflicts(Row, table=True):
         holds("ruling", "ruling IN ('take-part', 'speak', 'withdraw', 'send-alternate')"),
         holds("ruled", "(ruling IS NULL) = (ruled_at IS NULL) AND (ruling IS NULL) = (ruled_by IS NULL)"),
     )
+
+
+class MatterRulings(Row, table=True):
+    number: int | None = number()
+    team: str
+    id: str
+    body: str
+    matter: str
+    conflict: str
+    ruling: Ruling = column(Words(Ruling))
+    ruled_by: str
+    ruled_at: datetime = column(Instant())
+    reason: str = column(Text())
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("bodies", "body"),
+        Index(None, "team", "matter"),
+        holds("ruling", "ruling IN ('take-part', 'speak', 'withdraw', 'send-alternate')"),
+    )

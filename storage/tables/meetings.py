@@ -71,10 +71,12 @@ class AgendaItems(Row, table=True):
     left_off_by: str | None
     confidential: str | None = column(Text(), nullable=True)
     translated: Mapping[str, str] | None = column(Document(), nullable=True)
+    matter: str | None = None
     __table_args__ = (
         _of_meeting(),
         owned("bodies", "body"),
         Index(None, "team", "meeting", "place"),
+        Index(None, "team", "matter"),
         holds("kind", "kind IN ('declarations', 'minutes', 'ratification', 'noting', 'matter')"),
         holds("state", "state IN ('proposed', 'accepted', 'not-taken', 'done', 'deferred', 'referred')"),
     )

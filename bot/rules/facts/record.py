@@ -7,8 +7,10 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
-EDITION = 3
+EDITION = 4
 """The version of the counting rules for decisions that open now. A decision keeps the edition it opened under."""
+THIRD_EDITION = 3
+"""The counting rules of the release fab34837. The changelog lists the results that they got wrong."""
 SECOND_EDITION = 2
 """Up to this edition, a casting vote could complete a supermajority or a turnout.
 

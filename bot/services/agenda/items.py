@@ -80,16 +80,18 @@ def enter_item(
     late: bool = False,
     decision: str = "",
     confidential: str | None = None,
+    matter: str = "",
 ) -> AgendaItem:
     """Store an item at the end of the agenda; one that comes late is proposed only.
 
-    What is about a confidential decision is `confidential`, too.
+    An item about a decision is confidential if that is, and belongs to its matter. Otherwise it continues `matter`, or
+    starts a matter of its own.
     """
-    about = tx.decision(decision) if decision and confidential is None else None
-    there = tx.items(house.meeting.id)
+    about = tx.decision(decision) if decision else None
+    there, item_id = tx.items(house.meeting.id), tx.new_id()
     item = AgendaItem(
         team=house.meeting.team,
-        id=tx.new_id(),
+        id=item_id,
         body=house.body.id,
         meeting=house.meeting.id,
         place=max((one.place for one in there), default=0) + 1,
@@ -102,7 +104,8 @@ def enter_item(
         late=late,
         state=ItemState.PROPOSED if late else ItemState.ACCEPTED,
         decision=decision,
-        confidential=about.confidential if about else confidential,
+        confidential=about.confidential if about and confidential is None else confidential,
+        matter=about.matter if about else matter or item_id,
     )
     tx.add_item(item)
     return item

@@ -127,6 +127,7 @@ def _enter_again(
         papers=item.papers,
         decision=tried,
         confidential=item.confidential,
+        matter=item.matter,
     )
     carry_invitations(tx, twin or item, house, later)
 

@@ -19,11 +19,11 @@ _PUBLIC_FIELDS = {
     "Decision": """
         team id ref body decision_class money_class channel opened_by opened_at terms edition electorate_sha attempt
         again_of corrected_as closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts
-        confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at
+        confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at matter
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
-        confidential
+        confidential matter
     """,
     "Conflict": """
         team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked

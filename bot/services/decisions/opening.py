@@ -128,7 +128,7 @@ def ready_to_open(tx: Transaction, command: OpenDecision) -> Ready | Refusal | F
 
 def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
     """Open what is in order."""
-    now, draft = tx.now(), found.draft
+    now, draft = tx.now(), replace(found.draft, matter=found.draft.matter or command.matter)
     decision = enter(tx, found.body, draft, now, after=command.after)
     take_up(tx, command.proposal, decision)
     ask_members(tx, decision)
@@ -152,7 +152,8 @@ def enter(
     """
     decision, electorate = _frozen(tx, body, draft, now)
     earlier = again_of(tx, decision, after, under)
-    decision = replace(decision, attempt=attempt, again_of=earlier.id if earlier else None)
+    matter = _choose_matter(tx, decision, draft.matter, earlier or tx.decision(after))
+    decision = replace(decision, attempt=attempt, again_of=earlier.id if earlier else None, matter=matter)
     decision = with_discussion(tx, decision)
     tx.add_decision(decision, electorate)
     again = {"after": earlier.id} if earlier else {}
@@ -169,6 +170,16 @@ def enter(
     if decision.closes_at is None or decision.closes_at > now:
         suggest_on(tx, decision, now)
     return decision
+
+
+def _choose_matter(tx: Transaction, decision: Decision, named: str, earlier: Decision | None) -> str:
+    """Return the matter of a new decision. If it continues two matters, they become one."""
+    occasions = (*tx.matter_decisions(named), *tx.matter_items(named)) if named else ()
+    continued = (*occasions[:1], *([earlier] if earlier else ()))
+    matters = [occasion.matter for occasion in continued if occasion.body == decision.body]
+    if len(set(matters)) > 1:
+        tx.merge_matters(matters[1], matters[0])
+    return matters[0] if matters else decision.id
 
 
 def _frozen(tx: Transaction, body: Body, draft: Draft, now: datetime) -> tuple[Decision, tuple[Elector, ...]]:

@@ -41,6 +41,8 @@ class Draft:
     """In whose name it is opened; "": whoever acts."""
     holders: Mapping[str, str | None] | None = None
     """Who held the seats at the meeting to which it is put; None: whoever holds them now."""
+    matter: str = ""
+    """The ID of the matter that it continues. If empty, it follows the decision that it replaces, or is new."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,6 +93,8 @@ class OpenDecision:
     """The other language in which `title_there` and `text_there` say the same; "": none."""
     title_there: str = ""
     text_there: str = ""
+    matter: str = ""
+    """The ID of the matter that it continues, if that does not follow from `after`."""
 
     @property
     def opened_by(self) -> str:

@@ -171,7 +171,8 @@ def _put(
     tx: Transaction, house: MeetingFacts, item: AgendaItem, draft: Draft, *, agreed: bool, form: PutDecision
 ) -> DecisionPut:
     now = tx.now()
-    frozen, attempt = replace(draft, holders=house.holders), attempt_now(tx, house, item, draft.decision_class)
+    frozen = replace(draft, holders=house.holders, matter=item.matter)
+    attempt = attempt_now(tx, house, item, draft.decision_class)
     before = put_before(tx, item)
     disputed = before if led_to_dispute(tx, before) else ""
     decision = enter(tx, house.body, frozen, now, attempt=attempt, after=disputed, under=before)

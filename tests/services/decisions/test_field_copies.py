@@ -27,13 +27,13 @@ SAMPLE = {name: f"Sample {name}" for name in (*TEXT_FIELDS, "project")}
 OTHER_FIELDS = {
     OpenDecision: """
         act body decision_class channel amount date time which zone budget project money under agreed after proposal
-        elsewhere title_there text_there
+        elsewhere title_there text_there matter
     """,
-    Draft: "decision_class channel amount_pence closes_at entered zone budget project opened_by holders",
+    Draft: "decision_class channel amount_pence closes_at entered zone budget project opened_by holders matter",
     Decision: """
         team id ref body decision_class channel opened_by opened_at terms text_sha electorate_sha amount_pence attempt
         again_of closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts money_class
-        reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated
+        reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated matter
     """,
 }
 

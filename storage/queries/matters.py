@@ -1,0 +1,73 @@
+"""Queries for a matter: its votes, its agenda items, the interests declared in them, and the rulings."""
+
+from __future__ import annotations
+
+from sqlalchemy import bindparam, update
+
+from storage import tables as t
+from storage.database.connection import Prepared
+from storage.facts import AgendaItem, Conflict, Decision, ItemConflict, MatterRuling
+from storage.queries.decisions import DECISIONS
+from storage.queries.interests import ITEM_CONFLICTS
+from storage.queries.meetings import ITEMS, MeetingQueries
+from storage.queries.offers import CONFLICTS
+from storage.queries.row_mapper import RowMapper
+
+RULINGS = RowMapper(MatterRuling, t.MatterRulings)
+_decisions, _items, _rulings = DECISIONS.table, ITEMS.table, RULINGS.table
+_conflicts, _item_conflicts = CONFLICTS.table, ITEM_CONFLICTS.table
+_matter = bindparam("matter", type_=_decisions.c.matter.type)
+
+_DECISIONS = Prepared(DECISIONS.select().where(_decisions.c.matter == _matter))
+_ITEMS = Prepared(ITEMS.select().where(_items.c.matter == _matter).order_by(_items.c.proposed_at, _items.c.id))
+_CONFLICTS = Prepared(
+    CONFLICTS.select()
+    .join(_decisions, (_decisions.c.team == _conflicts.c.team) & (_decisions.c.id == _conflicts.c.decision))
+    .where(_decisions.c.matter == _matter)
+    .order_by(_conflicts.c.number)
+)
+_ITEM_CONFLICTS = Prepared(
+    ITEM_CONFLICTS.select()
+    .join(_items, (_items.c.team == _item_conflicts.c.team) & (_items.c.id == _item_conflicts.c.item))
+    .where(_items.c.matter == _matter, _item_conflicts.c.meeting == _items.c.meeting)
+    .order_by(_item_conflicts.c.number)
+)
+_RULINGS = Prepared(RULINGS.select().where(_rulings.c.matter == _matter).order_by(_rulings.c.number))
+_MERGES = tuple(
+    Prepared(
+        update(table)
+        .where(table.c.team == bindparam("by_team"), table.c.matter == bindparam("source"))
+        .values(matter=bindparam("target"))
+    )
+    for table in (_decisions, _items, _rulings)
+)
+
+
+class MatterQueries(MeetingQueries):
+    """Transaction methods for matters."""
+
+    def matter_decisions(self, matter: str) -> tuple[Decision, ...]:
+        """Return the votes and chair's actions of a matter, oldest first."""
+        decisions = self._in_languages(self._all(DECISIONS, _DECISIONS, matter=matter))
+        return tuple(sorted(decisions, key=lambda decision: (decision.opened_at, len(decision.ref), decision.ref)))
+
+    def matter_items(self, matter: str) -> tuple[AgendaItem, ...]:
+        """Return the agenda items of a matter, including ratifications, in the order they were added."""
+        return self._noted(self._all(ITEMS, _ITEMS, matter=matter))
+
+    def matter_conflicts(self, matter: str) -> tuple[Conflict | ItemConflict, ...]:
+        """Return every occasion's record of every interest in a matter."""
+        on_items = self._all(ITEM_CONFLICTS, _ITEM_CONFLICTS, matter=matter)
+        return (*on_items, *self._all(CONFLICTS, _CONFLICTS, matter=matter))
+
+    def add_matter_ruling(self, ruling: MatterRuling) -> None:
+        self._add(RULINGS, ruling)
+
+    def matter_rulings(self, matter: str) -> tuple[MatterRuling, ...]:
+        """Return the rulings on a matter's interests, in the order they were given."""
+        return self._all(RULINGS, _RULINGS, matter=matter)
+
+    def merge_matters(self, source: str, target: str) -> None:
+        """Make everything that belongs to the matter `source` belong to `target`."""
+        for statement in _MERGES:
+            self._link.change(statement, by_team=self.team, source=source, target=target)
