@@ -1,0 +1,429 @@
+"""The reference model: what each matter's outcome, next step and money must be. It imports nothing from Quorate.
+
+The model appends to plain lists and works every answer out from them when asked. Each act returns whether it is in
+order, and changes nothing if it is not. A person is a name; the first holder of a seat is named after the seat.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from itertools import count, product
+
+from tests.model.counting import AGAINST, CLUSTER, PMG, Committee, Count, Roll, count_consensus, count_vote
+
+MAY_VOTE, NO_PART, DEPUTY_INSTEAD = "may-vote", "no-part", "deputy-instead"
+REMOTE, MEETING, URGENT = "remote", "meeting", "urgent"
+ORDINARY, FINANCIAL, PLANNED = "ordinary", "financial", "planned"
+
+
+@dataclass
+class Ballot:
+    person: str
+    seat: str
+    choice: str
+    is_void: bool = False
+
+
+@dataclass
+class Proxy:
+    seat: str
+    holder: str
+    choice: str
+
+
+@dataclass
+class Meeting:
+    number: int
+    attendance: dict[str, str]
+    """The person in each seat that is filled: the member or a deputy."""
+    presiding: str
+    proxies: list[Proxy]
+    opened: int
+    item_chairs: dict[int, str] = field(default_factory=dict)
+    is_closed: bool = False
+
+
+@dataclass(eq=False)
+class Decision:
+    number: int
+    matter: int
+    channel: str
+    kind: str
+    amount: int | None = None
+    replaces: Decision | None = None
+    meeting: Meeting | None = None
+    ballots: list[Ballot] = field(default_factory=list)
+    proxies: list[Proxy] = field(default_factory=list)
+    objectors: set[str] | None = None
+    """The seats that object, if the meeting was asked for consensus and not for a vote."""
+    without_authority: set[str] = field(default_factory=set)
+    is_called: bool = False
+    """A proposal that was agreed in the plan has been turned into a full vote."""
+    closed: int | None = None
+    counts: list[tuple[dict[str, str], Count]] = field(default_factory=list)
+    """The count at the close, for each way in which the interests without a ruling could be ruled."""
+    is_withdrawn: bool = False
+    casting: str | None = None
+    signed: bool | None = None
+    ratified: bool | None = None
+    already_committed: int | None = None
+    is_noted: bool = False
+
+
+class Model:
+    def __init__(self, committee: Committee) -> None:
+        self.committee = committee
+        self.clock = count(1)
+        self.appointments: list[tuple[str, str]] = [(seat, seat) for seat in committee.seats]
+        self.deputies: list[tuple[str, str, bool]] = []  # member, deputy, has authority
+        self.away: list[str] = []  # members whose deputy acts for them between meetings
+        self.rulings: list[tuple[int, str, str | None]] = []  # matter, person, ruling (None: only declared)
+        self.decisions: list[Decision] = []
+        self.meetings: list[Meeting] = []
+        self.next_proxies: list[Proxy] = []
+        self.items: list[tuple[int, int, bool]] = []  # time, matter, whether it is now waiting for a meeting
+        self.budget: list[tuple[int, int]] = []  # time, amount added or cut
+
+    # People
+
+    def get_holder(self, seat: str) -> str:
+        return next(person for held, person in reversed(self.appointments) if held == seat)
+
+    def get_deputy(self, seat: str) -> str | None:
+        holder = self.get_holder(seat)
+        return next((deputy for member, deputy, _ in reversed(self.deputies) if member == holder), None)
+
+    def get_seat(self, person: str) -> str | None:
+        seats = self.committee.seats
+        return next((seat for seat in seats if person in (self.get_holder(seat), self.get_deputy(seat))), None)
+
+    def replace_member(self, seat: str, person: str) -> bool:
+        self.appointments.append((seat, person))
+        self._end_proxies(lambda proxy: seat in (proxy.seat, proxy.holder))
+        return True
+
+    def name_deputy(self, seat: str, person: str, *, has_authority: bool = True, is_away: bool = False) -> bool:
+        if self.get_seat(person) not in (None, seat):
+            return False
+        self.deputies.append((self.get_holder(seat), person, has_authority))
+        if is_away:
+            self.away.append(self.get_holder(seat))
+            self._end_proxies(lambda proxy: proxy.seat == seat)
+        return True
+
+    def give_proxy(self, decision: Decision | None, proxy: Proxy) -> bool:
+        """Lodge a proxy for a vote between meetings or, without one, for the next meeting."""
+        proxies = decision.proxies if decision else self.next_proxies
+        others = [other for other in proxies if other.seat != proxy.seat]
+        if self.committee is not CLUSTER or proxy.holder in (proxy.seat, *(other.holder for other in others)):
+            return False
+        if decision and (decision.closed or self._is_ruled_out(decision.matter, self.get_holder(proxy.seat))):
+            return False
+        proxies[:] = [*others, proxy]
+        if decision and proxy.choice == AGAINST:
+            decision.is_called = True
+        return True
+
+    def _end_proxies(self, has_ended) -> None:
+        for proxies in (self.next_proxies, *(decision.proxies for decision in self.decisions if not decision.closed)):
+            proxies[:] = [proxy for proxy in proxies if not has_ended(proxy)]
+
+    # Interests
+
+    def get_rulings(self, matter: int) -> dict[str, str | None]:
+        return {person: ruling for ruled_matter, person, ruling in self.rulings if ruled_matter == matter}
+
+    def _is_ruled_out(self, matter: int, person: str) -> bool:
+        return self.get_rulings(matter).get(person) in (NO_PART, DEPUTY_INSTEAD)
+
+    def declare(self, matter: int, person: str) -> bool:
+        if person not in self.get_rulings(matter):
+            self.rulings.append((matter, person, None))
+        return True
+
+    def rule(self, matter: int, person: str, ruling: str, by: str) -> bool:
+        if by == person or person not in self.get_rulings(matter):
+            return False
+        self.rulings.append((matter, person, ruling))
+        rulings = self.get_rulings(matter)
+        for decision in self.list_decisions(matter):
+            if decision.closed:
+                decision.counts = [pair for pair in decision.counts if pair[0].get(person, ruling) == ruling]
+                decision.counts = [(_without(assumed, person), counted) for assumed, counted in decision.counts]
+            else:
+                for ballot in decision.ballots:
+                    ballot.is_void |= self._is_barred(rulings, ballot.person, ballot.seat)
+        return True
+
+    def _is_barred(self, rulings: dict, person: str, seat: str) -> bool:
+        is_deputy = person == self.get_deputy(seat)
+        return rulings.get(person) in (NO_PART, DEPUTY_INSTEAD) or (
+            is_deputy and rulings.get(self.get_holder(seat)) == NO_PART
+        )
+
+    # The roll
+
+    def _get_actor(self, decision: Decision, seat: str, rulings: dict) -> str | None:
+        """Return the one person who may act in a seat on this occasion."""
+        holder, deputy = self.get_holder(seat), self.get_deputy(seat)
+        if decision.meeting:
+            people = [decision.meeting.attendance.get(seat)]
+        else:
+            people = [deputy, holder] if holder in self.away else [holder]
+        return next((person for person in people if person and not self._is_barred(rulings, person, seat)), None)
+
+    def get_item_chair(self, meeting: Meeting, matter: int) -> str | None:
+        person = meeting.item_chairs.get(matter, meeting.presiding)
+        return None if self._is_barred(self.get_rulings(matter), person, self.get_seat(person)) else person
+
+    def _take_roll(self, decision: Decision, rulings: dict) -> Roll:
+        seats, meeting = self.committee.seats, decision.meeting
+        actors = {seat: self._get_actor(decision, seat, rulings) for seat in seats}
+        ruled_out = {seat for seat in seats if rulings.get(self.get_holder(seat)) in (NO_PART, DEPUTY_INSTEAD)}
+        votes = {
+            ballot.seat: ballot.choice
+            for ballot in decision.ballots
+            if not ballot.is_void and not self._is_barred(rulings, ballot.person, ballot.seat)
+        }
+        proxies = meeting.proxies if meeting else decision.proxies
+        roll = Roll(
+            in_post=set(seats),
+            present={seat for seat in seats if actors[seat]} if meeting else set(votes),
+            votes=votes,
+            proxies={proxy.seat: proxy.choice for proxy in proxies if proxy.seat not in ruled_out},
+            recused={seat for seat in ruled_out if not actors[seat]},
+            without_authority=decision.without_authority | {seat for seat in seats if self._lacks(actors[seat])},
+        )
+        if meeting:
+            chair = meeting.item_chairs.get(decision.matter, meeting.presiding)
+            roll.has_stand_in = chair in actors.values()
+        return roll
+
+    def _lacks(self, person: str | None) -> bool:
+        return self.committee is PMG and any(person == deputy and not has for _, deputy, has in self.deputies)
+
+    def _count(self, decision: Decision, rulings: dict) -> Count:
+        if decision.channel == URGENT or (decision.channel == REMOTE and self.is_unopposed_plan(decision)):
+            return Count("carried")
+        roll = self._take_roll(decision, rulings)
+        if decision.objectors is not None:
+            return count_consensus(self.committee, roll, decision.objectors)
+        failed_at = {
+            other.meeting.number
+            for other in self.list_decisions(decision.matter)
+            if other.meeting is not decision.meeting and self.get_result(other) in ("referred", "disputed")
+        }
+        return count_vote(self.committee, roll, is_spending=decision.kind != ORDINARY, attempt=len(failed_at) + 1)
+
+    def is_unopposed_plan(self, decision: Decision) -> bool:
+        return decision.kind == PLANNED and not decision.is_called
+
+    # Decisions
+
+    def list_decisions(self, matter: int) -> list[Decision]:
+        return [decision for decision in self.decisions if decision.matter == matter]
+
+    def propose(self, matter, channel, kind, amount=None, replaces=None, by=None) -> Decision | None:
+        """Start a vote, put a motion or take chair's action."""
+        meeting = self.meetings[-1] if channel == MEETING else None
+        if meeting and self.get_item_chair(meeting, matter) is None:
+            return None
+        if not meeting and (self.committee is not CLUSTER or by not in (None, self.get_holder("lead"))):
+            return None
+        if channel == URGENT and self._is_ruled_out(matter, self.get_holder("lead")):
+            return None
+        if replaces and replaces.kind != ORDINARY:
+            kind, amount = (FINANCIAL if kind == ORDINARY else kind), amount or replaces.amount
+        decision = Decision(len(self.decisions), matter, channel, kind, amount, replaces, meeting)
+        if meeting and self._count(replace(decision, objectors=set()), self.get_rulings(matter)).result == "inquorate":
+            return None
+        self.decisions.append(decision)
+        if channel == URGENT:
+            self.close(decision)
+        return decision
+
+    def vote(self, decision: Decision, person: str, choice: str) -> bool:
+        seat = self.get_seat(person)
+        if decision.closed or seat not in self.committee.voters:
+            return False
+        if person != self._get_actor(decision, seat, self.get_rulings(decision.matter)):
+            return False
+        standing = [ballot.person for ballot in decision.ballots if ballot.seat == seat and not ballot.is_void]
+        if standing and self.get_seat(standing[-1]) is None:
+            return False  # A predecessor's vote stands.
+        decision.ballots.append(Ballot(person, seat, choice))
+        decision.is_called |= choice == AGAINST
+        return True
+
+    def call_vote(self, decision: Decision) -> bool:
+        if decision.closed or not self.is_unopposed_plan(decision):
+            return False
+        decision.is_called = True
+        return True
+
+    def flag_spending(self, decision: Decision, amount: int) -> bool:
+        if decision.closed or self.committee is not CLUSTER or decision.kind != ORDINARY:
+            return False
+        decision.kind, decision.amount = FINANCIAL, amount
+        return True
+
+    def withdraw(self, decision: Decision) -> bool:
+        if decision.closed:
+            return False
+        decision.closed, decision.is_withdrawn = next(self.clock), True
+        return True
+
+    def close(self, decision: Decision) -> bool:
+        if decision.closed:
+            return False
+        rulings = self.get_rulings(decision.matter)
+        unruled = [person for person, ruling in rulings.items() if ruling is None]
+        for guesses in product((MAY_VOTE, NO_PART, DEPUTY_INSTEAD), repeat=len(unruled)):
+            assumed = dict(zip(unruled, guesses, strict=True))
+            decision.counts.append((assumed, self._count(decision, rulings | assumed)))
+        decision.closed = next(self.clock)
+        return True
+
+    def get_result(self, decision: Decision) -> str:
+        if not decision.closed or decision.is_withdrawn:
+            return "withdrawn" if decision.is_withdrawn else "open"
+        results = {counted.result for _, counted in decision.counts}
+        if len(results) > 1:
+            return "undetermined"
+        result = results.pop()
+        if result == "tied" and (decision.casting or decision.meeting.is_closed):
+            return "carried" if decision.casting == "for" else "lost"
+        return "not-ratified" if decision.ratified is False else result
+
+    def give_casting_vote(self, decision: Decision, person: str, choice: str) -> bool:
+        """Give the casting vote for or against, or decline it."""
+        if self.get_result(decision) != "tied" or person != self.get_item_chair(decision.meeting, decision.matter):
+            return False
+        decision.casting = choice
+        return True
+
+    def sign(self, decision: Decision, *, agrees: bool) -> bool:
+        if "signature" not in self.list_waits(decision) or decision.signed is not None:
+            return False
+        decision.signed = agrees
+        return True
+
+    def was_carried(self, decision: Decision) -> bool:
+        return self.get_result(decision) in ("carried", "not-ratified")
+
+    def list_replacements(self, decision: Decision) -> list[Decision]:
+        """List the later decisions on the same proposal."""
+        return [other for other in self.decisions[decision.number + 1 :] if _get_root(other) is _get_root(decision)]
+
+    def is_replaced(self, decision: Decision) -> bool:
+        return any(self.was_carried(other) for other in self.list_replacements(decision))
+
+    def list_waits(self, decision: Decision) -> set[str]:
+        result = self.get_result(decision)
+        if result != "carried":
+            return {"casting-vote"} if result == "tied" else set()
+        waits = set()
+        if decision.kind != ORDINARY and not decision.signed:
+            waits.add("signature")
+        if decision.channel == REMOTE and decision.ratified is None:
+            waits.add("ratification")
+        return waits
+
+    # Meetings
+
+    def add_item(self, matter: int) -> bool:
+        self.items.append((next(self.clock), matter, True))
+        return True
+
+    def finish_item(self, matter: int, *, is_deferred: bool) -> bool:
+        self.items.append((next(self.clock), matter, is_deferred))
+        return True
+
+    def open_meeting(self, attendance: dict[str, str], presiding: str) -> Meeting:
+        self.meetings.append(Meeting(len(self.meetings), attendance, presiding, self.next_proxies, next(self.clock)))
+        self.next_proxies = []
+        return self.meetings[-1]
+
+    def hand_over(self, matter: int, person: str) -> bool:
+        """Hand the chair over for one item: to the Vice Chair if present, otherwise to any member who may take part."""
+        meeting, rulings = self.meetings[-1], self.get_rulings(matter)
+        free = {seat: name for seat, name in meeting.attendance.items() if not self._is_barred(rulings, name, seat)}
+        vice_chair = self.committee.vice_chair
+        is_vice_chair_free = vice_chair in free and free[vice_chair] == self.get_holder(vice_chair)
+        if person not in ([free[vice_chair]] if is_vice_chair_free else free.values()):
+            return False
+        meeting.item_chairs[matter] = person
+        return True
+
+    def ratify(self, decision: Decision, votes: dict[str, str] | None) -> str | None:
+        """Ask the meeting to ratify, by consensus or by these seats' votes. Return the result of that count."""
+        meeting = self.meetings[-1]
+        if not self.is_due_for_ratification(decision) or decision.closed > meeting.opened:
+            return None
+        motion = Decision(-1, decision.matter, MEETING, decision.kind, meeting=meeting)
+        if votes is None:
+            motion.objectors = set()
+        else:
+            motion.ballots = [Ballot(meeting.attendance[seat], seat, choice) for seat, choice in votes.items()]
+        result = self._count(motion, self.get_rulings(decision.matter)).result
+        if result in ("carried", "lost"):
+            decision.ratified = result == "carried"
+        return result
+
+    def is_due_for_ratification(self, decision: Decision) -> bool:
+        is_reopened = any(not other.closed for other in self.list_replacements(decision))
+        return "ratification" in self.list_waits(decision) and not is_reopened and not self.is_replaced(decision)
+
+    def close_meeting(self) -> bool:
+        self.meetings[-1].is_closed = True
+        return True
+
+    def list_next_agenda(self) -> set[tuple[str, int]]:
+        """List the decisions to ratify, by number, and the matters that come back or have not been reached."""
+        agenda = {("ratify", each.number) for each in self.decisions if self.is_due_for_ratification(each)}
+        for matter in {matter for _, matter, _ in self.items}:
+            is_waiting = next(waits for _, listed, waits in reversed(self.items) if listed == matter)
+            results = [self.get_result(decision) for decision in self.list_decisions(matter) if decision.meeting]
+            if is_waiting or results[-1:] in (["referred"], ["deferred"]):
+                agenda.add(("item", matter))
+        return agenda
+
+    # Money
+
+    def change_budget(self, amount: int) -> bool:
+        self.budget.append((next(self.clock), amount))
+        return True
+
+    def record_committed(self, decision: Decision, amount: int) -> bool:
+        if decision.ratified is not False or not 0 <= amount <= (decision.amount or 0):
+            return False
+        decision.already_committed = amount
+        return True
+
+    def get_commitment(self, decision: Decision) -> int:
+        if not self.was_carried(decision) or self.is_replaced(decision) or decision.signed is False:
+            return 0
+        if decision.ratified is False:
+            return decision.already_committed or 0
+        return decision.amount or 0
+
+    def get_balance(self) -> int:
+        return sum(amount for _, amount in self.budget) - sum(map(self.get_commitment, self.decisions))
+
+    def list_financial_log(self) -> list[tuple[int, int | None, int]]:
+        """List each spending decision that was carried: its number, its amount, and what was left after it."""
+        logged = [decision for decision in self.decisions if decision.kind != ORDINARY and self.was_carried(decision)]
+        lines, committed = [], 0
+        for decision in sorted(logged, key=lambda decision: decision.closed):
+            committed += self.get_commitment(decision)
+            granted = sum(amount for time, amount in self.budget if time < decision.closed)
+            lines.append((decision.number, decision.amount, granted - committed))
+        return lines
+
+
+def _get_root(decision: Decision) -> Decision:
+    return _get_root(decision.replaces) if decision.replaces else decision
+
+
+def _without(rulings: dict[str, str], person: str) -> dict[str, str]:
+    return {name: ruling for name, ruling in rulings.items() if name != person}
