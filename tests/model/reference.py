@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from itertools import count, product
 
-from tests.model.counting import AGAINST, CLUSTER, PMG, Committee, Count, Roll, count_consensus, count_vote
+from tests.model.counting import AGAINST, CLUSTER, FOR, PMG, Committee, Count, Roll, count_consensus, count_vote
 
 MAY_VOTE, NO_PART, DEPUTY_INSTEAD = "may-vote", "no-part", "deputy-instead"
 REMOTE, MEETING, URGENT = "remote", "meeting", "urgent"
@@ -28,7 +28,8 @@ class Ballot:
 class Proxy:
     seat: str
     holder: str
-    choice: str
+    choice: str | None
+    """None if the holder is free to choose."""
 
 
 @dataclass
@@ -39,14 +40,14 @@ class Meeting:
     presiding: str
     proxies: list[Proxy]
     opened: int
-    item_chairs: dict[int, str] = field(default_factory=dict)
+    item_chairs: dict[str, str] = field(default_factory=dict)
     is_closed: bool = False
 
 
 @dataclass(eq=False)
 class Decision:
     number: int
-    matter: int
+    matter: str
     channel: str
     kind: str
     amount: int | None = None
@@ -54,6 +55,7 @@ class Decision:
     meeting: Meeting | None = None
     ballots: list[Ballot] = field(default_factory=list)
     proxies: list[Proxy] = field(default_factory=list)
+    proxy_votes: dict[str, str] = field(default_factory=dict)
     objectors: set[str] | None = None
     """The seats that object, if the meeting was asked for consensus and not for a vote."""
     without_authority: set[str] = field(default_factory=set)
@@ -77,11 +79,11 @@ class Model:
         self.appointments: list[tuple[str, str]] = [(seat, seat) for seat in committee.seats]
         self.deputies: list[tuple[str, str, bool]] = []  # member, deputy, has authority
         self.away: list[str] = []  # members whose deputy acts for them between meetings
-        self.rulings: list[tuple[int, str, str | None]] = []  # matter, person, ruling (None: only declared)
+        self.rulings: list[tuple[str, str, str | None]] = []  # matter, person, ruling (None: only declared)
         self.decisions: list[Decision] = []
         self.meetings: list[Meeting] = []
         self.next_proxies: list[Proxy] = []
-        self.items: list[tuple[int, int, bool]] = []  # time, matter, whether it is now waiting for a meeting
+        self.items: list[tuple[int, str, bool]] = []  # time, matter, whether it is now waiting for a meeting
         self.budget: list[tuple[int, int]] = []  # time, amount added or cut
 
     # People
@@ -117,7 +119,7 @@ class Model:
         others = [other for other in proxies if other.seat != proxy.seat]
         if self.committee is not CLUSTER or proxy.holder in (proxy.seat, *(other.holder for other in others)):
             return False
-        if decision and (decision.closed or self._is_ruled_out(decision.matter, self.get_holder(proxy.seat))):
+        if decision and (decision.closed or self.is_ruled_out(decision.matter, self.get_holder(proxy.seat))):
             return False
         proxies[:] = [*others, proxy]
         if decision and proxy.choice == AGAINST:
@@ -130,18 +132,18 @@ class Model:
 
     # Interests
 
-    def get_rulings(self, matter: int) -> dict[str, str | None]:
+    def get_rulings(self, matter: str) -> dict[str, str | None]:
         return {person: ruling for ruled_matter, person, ruling in self.rulings if ruled_matter == matter}
 
-    def _is_ruled_out(self, matter: int, person: str) -> bool:
+    def is_ruled_out(self, matter: str, person: str) -> bool:
         return self.get_rulings(matter).get(person) in (NO_PART, DEPUTY_INSTEAD)
 
-    def declare(self, matter: int, person: str) -> bool:
+    def declare(self, matter: str, person: str) -> bool:
         if person not in self.get_rulings(matter):
             self.rulings.append((matter, person, None))
         return True
 
-    def rule(self, matter: int, person: str, ruling: str, by: str) -> bool:
+    def rule(self, matter: str, person: str, ruling: str, by: str) -> bool:
         if by == person or person not in self.get_rulings(matter):
             return False
         self.rulings.append((matter, person, ruling))
@@ -172,7 +174,7 @@ class Model:
             people = [deputy, holder] if holder in self.away else [holder]
         return next((person for person in people if person and not self._is_barred(rulings, person, seat)), None)
 
-    def get_item_chair(self, meeting: Meeting, matter: int) -> str | None:
+    def get_item_chair(self, meeting: Meeting, matter: str) -> str | None:
         person = meeting.item_chairs.get(matter, meeting.presiding)
         return None if self._is_barred(self.get_rulings(matter), person, self.get_seat(person)) else person
 
@@ -185,12 +187,12 @@ class Model:
             for ballot in decision.ballots
             if not ballot.is_void and not self._is_barred(rulings, ballot.person, ballot.seat)
         }
-        proxies = meeting.proxies if meeting else decision.proxies
+        proxies = {proxy.seat: self._get_proxy_vote(decision, proxy, rulings) for proxy in self.list_proxies(decision)}
         roll = Roll(
             in_post=set(seats),
             present={seat for seat in seats if actors[seat]} if meeting else set(votes),
             votes=votes,
-            proxies={proxy.seat: proxy.choice for proxy in proxies if proxy.seat not in ruled_out},
+            proxies={seat: choice for seat, choice in proxies.items() if choice and seat not in ruled_out},
             recused={seat for seat in ruled_out if not actors[seat]},
             without_authority=decision.without_authority | {seat for seat in seats if self._lacks(actors[seat])},
         )
@@ -198,6 +200,47 @@ class Model:
             chair = meeting.item_chairs.get(decision.matter, meeting.presiding)
             roll.has_stand_in = chair in actors.values()
         return roll
+
+    def list_proxies(self, decision: Decision) -> list[Proxy]:
+        return decision.meeting.proxies if decision.meeting else decision.proxies
+
+    def _get_proxy_vote(self, decision: Decision, proxy: Proxy, rulings: dict) -> str | None:
+        is_holder_barred = self._is_barred(rulings, self.get_holder(proxy.holder), proxy.holder)
+        return proxy.choice or (None if is_holder_barred else decision.proxy_votes.get(proxy.seat))
+
+    def list_voters(self, decision: Decision) -> list[str]:
+        rulings = self.get_rulings(decision.matter)
+        actors = (self._get_actor(decision, seat, rulings) for seat in self.committee.voters)
+        return [person for person in actors if person and not self._lacks(person)]
+
+    def list_voters_on(self, matter: str) -> list[str]:
+        """List who may vote on a matter at the meeting in progress."""
+        return self.list_voters(Decision(-1, matter, MEETING, ORDINARY, meeting=self.meetings[-1]))
+
+    def can_all_agree(self, matter: str) -> bool:
+        motion = Decision(-1, matter, MEETING, ORDINARY, meeting=self.meetings[-1], objectors=set())
+        return self._count(motion, self.get_rulings(matter)).result == "carried"
+
+    def can_cast_free_proxy(self, decision: Decision, seat: str) -> bool:
+        proxy = next((proxy for proxy in self.list_proxies(decision) if proxy.seat == seat and not proxy.choice), None)
+        roll = self._take_roll(decision, self.get_rulings(decision.matter))
+        if proxy is None or seat in roll.present or self.is_ruled_out(decision.matter, self.get_holder(seat)):
+            return False
+        return self.get_holder(proxy.holder) in self.list_voters(decision)
+
+    def could_outstanding_votes_decide(self, decision: Decision) -> bool:
+        voted = {ballot.seat for ballot in decision.ballots if not ballot.is_void} | decision.proxy_votes.keys()
+        people = {self.get_seat(person): person for person in self.list_voters(decision)}
+        free = [
+            seat for seat in self.committee.voters if seat not in voted and self.can_cast_free_proxy(decision, seat)
+        ]
+        results = set()
+        for choice in (FOR, AGAINST):
+            ballots = [Ballot(person, seat, choice) for seat, person in people.items() if seat not in voted]
+            proxy_votes = decision.proxy_votes | dict.fromkeys(free, choice)
+            supposed = replace(decision, ballots=decision.ballots + ballots, proxy_votes=proxy_votes)
+            results.add(self._count(supposed, self.get_rulings(decision.matter)).result)
+        return len(results) > 1
 
     def _lacks(self, person: str | None) -> bool:
         return self.committee is PMG and any(person == deputy and not has for _, deputy, has in self.deputies)
@@ -220,17 +263,22 @@ class Model:
 
     # Decisions
 
-    def list_decisions(self, matter: int) -> list[Decision]:
+    def list_matters(self) -> list[str]:
+        return list(
+            dict.fromkeys([*(each.matter for each in self.decisions), *(matter for _, matter, _ in self.items)])
+        )
+
+    def list_decisions(self, matter: str) -> list[Decision]:
         return [decision for decision in self.decisions if decision.matter == matter]
 
-    def propose(self, matter, channel, kind, amount=None, replaces=None, by=None) -> Decision | None:
+    def propose(self, matter, channel, kind, amount=None, replaces=None) -> Decision | None:
         """Start a vote, put a motion or take chair's action."""
         meeting = self.meetings[-1] if channel == MEETING else None
         if meeting and self.get_item_chair(meeting, matter) is None:
             return None
-        if not meeting and (self.committee is not CLUSTER or by not in (None, self.get_holder("lead"))):
+        if not meeting and self.committee is not CLUSTER:
             return None
-        if channel == URGENT and self._is_ruled_out(matter, self.get_holder("lead")):
+        if channel == URGENT and self.is_ruled_out(matter, self.get_holder("lead")):
             return None
         if replaces and replaces.kind != ORDINARY:
             kind, amount = (FINANCIAL if kind == ORDINARY else kind), amount or replaces.amount
@@ -254,6 +302,19 @@ class Model:
         decision.ballots.append(Ballot(person, seat, choice))
         decision.is_called |= choice == AGAINST
         return True
+
+    def cast_free_proxy(self, decision: Decision, seat: str, choice: str) -> None:
+        decision.proxy_votes[seat] = choice
+        decision.is_called |= choice == AGAINST
+
+    def need_authority(self, decision: Decision, person: str) -> None:
+        decision.without_authority.add(self.get_seat(person))
+
+    def list_approvals_owed(self) -> list[tuple[Decision, str]]:
+        """List who must seek their organisation's approval for a deferred motion: whoever holds the seat now."""
+        deferred = [each for each in self.decisions if self.get_result(each) == "deferred"]
+        waiting = [each for each in deferred if not self.is_superseded(each)]
+        return [(each, self.get_holder(seat)) for each in waiting for seat in each.without_authority]
 
     def call_vote(self, decision: Decision) -> bool:
         if decision.closed or not self.is_unopposed_plan(decision):
@@ -295,6 +356,15 @@ class Model:
             return "carried" if decision.casting == "for" else "lost"
         return "not-ratified" if decision.ratified is False else result
 
+    def get_count(self, decision: Decision) -> Count | None:
+        """Return the tally, unless it depends on a ruling that has not been given."""
+        counts = {counted for _, counted in decision.counts}
+        return counts.pop() if len(counts) == 1 else None
+
+    def is_ruling_needed(self, decision: Decision, person: str) -> bool:
+        results = {(*_without(assumed, person).values(), counted.result) for assumed, counted in decision.counts}
+        return len(results) > len({result[:-1] for result in results})
+
     def give_casting_vote(self, decision: Decision, person: str, choice: str) -> bool:
         """Give the casting vote for or against, or decline it."""
         if self.get_result(decision) != "tied" or person != self.get_item_chair(decision.meeting, decision.matter):
@@ -318,10 +388,14 @@ class Model:
     def is_replaced(self, decision: Decision) -> bool:
         return any(self.was_carried(other) for other in self.list_replacements(decision))
 
+    def is_superseded(self, decision: Decision) -> bool:
+        """Whether a later decision on the same proposal was carried, or is still being voted on."""
+        return self.is_replaced(decision) or any(not other.closed for other in self.list_replacements(decision))
+
     def list_waits(self, decision: Decision) -> set[str]:
         result = self.get_result(decision)
         if result != "carried":
-            return {"casting-vote"} if result == "tied" else set()
+            return {"tied": {"casting-vote"}, "undetermined": {"ruling"}}.get(result, set())
         waits = set()
         if decision.kind != ORDINARY and not decision.signed:
             waits.add("signature")
@@ -331,20 +405,20 @@ class Model:
 
     # Meetings
 
-    def add_item(self, matter: int) -> bool:
+    def add_item(self, matter: str) -> bool:
         self.items.append((next(self.clock), matter, True))
         return True
 
-    def finish_item(self, matter: int, *, is_deferred: bool) -> bool:
+    def finish_item(self, matter: str, *, is_deferred: bool) -> bool:
         self.items.append((next(self.clock), matter, is_deferred))
         return True
 
     def open_meeting(self, attendance: dict[str, str], presiding: str) -> Meeting:
         self.meetings.append(Meeting(len(self.meetings), attendance, presiding, self.next_proxies, next(self.clock)))
-        self.next_proxies = []
+        self.next_proxies, self.away = [], []
         return self.meetings[-1]
 
-    def hand_over(self, matter: int, person: str) -> bool:
+    def hand_over(self, matter: str, person: str) -> bool:
         """Hand the chair over for one item: to the Vice Chair if present, otherwise to any member who may take part."""
         meeting, rulings = self.meetings[-1], self.get_rulings(matter)
         free = {seat: name for seat, name in meeting.attendance.items() if not self._is_barred(rulings, name, seat)}
@@ -371,14 +445,13 @@ class Model:
         return result
 
     def is_due_for_ratification(self, decision: Decision) -> bool:
-        is_reopened = any(not other.closed for other in self.list_replacements(decision))
-        return "ratification" in self.list_waits(decision) and not is_reopened and not self.is_replaced(decision)
+        return "ratification" in self.list_waits(decision) and not self.is_superseded(decision)
 
     def close_meeting(self) -> bool:
         self.meetings[-1].is_closed = True
         return True
 
-    def list_next_agenda(self) -> set[tuple[str, int]]:
+    def list_next_agenda(self) -> set[tuple[str, int | str]]:
         """List the decisions to ratify, by number, and the matters that come back or have not been reached."""
         agenda = {("ratify", each.number) for each in self.decisions if self.is_due_for_ratification(each)}
         for matter in {matter for _, matter, _ in self.items}:

@@ -1,0 +1,61 @@
+"""Run Quorate's services synchronously on one in-memory database, which is rolled back for each sequence."""
+
+from __future__ import annotations
+
+import sqlite3
+import tempfile
+from contextlib import closing
+from datetime import datetime, timedelta
+from itertools import count
+from pathlib import Path
+
+from storage.database.batch_reads import BatchReadConnection
+from storage.database.group_commit import GroupCommitConnection, QueryCache
+from storage.facts import Act
+from storage.store import open_store
+from storage.transaction import Transaction
+from tests.databases import sqlite_url
+
+TEAM = "T1"
+
+
+class Database:
+    def __init__(self, now: datetime) -> None:
+        self.now = now
+        self._connection = sqlite3.connect(":memory:", isolation_level=None, cached_statements=2000)
+        with tempfile.TemporaryDirectory() as folder:
+            url = sqlite_url(Path(folder))
+            store = open_store(url)
+            self._dialect = store._engine.database.dialect
+            store.dispose()
+            with closing(sqlite3.connect(url.removeprefix("sqlite:///"))) as template:
+                template.backup(self._connection)
+        for pragma in ("foreign_keys = ON", "recursive_triggers = ON", "temp_store = MEMORY"):
+            self._connection.execute(f"PRAGMA {pragma}")
+        self._known, self._cache, self._requests = {}, QueryCache(), count()
+
+    def save(self) -> None:
+        self._connection.execute("SAVEPOINT prepared")
+        self._saved_at = self.now
+
+    def restore(self) -> None:
+        self._connection.execute("ROLLBACK TO prepared")
+        self.now, self._cache = self._saved_at, QueryCache()
+
+    def run(self, service, command_class, by: str, /, **fields):
+        """Run a service as one person, a second after the last."""
+        self.now += timedelta(seconds=1)
+        act = Act(team=TEAM, person=by, request=f"r{next(self._requests)}", via="test")
+        link = GroupCommitConnection(self._connection, self._dialect, self._known, self._cache)
+        tx = Transaction(link, act, lambda _: self.now, writing=True)
+        response = service(tx, command_class(act=act, **fields))
+        tx.finish(response)
+        link.finish()
+        return response
+
+    def read(self, person: str = "") -> Transaction:
+        """Return a read-only transaction, which is valid until the next service runs."""
+        link = BatchReadConnection(self._connection, self._dialect, self._known)
+        return Transaction(
+            link, Act(team=TEAM, person=person, request="", via="test"), lambda _: self.now, writing=False
+        )

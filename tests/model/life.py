@@ -1,0 +1,654 @@
+"""One committee's life: each step is taken in both Quorate and the reference model, and the two are compared.
+
+A step is a method marked `@step`, with plain arguments, so that a sequence can be printed, shrunk and replayed.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import timedelta
+from functools import wraps
+
+from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Channel, Choice, Ruling
+from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
+from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
+from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
+from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.common.fields import FieldErrors
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.decisions.budgets import EnterBudget, enter_budget
+from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
+from bot.services.decisions.closing import CloseDecision, close_decision
+from bot.services.decisions.money import SayMoney, say_money
+from bot.services.decisions.opening import WithdrawDecision, open_decision, withdraw_decision
+from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.attendance import NoteActing, NoteOthers, NoteSelf, note_acting, note_others, note_self
+from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.ratification import Ratify, ratify
+from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.services.votes.ballots import CastBallot, cast_ballot
+from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
+from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.statements import LackAuthority, lack_authority
+from storage.facts import ItemKind, ItemState, PresenceState
+from tests.model import product
+from tests.model.counting import AGAINST, CLUSTER, COMMITTEES, FOR, PMG
+from tests.model.product import MEETING_TIMES, SECRETARY, SIGNATORY
+from tests.model.reference import (
+    DEPUTY_INSTEAD,
+    FINANCIAL,
+    MAY_VOTE,
+    MEETING,
+    NO_PART,
+    ORDINARY,
+    PLANNED,
+    REMOTE,
+    URGENT,
+    Decision,
+    Model,
+    Proxy,
+)
+
+RULINGS = {MAY_VOTE: Ruling.TAKE_PART, NO_PART: Ruling.WITHDRAW, DEPUTY_INSTEAD: Ruling.SEND_ALTERNATE}
+DECLARED = "Everyone was asked at the start."
+
+
+class DisagreementError(AssertionError):
+    """Quorate and the model differ. `topic` stays the same while a sequence is shrunk."""
+
+    def __init__(self, topic: str, expected: object, actual: object) -> None:
+        super().__init__(f"{topic}: the model says {expected}, and Quorate says {actual}")
+        self.topic = topic
+
+
+class NotCoveredError(Exception):
+    """The step makes no sense now, or the source documents do not say what should happen. It has changed nothing."""
+
+
+def require(condition: object) -> None:
+    if not condition:
+        raise NotCoveredError
+
+
+def check(topic: str, expected: object, actual: object) -> None:
+    if expected != actual:
+        raise DisagreementError(topic, expected, actual)
+
+
+def is_accepted(response: object) -> bool:
+    return not isinstance(response, Refusal | FieldErrors)
+
+
+def describe(response: object) -> str:
+    if isinstance(response, FieldErrors):
+        return f"refused ({', '.join(finding.code for finding in response.errors.values())})"
+    return f"refused ({response.finding.code})" if isinstance(response, Refusal) else "accepted"
+
+
+def step(method):
+    """Record each call as a step, unless it is not covered."""
+
+    @wraps(method)
+    def take(self, *arguments):
+        self.steps.append([method.__name__, *arguments])
+        try:
+            method(self, *arguments)
+        except NotCoveredError:
+            self.steps.pop()
+            return False
+        self.seen[f"step: {method.__name__}"] += 1
+        return True
+
+    return take
+
+
+class Life:
+    """Matters are named by their titles, and decisions by labels that the caller chooses."""
+
+    def __init__(self, committee: str) -> None:
+        self.committee = COMMITTEES[committee]
+        self.database, self.body, self.meeting_ids, self.budget = product.prepare(committee)
+        self.database.restore()
+        self.model = Model(self.committee)
+        self.model.change_budget(product.OPENING_BUDGET)
+        self.steps: list[list] = []
+        self.seen: Counter[str] = Counter()
+        self.decisions: dict[str, Decision] = {}
+        self.ids: dict[Decision, str] = {}
+        self.forms: dict[Decision, tuple[str, str, int | None]] = {}  # the text, class and amount as typed
+        self.proxy_ids: dict[str, str] = {}
+
+    # Where the committee is now
+
+    @property
+    def meeting(self):
+        return next((meeting for meeting in self.model.meetings[-1:] if not meeting.is_closed), None)
+
+    @property
+    def meeting_number(self) -> int:
+        """The number of the meeting in progress, or else of the next."""
+        return len(self.model.meetings) - bool(self.meeting)
+
+    @property
+    def meeting_id(self) -> str:
+        return self.meeting_ids[self.meeting_number]
+
+    @property
+    def open_vote(self) -> Decision | None:
+        """The open motion during a meeting, and otherwise the open vote between meetings."""
+        return next((each for each in self.model.decisions if not each.closed and each.meeting is self.meeting), None)
+
+    @property
+    def chair(self) -> str:
+        return self.meeting.presiding if self.meeting else self.model.get_holder(self.committee.chair)
+
+    def get_decision(self, label: str) -> Decision:
+        require(label in self.decisions)
+        return self.decisions[label]
+
+    def is_settled(self, matter: str) -> bool:
+        results = map(self.model.get_result, self.model.list_decisions(matter))
+        return {"open", "tied", "undetermined"}.isdisjoint(results)
+
+    def find_item(self, matter: str, kinds=(ItemKind.MATTER,)):
+        items = self.database.read().items(self.meeting_id)
+        live = (item for item in items if item.kind in kinds and item.state is not ItemState.NOT_TAKEN)
+        return next((item for item in live if item.title == matter), None)
+
+    def run(self, service, command_class, by, /, **fields):
+        """Run a service that the model has no reason to refuse."""
+        return self.expect(service.__name__, True, self.database.run(service, command_class, by, **fields))
+
+    def expect(self, act: str, is_in_order: object, response):
+        if bool(is_in_order) != is_accepted(response):
+            raise DisagreementError(
+                f"{act} {describe(response)}", "accepted" if is_in_order else "refused", describe(response)
+            )
+        if not is_in_order:
+            self.seen[f"refused: {act}"] += 1
+        return response
+
+    # People
+
+    @step
+    def replace_member(self, seat: str, person: str) -> None:
+        require(not self.meeting and self.model.get_seat(person) is None)
+        product.add_person(self.database, person)
+        self.model.replace_member(seat, person)
+        self.run(appoint, Appoint, SECRETARY, body=self.body, place=f"seat:{seat}", person=person, agreed="Minute 3")
+
+    def _name_deputy(self, seat: str, *, has_authority: bool = True, **scope) -> str:
+        member = self.model.get_holder(seat)
+        deputy = f"{member}-deputy"
+        product.add_person(self.database, deputy)
+        self.model.name_deputy(seat, deputy, has_authority=has_authority, is_away=scope["scope"] == "period")
+        fields = {"body": self.body, "person": deputy, "authority": has_authority}
+        mandate = self.run(name_alternate, NameAlternate, member, **fields, **scope).mandate
+        self.run(answer_mandate, AnswerMandate, deputy, mandate=mandate, accept=True)
+        return deputy
+
+    @step
+    def go_away(self, seat: str) -> None:
+        """A member names a deputy until the day before the next meeting."""
+        require(not self.meeting and self.model.get_holder(seat) not in self.model.away)
+        require(not self.open_vote or self._is_due_before_meeting(self.open_vote))
+        last = MEETING_TIMES[self.meeting_number] - timedelta(days=1)
+        self._name_deputy(seat, scope="period", last=last.date().isoformat())
+
+    @step
+    def give_proxy(self, scope: str, seat: str, holder: str, choice: str | None) -> None:
+        """Give a proxy for the open vote or for the next meeting. Without a choice, its holder is free."""
+        decision = self.open_vote if scope == "vote" else None
+        require(not self.meeting and (decision or scope == "meeting"))
+        member, carrier = self.model.get_holder(seat), self.model.get_holder(holder)
+        proxies = decision.proxies if decision else self.model.next_proxies
+        require(all(seat not in (proxy.seat, proxy.holder) and holder != proxy.seat for proxy in proxies))
+        if decision:
+            require(member not in self.model.away and all(ballot.seat != seat for ballot in decision.ballots))
+            require(carrier not in self.model.get_rulings(decision.matter))
+        is_in_order = self.model.give_proxy(decision, Proxy(seat, holder, choice))
+        fields = {"holder_person": carrier, "instruction": choice and Choice(choice)}
+        if decision:
+            response = self.database.run(give_proxy, GiveProxy, member, decision=self.ids[decision], **fields)
+        else:
+            fields |= {"body": self.body, "scope": "meeting", "meeting": self.meeting_id}
+            response = self.database.run(give_standing_proxy, GiveStandingProxy, member, **fields)
+        self.expect("proxy", is_in_order, response)
+        if is_in_order and decision:
+            self.run(answer_proxy, AnswerProxy, carrier, proxy=response.proxy, accept=True)
+        elif is_in_order:
+            self.run(answer_mandate, AnswerMandate, carrier, mandate=response.mandate, accept=True)
+
+    # Interests
+
+    @step
+    def declare(self, matter: str, person: str) -> None:
+        """Declare an interest on the open vote, or else on the matter's agenda item."""
+        seat, decision = self.model.get_seat(person), self.open_vote
+        require(seat in self.committee.voters and person not in self.model.get_rulings(matter))
+        if self.meeting:
+            require(person in self.meeting.attendance.values())
+        else:
+            require(
+                person == self.model.get_holder(seat) or (decision and self.model.get_holder(seat) in self.model.away)
+            )
+        fields = {"kind": "financial", "nature": "I own a share"}
+        if decision and decision.matter == matter:
+            self.run(declare_conflict, DeclareConflict, person, decision=self.ids[decision], **fields)
+        else:
+            item = self.find_item(matter, (ItemKind.MATTER, ItemKind.RATIFICATION))
+            require(item and item.state is ItemState.ACCEPTED and self.is_settled(matter))
+            require(self.meeting or person == self.model.get_holder(seat))
+            self.run(declare_on_item, DeclareOnItem, person, item=item.id, **fields)
+        self.model.declare(matter, person)
+
+    def _find_interest(self, matter: str, person: str):
+        """Return the service that rules on an interest on the matter's current occasion, its command and the ID."""
+        tx, decisions = self.database.read(), self.model.list_decisions(matter)
+        waiting = [each for each in decisions if self.model.get_result(each) in ("open", "undetermined")]
+        if waiting:
+            require(not waiting[-1].closed or self.model.is_ruling_needed(waiting[-1], person))
+            require(waiting[-1].closed or waiting[-1] is self.open_vote)
+            service, command_class, interests = rule_on_conflict, RuleOnConflict, tx.conflicts(self.ids[waiting[-1]])
+        else:
+            item = self.find_item(matter, (ItemKind.MATTER, ItemKind.RATIFICATION))
+            require(item and item.state is ItemState.ACCEPTED and self.is_settled(matter))
+            service, command_class, interests = rule_on_item, RuleOnItem, tx.item_conflicts(self.meeting_id, item.id)
+        interest = next((interest for interest in interests if interest.declared_by == person), None)
+        check("the interest is on this occasion", True, interest is not None)
+        return service, command_class, interest.id
+
+    @step
+    def rule(self, matter: str, person: str, ruling: str) -> None:
+        """Rule on an interest, or change the ruling, after the person has tried to do so themselves."""
+        require(self.model.get_rulings(matter).get(person, ruling) != ruling and self.model.get_seat(person))
+        require(ruling != DEPUTY_INSTEAD or not person.endswith("-deputy"))
+        service, command_class, interest = self._find_interest(matter, person)
+        fields = {"conflict": interest, "ruling": RULINGS[ruling]}
+        response = self.database.run(service, command_class, person, **fields)
+        self.expect("own ruling", self.model.rule(matter, person, ruling, person), response)
+        offices = [self.model.get_holder(seat) for seat in (self.committee.chair, self.committee.vice_chair) if seat]
+        last = self.model.meetings[-1:]
+        chairs = [name for meeting in last for name in (*meeting.item_chairs.values(), meeting.presiding)]
+        for ruler in dict.fromkeys((*chairs, *offices, SECRETARY, *(f"{name}-deputy" for name in offices))):
+            if ruler != person and is_accepted(response := self.database.run(service, command_class, ruler, **fields)):
+                break
+        self.seen["ruling changed"] += self.model.get_rulings(matter)[person] is not None
+        self.expect("ruling", self.model.rule(matter, person, ruling, ruler), response)
+
+    # Decisions
+
+    def _propose(self, label: str, matter: str, channel: str, form: tuple, submit, earlier=None) -> Decision | None:
+        text, kind, amount = form
+        decision = self.model.propose(matter, channel, kind, amount, earlier)
+        fields = {"title": matter, "text": text, "plan_line": "Line 4" if kind == PLANNED else ""}
+        response = submit(decision_class=kind, amount=str(amount or ""), **fields)
+        if earlier and earlier.kind != kind and isinstance(response, FieldErrors):  # The form asks about the spending.
+            response = submit(decision_class=earlier.kind, amount=str(earlier.amount), **fields)
+        self.expect(f"{channel} decision", decision, response)
+        if decision:
+            self.decisions[label], self.ids[decision], self.forms[decision] = decision, response.decision, form
+        return decision
+
+    def _start_vote(self, label: str, matter: str, form: tuple, earlier: Decision | None, *, is_long: bool) -> None:
+        require(not self.meeting and not self.open_vote and self.is_settled(matter))
+        meeting_time = MEETING_TIMES[self.meeting_number]
+        deadline = meeting_time + timedelta(days=1) if is_long else self.database.now + timedelta(days=2)
+        require(not self.model.away if is_long else deadline < meeting_time - timedelta(days=2))
+        fields = {"body": self.body, "date": deadline.date().isoformat(), "time": "17:00"}
+        fields["after"] = self.ids.get(earlier, "")
+
+        def submit(**typed):
+            return self.database.run(open_decision, OpenDecision, self.chair, **fields, **typed)
+
+        self._propose(label, matter, REMOTE, form, submit, earlier)
+
+    @step
+    def start_vote(self, label: str, matter: str, kind: str, amount: int | None, is_long: bool) -> None:
+        """Start a vote between meetings on a new matter. A long one closes after the next meeting."""
+        require(matter not in self.model.list_matters())
+        self._start_vote(label, matter, (f"{matter}: go ahead.", kind, amount), None, is_long=is_long)
+
+    @step
+    def start_again(self, label: str, earlier_label: str, amount: int | None, is_long: bool) -> None:
+        earlier = self.get_decision(earlier_label)
+        require(self.committee is CLUSTER and earlier is self.model.list_decisions(earlier.matter)[-1])
+        text, kind, earlier_amount = self.forms[earlier]
+        form = (text, kind, earlier_amount and (amount or earlier_amount))
+        self._start_vote(label, earlier.matter, form, earlier, is_long=is_long)
+
+    @step
+    def take_chairs_action(self, label: str, matter: str, amount: int | None) -> None:
+        require(not self.meeting and self.is_settled(matter))
+        require(not any(self.model.was_carried(each) or each.amount for each in self.model.list_decisions(matter)))
+        require(self.model.get_rulings(matter).get(self.chair, MAY_VOTE) is not None)
+        fields = {"body": self.body, "channel": Channel.URGENT, "reason": "It cannot wait", "money": "none"}
+
+        def submit(**typed):
+            return self.database.run(open_decision, OpenDecision, self.chair, **fields, **typed)
+
+        self._propose(label, matter, URGENT, (f"{matter}: act now.", FINANCIAL if amount else ORDINARY, amount), submit)
+
+    @step
+    def vote(self, choice: str, people: list[str]) -> None:
+        decision = self.open_vote
+        require(decision)
+        for person in people:
+            if self._is_vote_covered(decision, person):
+                fields = {"decision": self.ids[decision], "choice": Choice(choice)}
+                response = self.database.run(cast_ballot, CastBallot, person, **fields)
+                self.expect("vote", self.model.vote(decision, person, choice), response)
+
+    def _is_vote_covered(self, decision: Decision, person: str) -> bool:
+        """No document says whether a member who is away may vote before their deputy does."""
+        if self.meeting or person not in self.model.away:
+            return True
+        return self.model.is_ruled_out(decision.matter, f"{person}-deputy")
+
+    @step
+    def vote_as_proxy(self, seat: str, choice: str) -> None:
+        decision = self.open_vote
+        require(decision and self.model.can_cast_free_proxy(decision, seat))
+        proxies = [proxy for proxy in self.database.read().proxies(self.ids[decision]) if proxy.grantor == seat]
+        check("the proxy is held", True, bool(proxies))
+        self.model.cast_free_proxy(decision, seat, choice)
+        self.run(cast_for_proxy, CastForProxy, proxies[-1].holder_person, proxy=proxies[-1].id, choice=Choice(choice))
+
+    @step
+    def flag_spending(self, person: str, amount: int) -> None:
+        decision = self.open_vote
+        require(decision and person in self.model.list_voters(decision) and person not in self.model.away)
+        require(self.model.flag_spending(decision, amount))
+        self.run(say_money, SayMoney, person, decision=self.ids[decision], reason="There is rent", amount=str(amount))
+
+    @step
+    def need_authority(self, person: str) -> None:
+        decision = self.open_vote
+        require(self.committee is PMG and decision and person in self.model.list_voters(decision))
+        require(all(ballot.person != person for ballot in decision.ballots))
+        self.model.need_authority(decision, person)
+        self.run(lack_authority, LackAuthority, person, decision=self.ids[decision])
+
+    @step
+    def withdraw(self) -> None:
+        decision = self.open_vote
+        require(decision and not self.meeting)
+        self.model.withdraw(decision)
+        self.run(withdraw_decision, WithdrawDecision, self.chair, decision=self.ids[decision], reason="A mistake")
+
+    def _is_due_before_meeting(self, decision: Decision) -> bool:
+        return self.database.read().decision(self.ids[decision]).closes_at < MEETING_TIMES[self.meeting_number]
+
+    @step
+    def close_vote(self) -> None:
+        decision = self.open_vote
+        require(decision and (self.meeting or self._is_due_before_meeting(decision)))
+        if self.meeting:
+            chair = self.model.get_item_chair(self.meeting, decision.matter)
+            require(chair)
+            if self.model.could_outstanding_votes_decide(decision):
+                response = self.database.run(close_vote, CloseVote, chair, decision=self.ids[decision])
+                self.expect("closing without asking", False, response)
+            self.run(close_vote, CloseVote, chair, decision=self.ids[decision], asked=True)
+        else:
+            self.database.now = self.database.read().decision(self.ids[decision]).closes_at
+            self.run(close_decision, CloseDecision, "", decision=self.ids[decision])
+        self.model.close(decision)
+
+    @step
+    def give_casting_vote(self, label: str, person: str, choice: str) -> None:
+        decision = self.get_decision(label)
+        require(decision.meeting and self.model.get_result(decision) != "undetermined")
+        require(None not in self.model.get_rulings(decision.matter).values() and choice != "declined")
+        fields = {"decision": self.ids[decision], "choice": Choice(choice)}
+        response = self.database.run(give_casting_vote, GiveCastingVote, person, **fields)
+        self.expect("casting vote", self.model.give_casting_vote(decision, person, choice), response)
+
+    @step
+    def sign(self, label: str, agrees: bool) -> None:
+        decision = self.get_decision(label)
+        require(self.committee is CLUSTER and decision.signed is None and not self.model.is_superseded(decision))
+        fields = {"decision": self.ids[decision], "signed": agrees, "reason": "" if agrees else "Poor value"}
+        response = self.database.run(sign, Sign, SIGNATORY, **fields)
+        self.expect("signature", self.model.sign(decision, agrees=agrees), response)
+
+    # Meetings
+
+    @step
+    def add_item(self, matter: str) -> None:
+        require(not self.meeting and matter not in self.model.list_matters())
+        self.model.add_item(matter)
+        self.run(add_item, AddItem, self.chair, meeting=self.meeting_id, title=matter)
+
+    @step
+    def bring_to_meeting(self, label: str) -> None:
+        """Put a vote between meetings that was not quorate on the next agenda."""
+        decision = self.get_decision(label)
+        require(not self.meeting and decision.channel == REMOTE and self.model.get_result(decision) == "inquorate")
+        require(decision is self.model.list_decisions(decision.matter)[-1] and not self.find_item(decision.matter))
+        self.model.add_item(decision.matter)
+        self.run(bring_to_meeting, BringToMeeting, self.chair, decision=self.ids[decision])
+
+    @step
+    def open_meeting(self, absent: list[str], deputies: list[str], without_authority: list[str]) -> None:
+        """Start the next meeting. Every member is there, except in the seats listed as absent or with deputies."""
+        require(not self.meeting and self.meeting_number < len(MEETING_TIMES) - 1)
+        require(not self.open_vote or not self._is_due_before_meeting(self.open_vote))
+        attendance = {seat: self.model.get_holder(seat) for seat in self.committee.seats if seat not in absent}
+        offices = (self.committee.chair, self.committee.vice_chair)
+        seat_in_chair = next((seat for seat in offices if seat in attendance and seat not in deputies), None)
+        require(seat_in_chair or (self.committee is CLUSTER and attendance))
+        require(
+            {proxy.seat for proxy in self.model.next_proxies}.isdisjoint(deputies) and attendance.keys() >= {*deputies}
+        )
+        seat_in_chair, meeting = seat_in_chair or next(iter(attendance)), self.meeting_id
+        require(seat_in_chair not in deputies or seat_in_chair == self.committee.chair)
+        self.database.now = MEETING_TIMES[self.meeting_number] - timedelta(hours=3)
+        for seat in deputies:
+            has_authority = seat not in without_authority
+            attendance[seat] = self._name_deputy(seat, has_authority=has_authority, scope="meeting", meeting=meeting)
+        self.database.now = MEETING_TIMES[self.meeting_number]
+        self.run(begin, Begin, SECRETARY, meeting=meeting)
+        members = {seat: "present" for seat in attendance if seat not in deputies}
+        self.run(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=members)
+        for seat in [proxy.seat for proxy in self.model.next_proxies if proxy.seat in members]:
+            self.run(note_self, NoteSelf, attendance[seat], meeting=meeting, state=PresenceState.PRESENT)
+        for seat in deputies:
+            self.run(note_acting, NoteActing, SECRETARY, meeting=meeting, seat=seat, person=attendance[seat])
+        self.run(preside, Preside, SECRETARY, meeting=meeting, seat=seat_in_chair)
+        if any(item.state is ItemState.PROPOSED for item in self.database.read().items(meeting)):
+            for seat in (*offices, "development-manager"):
+                if seat in self.committee.seats:
+                    self.database.run(agree_agenda, AgreeAgenda, self.model.get_holder(seat), meeting=meeting)
+        self._compare_agenda(self.database.read())
+        self.model.open_meeting(attendance, attendance[seat_in_chair])
+
+    @step
+    def hand_over(self, matter: str, person: str) -> None:
+        require(self.meeting and self.model.get_item_chair(self.meeting, matter) is None)
+        require(self.model.hand_over(matter, person))
+        self.meeting.presiding = person
+        self.run(
+            preside,
+            Preside,
+            SECRETARY if not self.open_vote else person,
+            meeting=self.meeting_id,
+            seat=self.model.get_seat(person),
+        )
+
+    def _put(self, label: str, matter: str, form: tuple, earlier: Decision | None, *, by_consensus: bool) -> None:
+        require(self.meeting and not self.open_vote and self.is_settled(matter))
+        item = self.find_item(matter)
+        require(item and item.state is ItemState.ACCEPTED)
+        require(not by_consensus or self.committee is not PMG)
+        fields = {"item": item.id, "consensus": "agreed" if by_consensus else "vote", "declared": DECLARED}
+        by = self.model.get_item_chair(self.meeting, matter) or self.chair
+        if None in self.model.get_rulings(matter).values():
+            require(not by_consensus)
+
+        def submit(**typed):
+            return self.database.run(put_decision, PutDecision, by, **fields, **typed)
+
+        if by_consensus and not self.model.can_all_agree(matter):
+            text, kind, amount = form
+            response = submit(title=matter, text=text, decision_class=kind, amount=str(amount or ""))
+            self.expect("consensus", False, response)
+        elif (decision := self._propose(label, matter, MEETING, form, submit, earlier)) and by_consensus:
+            decision.objectors = set()
+            self.model.close(decision)
+
+    @step
+    def put_motion(self, label: str, matter: str, amount: int | None, by_consensus: bool) -> None:
+        """Put a motion in new words, which replaces no other."""
+        require(not any(each.amount for each in self.model.list_decisions(matter)) or amount)
+        form = (f"{matter}: option {label}.", FINANCIAL if amount else ORDINARY, amount)
+        self._put(label, matter, form, None, by_consensus=by_consensus)
+
+    @step
+    def put_again(self, label: str, earlier_label: str, by_consensus: bool) -> None:
+        earlier = self.get_decision(earlier_label)
+        require(earlier is self.model.list_decisions(earlier.matter)[-1] and earlier.channel != URGENT)
+        require(earlier.kind != PLANNED and (earlier.meeting or self.model.get_result(earlier) == "inquorate"))
+        self._put(label, earlier.matter, self.forms[earlier], earlier, by_consensus=by_consensus)
+
+    @step
+    def finish_item(self, matter: str, outcome: str) -> None:
+        """Mark an item as done or deferred."""
+        require(self.meeting and not self.open_vote)
+        item = self.find_item(matter)
+        require(item and item.state is ItemState.ACCEPTED)
+        self.model.finish_item(matter, is_deferred=outcome == "deferred")
+        self.run(settle_item, SettleItem, self.chair, item=item.id, outcome=ItemState(outcome))
+
+    @step
+    def ratify(self, label: str, against: list[str], abstaining: list[str]) -> None:
+        """Ask the meeting to ratify. Everyone else who may vote is in favour."""
+        decision = self.get_decision(label)
+        require(self.meeting and not self.open_vote and self.model.is_due_for_ratification(decision))
+        require(None not in self.model.get_rulings(decision.matter).values())
+        chair = self.model.get_item_chair(self.meeting, decision.matter)
+        seats = [self.model.get_seat(person) for person in self.model.list_voters_on(decision.matter)]
+        require(chair and {*against, *abstaining} <= {*seats})
+        votes = dict.fromkeys(seats, FOR) | dict.fromkeys(against, AGAINST) | dict.fromkeys(abstaining, "abstain")
+        result = None if against or abstaining else self.model.ratify(decision, None)
+        if result in (None, "no-consensus"):
+            result = self.model.ratify(decision, votes)
+        self.seen[f"ratification: {result}"] += 1
+        fields = {"decision": self.ids[decision], "against": (*against,), "abstained": (*abstaining,)}
+        response = self.database.run(ratify, Ratify, chair, ratified=True, declared=DECLARED, **fields)
+        self.expect("ratification", result == "carried", response)
+        if result != "carried":
+            response = self.database.run(ratify, Ratify, chair, ratified=False, declared=DECLARED, **fields)
+            self.expect("refusal to ratify", result == "lost", response)
+
+    @step
+    def close_meeting(self) -> None:
+        require(self.meeting and not self.open_vote)
+        self.run(close_meeting, CloseMeeting, self.chair, meeting=self.meeting_id, confirmed=True)
+        self.model.close_meeting()
+        self.database.now += timedelta(hours=2)
+
+    # Money
+
+    @step
+    def change_budget(self, amount: int) -> None:
+        require(self.committee is CLUSTER)
+        self.model.change_budget(amount)
+        fields = {"body": self.body, "name": "Revision", "source": "PCPG", "adds_to": self.budget}
+        self.run(enter_budget, EnterBudget, SECRETARY, amount=str(abs(amount)), less=amount < 0, **fields)
+
+    # Comparing
+
+    def compare(self) -> None:
+        tx = self.database.read()
+        for label, decision in self.decisions.items():
+            self._compare_decision(tx, label, decision)
+        if not self.meeting:
+            self._compare_agenda(tx)
+        if self.committee is CLUSTER:
+            self._compare_money(tx)
+        if any(decision.without_authority for decision in self.model.decisions):
+            expected = {(self.ids[decision], person) for decision, person in self.model.list_approvals_owed()}
+            watched = {self.ids[decision] for decision in self.model.decisions if decision.without_authority}
+            actual = {pair for pair in product.read_approvals(tx, self.body) if pair[0] in watched}
+            check("approvals owed", sorted(pair[1] for pair in expected), sorted(pair[1] for pair in actual))
+
+    def _compare_decision(self, tx, label: str, decision: Decision) -> None:
+        result = self.model.get_result(decision)
+        if result in ("open", "withdrawn"):
+            check("state", (label, result), (label, tx.decision(self.ids[decision]).state.value))
+            return
+        outcome = product.read_outcome(tx, self.ids[decision])
+        tally = (outcome.votes_for, outcome.votes_against, outcome.abstentions, outcome.needed, outcome.base)
+        if result != outcome.result:
+            topic = f"result {result} or {outcome.result.value}"
+            raise DisagreementError(
+                topic, (label, result, self.model.get_count(decision)), (outcome.result.value, tally)
+            )
+        count = self.model.get_count(decision)
+        if count and count.base is not None:
+            size = 3 if result in ("inquorate", "deferred") or not count.base else 5
+            expected = (count.in_favour, count.against, count.abstaining, count.needed, count.base)
+            check("for, against, abstaining, needed, base", (label, *expected[:size]), (label, *tally[:size]))
+        if not self.model.is_superseded(decision):
+            waits = sorted(wait.value for wait in outcome.waiting_for)
+            check("waits for", (label, sorted(self.model.list_waits(decision))), (label, waits))
+
+    def _compare_agenda(self, tx) -> None:
+        labels = {self.ids[decision]: label for label, decision in self.decisions.items()}
+        expected = [
+            f"ratify {labels[self.ids[self.model.decisions[subject]]]}" if kind == "ratify" else subject
+            for kind, subject in self.model.list_next_agenda()
+        ]
+        actual = [
+            f"ratify {labels[item.decision]}" if item.kind is ItemKind.RATIFICATION else item.title
+            for item in product.read_agenda(tx, self.meeting_id)
+        ]
+        unsure = {each.matter for each in self.model.decisions if self.model.get_result(each) == "undetermined"}
+        check(
+            "agenda",
+            sorted(name for name in expected if name not in unsure),
+            sorted(name for name in actual if name not in unsure),
+        )
+
+    def _compare_money(self, tx) -> None:
+        check("balance", self.model.get_balance(), product.read_balance(tx, self.body) / 100)
+        if not any(decision.amount for decision in self.model.decisions):
+            return
+        labels = {self.ids[each]: label for label, each in self.decisions.items() if not self.model.is_replaced(each)}
+        expected = [
+            (labels.get(self.ids[self.model.decisions[number]]), amount, left)
+            for number, amount, left in self.model.list_financial_log()
+        ]
+        actual = [
+            (labels.get(decision), amount and amount // 100, left and left // 100)
+            for decision, amount, left in product.read_financial_log(tx, self.body)
+        ]
+        check("financial log", [line for line in expected if line[0]], [line for line in actual if line[0]])
+
+    def count_outcomes(self) -> None:
+        """Add how each decision stands at the end to the counts of what this life has reached."""
+        for decision in self.model.decisions:
+            result = self.model.get_result(decision)
+            self.seen[f"result: {self.committee.name}, {decision.channel}, {result}"] += 1
+            count = self.model.get_count(decision)
+            features = {
+                "decided by one vote": count and count.needed and count.needed - count.in_favour in (0, 1),
+                f"casting vote {decision.casting or 'lapsed'}": count and count.result == "tied" and result != "tied",
+                "repeat with someone ruled out": self.model.list_decisions(decision.matter)[0] is not decision
+                and {NO_PART, DEPUTY_INSTEAD} & {*self.model.get_rulings(decision.matter).values()},
+                "replaced by a later decision": self.model.was_carried(decision) and self.model.is_replaced(decision),
+                "agreed in the plan, unopposed": self.model.is_unopposed_plan(decision),
+                "agreed in the plan, voted on": decision.kind == PLANNED and decision.is_called,
+                "signed": decision.signed,
+                "signature declined": decision.signed is False,
+                "spending in the second financial year": self.model.get_commitment(decision)
+                and self.database.read().decision(self.ids[decision]).closed_at.date() >= product.FINANCIAL_YEARS[1],
+            }
+            self.seen.update(f"outcome: {name}" for name, applies in features.items() if applies)

@@ -1,0 +1,105 @@
+"""Set up the three shipped committees in Quorate, and read from it what the reference model predicts."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime, timedelta
+from functools import cache
+from typing import NamedTuple
+
+from bot.services.bodies.adoption import AdoptBody, adopt_body
+from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.decisions.budgets import EnterBudget, enter_budget
+from bot.services.duties.owed import to_do
+from bot.services.people.at_meeting import load_meeting
+from bot.services.read_models.items import items_of
+from bot.services.record.budgets import budgets_of
+from bot.services.record.outcomes import outcome_now
+from bot.services.record.rules_input import load_facts
+from bot.services.registers.asked import Asked
+from bot.services.registers.financial_log import financial_log
+from storage.facts import AgendaItem, ItemKind, ItemState, Person, PersonKind
+from tests.model.counting import CLUSTER, COMMITTEES, PCPG_QUORUM
+from tests.model.database import TEAM, Database
+from tests.services.deciding import PARTNERS_FILL
+from tests.services.duties.test_confirming import FILL as PCPG_FILL
+from tests.services.world import FILL, terms_data
+
+START = datetime(2027, 2, 8, 9, 0, tzinfo=UTC)
+MEETING_TIMES = tuple(datetime(2027, 3, 11, 14, 0, tzinfo=UTC) + timedelta(weeks=5 * number) for number in range(8))
+"""The first meeting is in one financial year and the others are in the next."""
+FINANCIAL_YEARS = (date(2026, 4, 1), date(2027, 4, 1))
+OPENING_BUDGET = 50_000
+SECRETARY, SIGNATORY = "secretary", "signatory"
+FILLS = {"cluster": FILL, "pcpg": PCPG_FILL | {"quorum": PCPG_QUORUM}, "pmg": PARTNERS_FILL}
+
+
+class Prepared(NamedTuple):
+    database: Database
+    body: str
+    meetings: tuple[str, ...]
+    budget: str
+
+
+def add_person(database: Database, name: str) -> None:
+    person = Person(team=TEAM, id=name, name=name, kind=PersonKind.MEMBER)
+    database.run(remember_person, RememberPerson, name, person=person)
+
+
+@cache
+def prepare(name: str) -> Prepared:
+    """Adopt a committee's shipped terms, with every seat filled. The cluster gets a budget for two financial years."""
+    committee, database = COMMITTEES[name], Database(START)
+    for person in (*committee.seats, SECRETARY, SIGNATORY):
+        add_person(database, person)
+    body = database.run(
+        adopt_body,
+        AdoptBody,
+        SECRETARY,
+        key=name,
+        name=name,
+        channel="C1",
+        terms=terms_data(name),
+        fill=FILLS[name],
+        seats={seat: seat for seat in committee.seats},
+        attendees={},
+        officers={"secretariat": (SECRETARY,)} | ({"signatory": (SIGNATORY,)} if committee is CLUSTER else {}),
+        meetings=tuple(("ordinary", time.isoformat()) for time in MEETING_TIMES),
+    ).body
+    budget = ""
+    if committee is CLUSTER:
+        fields = {"name": "Cluster fund", "source": "PCPG", "begins": "2026-04-01", "ends": "2028-03-31"}
+        budget = database.run(
+            enter_budget, EnterBudget, SECRETARY, body=body, amount=str(OPENING_BUDGET), **fields
+        ).budget
+    database.save()
+    return Prepared(database, body, tuple(meeting.id for meeting in database.read().meetings(body)), budget)
+
+
+def read_outcome(tx, decision: str):
+    return outcome_now(tx, load_facts(tx, tx.decision(decision)))
+
+
+def read_agenda(tx, meeting: str) -> list[AgendaItem]:
+    """List the business that members see on an agenda, without the standing items."""
+    items = (brief.item for brief in items_of(tx, load_meeting(tx, meeting, lock=False)))
+    kinds = (ItemKind.MATTER, ItemKind.RATIFICATION)
+    return [item for item in items if item.kind in kinds and item.state is not ItemState.NOT_TAKEN]
+
+
+def read_balance(tx, body: str) -> int:
+    return budgets_of(tx, tx.body(body))[0].left
+
+
+def read_financial_log(tx, body: str) -> list[tuple[str, int | None, int | None]]:
+    """List the decision, amount and balance of each line in every financial year so far, in pence."""
+    committee = tx.body(body)
+    years = [first for first in FINANCIAL_YEARS if first <= tx.now().date()]
+    queries = [Asked(body=committee, terms=tx.terms(committee.terms), now=tx.now(), since=first) for first in years]
+    lines = [line for query in queries for line in financial_log(tx, query).lines]
+    return [(line.line.decision.id, line.line.decision.amount_pence, line.left) for line in lines]
+
+
+def read_approvals(tx, body: str) -> set[tuple[str, str]]:
+    """List each decision that waits for an organisation's approval, with the person who must seek it."""
+    duties = to_do(tx, tx.body(body), tx.now(), tx.now())
+    return {(duty.decision, owner) for duty in duties if duty.name == "approval" for owner in duty.owners}
