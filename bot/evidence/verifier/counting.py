@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from bot.evidence.verifier.conditions import ONE_MORE, fitting
 from bot.evidence.verifier.people import Count, known
 from bot.evidence.verifier.terms import Terms
-from bot.evidence.verifier.ties import as_many, weighed
+from bot.evidence.verifier.ties import NARROW, as_many, weighed
 
 
 class Ended(NamedTuple):
@@ -65,7 +65,31 @@ def by_the_group(count: Count, kind: Any, channel: Any) -> Ended:
     result = hindered(count, channel, enough) or voted_on(count, kind, vote, sets)
     votes = [terms.votes_in(sets[name]) for name in ("for", "against", "abstain")]
     ended = Ended(result, votes=(votes[0], votes[1], votes[2]), quorate=bool(enough and channel.get("allowed")))
+    if result == "lost" and is_refused_by_all(count, vote, sets):
+        return ended
     return follows(terms, record, kind, ended, voted=True, ratify=ratify)
+
+
+def is_refused_by_all(count: Count, vote: Any, sets: dict[str, frozenset[str]]) -> bool:
+    """Return whether the votes against meet a rule of unanimity. Before edition 4, such a vote was escalated too."""
+    if count.record.get("edition", 1) in (1, 2, 3) or sets["for"] or not sets["against"]:
+        return False
+    swapped = {**sets, "for": sets["against"], "against": sets["for"]}
+    return is_unanimity(count.terms, vote["rule"]) and count.terms.asks(vote, swapped) is True
+
+
+def is_unanimity(terms: Terms, rule: Any) -> bool:
+    """Return whether a rule asks for everyone to vote for, or for no one to vote against."""
+    if rule.get("all"):
+        return any(is_unanimity(terms, part) for part in rule["all"])
+    narrowed = any((rule.get("who") or {}).get(name) for name in NARROW)
+    if narrowed or rule.get("by") not in (None, terms.ballots.get("by")):
+        return False
+    if rule.get("count") == "for":
+        share = rule.get("at_least")
+        whole = isinstance(share, str) and share != "table" and (share == "all" or Fraction(share) == 1)
+        return whole and rule.get("plus", 0) == rule.get("minus", 0)
+    return bool(rule.get("count") == "against" and rule.get("at_most") == 0)
 
 
 def confirmed(terms: Terms, kind: Any) -> bool:

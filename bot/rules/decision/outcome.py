@@ -73,9 +73,7 @@ def _count(terms: Terms, record: Record, decision_class: DecisionClass, roll: Ro
         _decide_by_consensus(case) if majority is None else _decide_by_vote(case, majority)
     )
 
-    result, waiting, later_findings = stages.apply_later_stages(
-        terms, record, decision_class, result, ratify=rules.ratify
-    )
+    result, waiting, later_findings = _apply_later_stages(case, result)
     return Outcome(
         result=result,
         waiting_for=waiting,
@@ -96,6 +94,14 @@ def _count(terms: Terms, record: Record, decision_class: DecisionClass, roll: Ro
             *later_findings,
         ),
     )
+
+
+def _apply_later_stages(case: _Case, result: Result) -> stages.Judged:
+    """Apply what follows the group's result. Nothing follows a unanimous refusal."""
+    terms, record, rules = case.terms, case.record, case.rules
+    if result is Result.LOST and (refusal := stages.find_unanimous_refusal(terms, record, case.roll, rules.vote)):
+        return result, frozenset(), (refusal,)
+    return stages.apply_later_stages(terms, record, case.kind, result, ratify=rules.ratify)
 
 
 def _decide_under_both_classes(terms: Terms, record: Record) -> Outcome:

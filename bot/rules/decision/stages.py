@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 
-from bot.rules.decision.franchise import Roll
+from bot.rules.decision.franchise import Roll, build_sets
 from bot.rules.decision.rights import needs_reason
+from bot.rules.facts.comparing import Count, Op
+from bot.rules.facts.conditions import AllOf, Condition, weigh
 from bot.rules.facts.findings import Fact, Finding, Result, Waiting
-from bot.rules.facts.record import Channel, Choice, Record
+from bot.rules.facts.record import THIRD_EDITION, Channel, Choice, Record
 from bot.rules.schema.after_slots import RatificationForm, SignatureForm
 from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.requirements import Rule
@@ -35,6 +38,34 @@ def evaluate_consensus(terms: Terms, record: Record, roll: Roll, vote: Rule) -> 
     facts: dict[str, Fact] = {"objectors": objectors, "count": len(objectors)}
     findings = (Finding(code="consensus", clause=clause, met=not objectors, facts=facts, reading=reading),)
     return (*findings, Finding(code="vote-follows", clause=vote.clause)) if objectors else findings
+
+
+def needs_unanimity(condition: Condition) -> bool:
+    """Return whether a vote rule asks for everyone to vote for, or for no one to vote against."""
+    if isinstance(condition, AllOf):
+        return any(needs_unanimity(part) for part in condition.parts)
+    if not isinstance(condition, Count) or condition.narrowed:
+        return False
+    if condition.what == "for":
+        return condition.op is Op.AT_LEAST and condition.share == 1 and condition.plus == 0
+    return condition.what == "against" and condition.op is Op.AT_MOST and condition.number == 0
+
+
+def find_unanimous_refusal(terms: Terms, record: Record, roll: Roll, vote: Rule) -> Finding | None:
+    """Return a finding if the group agreed to refuse, which leaves no disagreement for the terms to escalate.
+
+    The votes against must meet the rule that the votes for would have had to meet. An abstention therefore stands in
+    the way of a refusal exactly when it would stand in the way of agreement.
+    """
+    if terms.failure is None or record.edition <= THIRD_EDITION or not needs_unanimity(vote.condition):
+        return None
+    choices = set(roll.votes.values())
+    if Choice.FOR in choices or Choice.AGAINST not in choices:
+        return None
+    swapped = {unit: Choice.FOR if choice is Choice.AGAINST else choice for unit, choice in roll.votes.items()}
+    if not weigh(vote.condition, build_sets(terms, replace(roll, votes=swapped)), "for").met:
+        return None
+    return Finding(code="refused-unanimously", clause=terms.failure.clause)
 
 
 def escalate(terms: Terms, record: Record) -> tuple[Result, tuple[Finding, ...]]:

@@ -154,6 +154,7 @@ CODES: Mapping[str, str] = {
     "casting-vote": "The casting vote of whoever presides decided. met; facts: presiding, choice",
     "casting-not-counted": "A casting vote was given and does not count. facts: why, presiding, choice",
     "failed-again": "Not unanimous on this occasion: referred, or disputed. facts: attempt, then",
+    "refused-unanimously": "Everyone agreed to refuse it, so it is not referred. facts: none",
     "may-escalate": "Another way stays open. facts: none",
     # Afterwards
     "ratification": "The next meeting ratifies: met True, refused: False, not yet: None. facts: none",

@@ -12,7 +12,7 @@ from bot.rules.conduct.periods import assent, too_early
 from bot.rules.decision.franchise import Roll
 from bot.rules.decision.money import is_at_least_as_strict
 from bot.rules.decision.people import check_recusal_limit
-from bot.rules.decision.stages import escalate
+from bot.rules.decision.stages import escalate, needs_unanimity
 from bot.rules.decision.sufficiency import find_missing_facts
 from bot.rules.decision.tie import CASTING, add_casting_vote, is_tie_broken_by_one_vote, select_tie_comparisons
 from bot.rules.facts.comparing import Measure
@@ -114,10 +114,18 @@ def is_plain(terms: Terms, record: Record) -> bool:
     usual = usual and terms.decision_class(record.decision_class).taken_in(record.channel)
     bare = record.casting is None and record.ratified is not False and not record.lacks_authority | record.unsure
     bare = bare and not (record.stands_in and terms.stand_in is not None)
+    bare = bare and not (terms.failure is not None and _can_refuse_unanimously(terms, kind, record.channel))
     planned = kind.ratification_only and bool(record.proxies or record.objections is not None)
     own = record.opened_as
     one_class = not own or is_at_least_as_strict(terms, record.decision_class, own, record.channel)
     return voted and usual and bare and one_class and not planned and not find_missing_facts(terms, record)
+
+
+def _can_refuse_unanimously(terms: Terms, kind: DecisionClass, channel: Channel) -> bool:
+    """Return whether a vote may need unanimity, under the usual quorum or its fallback."""
+    fallback = terms.quorum_of(kind, channel).fallback
+    votes = (kind.vote_in(channel), fallback.vote if fallback else None)
+    return any(vote is not None and needs_unanimity(vote.condition) for vote in votes)
 
 
 class Reckoning:

@@ -428,6 +428,7 @@ finding-failed-again = { $then ->
     [deferred] Heb ei dderbyn, felly mae’n cael ei ohirio
    *[other] Heb gytundeb pawb, felly mae’n mynd i’r cyfarfod nesaf
  }
+finding-refused-unanimously = Gwrthodwyd yn unfrydol, felly nid oes anghytundeb i’w gyfeirio at gyfarfod arall
 finding-may-escalate = Gellir ei godi hefyd rhwng y sefydliadau eu hunain
 finding-ratification = { $met ->
     [yes] Mae’r cyfarfod nesaf wedi’i gadarnhau

@@ -443,6 +443,7 @@ finding-failed-again = { $then ->
     [deferred] Not carried, so it is put off
    *[other] Not agreed by all, so it goes to the next meeting
  }
+finding-refused-unanimously = Refused unanimously, so there is no disagreement to refer to another meeting
 finding-may-escalate = It may also be raised between the organisations themselves
 finding-ratification = { $met ->
     [yes] The next meeting has ratified it

@@ -15,7 +15,7 @@ BODIES = ("cluster", "pcpg", "pmg")
 RESULTS = {
     "cluster": {"carried", "lost", "inquorate", "no-consensus", "not-ratified"},
     "pcpg": {"carried", "lost", "inquorate", "no-consensus", "tied"},
-    "pmg": {"carried", "inquorate", "referred", "disputed", "deferred"},
+    "pmg": {"carried", "lost", "inquorate", "referred", "disputed", "deferred"},
 }
 
 

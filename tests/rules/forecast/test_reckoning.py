@@ -134,6 +134,8 @@ def test_every_way_in_which_two_partners_can_vote():
                 expected = Result.INQUORATE
             elif choices == (FOR, FOR):
                 expected = Result.CARRIED
+            elif choices == (Choice.AGAINST, Choice.AGAINST):
+                expected = Result.LOST
             else:
                 expected = Result.REFERRED if attempt == 1 else Result.DISPUTED
             assert outcome.result is expected, (choices, attempt)

@@ -231,11 +231,30 @@ cases:
     ballots: {council-chief-executive: for, ccg-chief-finance-officer: against}
     expect: {result: disputed, waiting_for: [], for: 1, against: 1, quorate: true}
 
-  - name: Both against is no unanimity for it, and is referred
+  - name: Both against on the second occasion is a unanimous refusal, and no dispute
+    clause: "4.3"
+    decision: {class: ordinary, attempt: 2}
+    ballots: {ccg-chief-finance-officer: against, council-chief-executive: against}
+    expect: {result: lost, for: 0, against: 2}
+
+  - name: Both against through their deputies is a unanimous refusal
     clause: "4.3"
     decision: {class: ordinary}
+    alternates: {ccg-chief-finance-officer: {}, council-chief-executive: {}}
     ballots: {ccg-chief-finance-officer: against, council-chief-executive: against}
-    expect: {result: referred, for: 0, against: 2}
+    expect: {result: lost, against: 2, cites: ["4.3"]}
+
+  - name: Both against is a unanimous refusal, whatever a member without a vote says
+    clause: "4.3"
+    decision: {class: ordinary}
+    ballots: {ccg-chief-finance-officer: against, council-chief-executive: against, director-of-quality: for}
+    expect: {result: lost, for: 0, against: 2}
+
+  - name: One against and one abstaining is no unanimous refusal
+    clause: "4.3"
+    decision: {class: ordinary}
+    ballots: {ccg-chief-finance-officer: against, council-chief-executive: abstain}
+    expect: {result: referred, for: 0, against: 1, abstain: 1}
 
   - name: A third failure is in dispute still
     clause: "4.3"
