@@ -34,6 +34,7 @@ from bot.views.people import mandates, missed, yearly
 from bot.views.votes import (
     abstaining,
     answers,
+    earlier_rulings,
     ended,
     petitions,
     practice,
@@ -215,6 +216,7 @@ RENDER: Mapping[str, Render] = {
     **proposals.MESSAGES,
     "item-ruling": item_conflicts.ruling_asked,
     "item-ruled": item_conflicts.ruled,
+    "earlier-ruling": earlier_rulings.render_notice,
     "abstention-asked": abstaining.asked,
     "duty-said": duty_pages.said_done,
     "matter-marked": matters.marked,

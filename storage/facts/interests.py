@@ -97,6 +97,8 @@ class ItemConflict:
     """Who was asked to rule, and keeps the right to; None: there was nobody who may."""
     raised_by: str | None = None
     """Who asked the member to abstain, which counts as a ruling; None: the member declared it."""
+    interest: str | None = None
+    """The ID of the declaration, if that was made on another occasion of the same matter."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -123,6 +125,8 @@ class Conflict:
     """Who was asked to rule, and keeps the right to; None: there was nobody who may."""
     raised_by: str | None = None
     """Who asked the member to abstain, which counts as a ruling; None: the member declared it."""
+    interest: str | None = None
+    """The ID of the declaration, if that was made on another occasion of the same matter."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -133,8 +137,8 @@ class MatterRuling:
     id: str
     body: str
     matter: str
-    conflict: str
-    """The ID of the `Conflict` or `ItemConflict` on which it was given."""
+    interest: str
+    """The ID of the `Conflict` or `ItemConflict` in which the interest was declared."""
     ruling: Ruling
     ruled_by: str
     ruled_at: datetime

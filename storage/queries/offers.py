@@ -97,6 +97,10 @@ class OfferQueries(BallotQueries):
         ruled = {"ruling": ruling, "ruled_by": by, "ruled_at": at}
         CONFLICTS.update(self._link, self.team, conflict, ruled)
 
+    def reseat_conflict(self, conflict: str, seat: str, *, bars_seat: bool) -> None:
+        """Record that the person with this interest has taken a seat, or has been succeeded in it."""
+        CONFLICTS.update(self._link, self.team, conflict, {"seat": seat, "bars_seat": bars_seat})
+
     def add_nomination(self, nomination: Nomination) -> None:
         self._add(NOMINATIONS, nomination)
 

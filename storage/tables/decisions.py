@@ -155,6 +155,7 @@ class Conflicts(Row, table=True):
     bars_person: bool = flag(default=True)
     asked: str | None
     raised_by: str | None
+    interest: str | None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("decisions", "decision"),

@@ -105,6 +105,7 @@ class ItemConflicts(Row, table=True):
     ruled_at: datetime | None = column(Instant(), nullable=True)
     asked: str | None
     raised_by: str | None
+    interest: str | None
     __tablename__ = "item_conflicts"
     __table_args__ = (
         UniqueConstraint("team", "id"),
@@ -123,7 +124,7 @@ class MatterRulings(Row, table=True):
     id: str
     body: str
     matter: str
-    conflict: str
+    interest: str
     ruling: Ruling = column(Words(Ruling))
     ruled_by: str
     ruled_at: datetime = column(Instant())

@@ -16,7 +16,7 @@ I1 also holds through a failover, and when the server is read-only or stops resp
 I2. Every acknowledged ballot is counted, unless it was superseded, or voided with notice to the voter.
     Tests: `tests/faults/test_race.py`
     * `storage/queries/decisions.py::lock_decision` keeps voting and closing apart.
-    * `bot/services/conflicts/ruling_effects.py` sends the `ballot-void` message.
+    * `bot/services/decisions/ruling_effects.py` sends the `ballot-void` message.
 
 I3. Nothing else is counted. Each ballot has one audit event, and none comes after the close.
     Tests: `tests/faults/test_kill.py`, `tests/faults/test_race.py`

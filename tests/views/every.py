@@ -163,6 +163,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
             "clause": "3.2.7",
             "mine": True,
         },
+        "earlier-ruling": {**item, "ruling": "send-alternate", "by": "U0LEAD", "ruled_at": "2026-11-24T09:00:00+00:00"},
         "item-ruled": {**item, "ruling": "speak", "by": "U0LEAD"},
         **acting_briefs.data(own),
     }

@@ -8,6 +8,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import respond_to_meeting_form
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
+from bot.services.conflicts.changed_rulings import ChangeRuling, RulingQuery, change_ruling, find_ruling_to_change
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.conflicts.on_decisions import (
     ConflictDeclared,
@@ -29,7 +30,7 @@ from bot.services.read_models.register import BriefQuery, brief
 from bot.text import person
 from bot.views.components import fields, pages
 from bot.views.meetings import item_conflicts
-from bot.views.votes import abstaining, decision_forms, rulings
+from bot.views.votes import abstaining, decision_forms, earlier_rulings, rulings
 
 _RULINGS = {f"conflict.rule.{ruling.value}": ruling for ruling in Ruling}
 
@@ -54,8 +55,33 @@ async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def rule(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(rule_on_conflict, RuleOnConflict(act=tap.act, conflict=tap.value, ruling=_RULINGS[tap.name]))
+    ruling = _RULINGS[tap.name]
+    if not await _ask_for_reason(desk, tap, ruling):
+        await desk.run(rule_on_conflict, RuleOnConflict(act=tap.act, conflict=tap.value, ruling=ruling))
     return None
+
+
+async def _ask_for_reason(desk: HandlerContext, tap: Interaction, ruling: Ruling) -> bool:
+    """Open the form if this tap would change a ruling from an earlier occasion, and return whether it was opened."""
+    current = await desk.read(find_ruling_to_change, RulingQuery(act=tap.act, conflict=tap.value))
+    if current is None or not current.needs_reason or current.ruling is ruling:
+        return False
+    await desk.open_modal(tap, earlier_rulings.render_form(current, await desk.words(tap)))
+    return True
+
+
+async def open_ruling_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    current = await desk.read(find_ruling_to_change, RulingQuery(act=tap.act, conflict=tap.value))
+    await desk.open_modal(tap, earlier_rulings.render_form(current, await desk.words(tap)))
+    return None
+
+
+async def submit_ruling_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    ruling = _RULINGS.get(f"conflict.rule.{tap.entered('ruling')}")
+    if ruling is None:
+        return {"response_action": "errors", "errors": {"ruling": (await desk.words(tap)).say("change-ruling-choose")}}
+    command = ChangeRuling(act=tap.act, conflict=tap.value, ruling=ruling, reason=tap.entered("reason"))
+    return await respond_to_form(desk, tap, await desk.run(change_ruling, command), "change-ruling-done")
 
 
 _ITEM_RULINGS = {f"item.rule.{ruling.value}": ruling for ruling in Ruling}
@@ -80,7 +106,9 @@ async def declare_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def rule_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(rule_on_item, RuleOnItem(act=tap.act, conflict=tap.value, ruling=_ITEM_RULINGS[tap.name]))
+    ruling = _ITEM_RULINGS[tap.name]
+    if not await _ask_for_reason(desk, tap, ruling):
+        await desk.run(rule_on_item, RuleOnItem(act=tap.act, conflict=tap.value, ruling=ruling))
     return None
 
 
@@ -120,9 +148,11 @@ ACTIONS = {
     **dict.fromkeys(_RULINGS, rule),
     "item.conflict": ask_for_item,
     **dict.fromkeys(_ITEM_RULINGS, rule_for_item),
+    "ruling.change": open_ruling_form,
 }
 VIEWS = {
     "abstain.ask": abstain,
     "conflict.declare": declare,
     "item.declare": declare_for_item,
+    "ruling.change": submit_ruling_form,
 }

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.parsing.lists import lines_typed
+from bot.services.decisions.matter_interests import apply_to_item
 from bot.services.people.at_meeting import days_off
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import AgendaItem, ItemKind, ItemState
@@ -108,6 +109,8 @@ def enter_item(
         matter=about.matter if about else matter or item_id,
     )
     tx.add_item(item)
+    if item.matter != item.id:
+        apply_to_item(tx, item)
     return item
 
 

@@ -13,7 +13,7 @@ from bot.services.common.messages import notify, refresh_card
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.at_meeting import lasts
 from bot.services.people.on_decision import get_seat_holders
-from bot.services.people.recusals import recusals_on
+from bot.services.people.recusals import Recusals, recusals_on
 from storage.facts import Act, DecisionState, LodgedProxy, Mandate, MandateKind, Nomination, OfferState, PersonKind
 
 if TYPE_CHECKING:
@@ -120,10 +120,12 @@ def _carry(
     """Those of the mandates that give a right on this decision now. `at`: from when on."""
     there = {n.mandate for n in tx.nominations(decision=decision.id)}
     there |= {p.mandate for p in tx.proxies(decision.id)}
+    ruled = recusals_on(tx, decision.id)
     wanted = [
         one
         for one in lasting
         if one.state is OfferState.ACCEPTED and one.id not in there and sitting.get(one.seat) == one.given_by
+        if not _is_barred(one, ruled)
     ]
     carried = _alternates(tx, decision, sitting, [m for m in wanted if m.kind is MandateKind.ALTERNATE], at)
     proxies = [m for m in wanted if m.kind is MandateKind.PROXY]
@@ -132,6 +134,14 @@ def _carry(
         data = {"mandates": [mandate.id for mandate in carried]}
         tx.log(decision.body, "slack:mandates:carried", data, decision=decision.id)
     return carried
+
+
+def _is_barred(mandate: Mandate, ruled: Recusals) -> bool:
+    """Whether a ruling stops this deputy or proxy. A proxy with an instruction does not depend on its holder."""
+    if mandate.kind is MandateKind.ALTERNATE:
+        return mandate.seat in ruled.barred({mandate.seat: mandate.person}, acting=True)
+    chooses = mandate.instruction is None and mandate.person in ruled.people
+    return chooses or mandate.seat in ruled.barred({mandate.seat: mandate.given_by})
 
 
 def _alternates(

@@ -266,6 +266,9 @@ CODES: Mapping[str, str] = {
     "none-closed-here": "No decision has closed here yet.",
     # --- conflicts -----------------------------------------------------------------------------------
     "ruled-to-leave": "It was ruled that the member takes no part at all. Facts: seat.",
+    "ruling-needs-reason": "A ruling that applied on an earlier occasion of the matter is changed only with a reason.",
+    "ruling-unchanged": "The new ruling is the one that already applies.",
+    "nothing-to-rule-on": "The matter has no open vote and no pending agenda item.",
     "ruling-own-conflict": "Nobody rules on a conflict of their own. Facts: seat.",
     # --- standing interests and yearly confirmations -------------------------------------------------
     "no-calendar-here": "The person has no part in the body, so its calendar is not theirs to subscribe to.",

@@ -15,7 +15,8 @@ from bot.services.conflicts.abstention_told import called, called_item, tell_abs
 from bot.services.conflicts.on_decisions import not_his_to_rule
 from bot.services.conflicts.on_items import copied, not_to_rule, open_under
 from bot.services.conflicts.own_rulings import members_decide
-from bot.services.conflicts.ruling_effects import carry_out_ruling
+from bot.services.decisions.matter_interests import record_ruling
+from bot.services.decisions.ruling_effects import carry_out_ruling
 from bot.services.people.at_meeting import load_meeting, refresh_panel, refuse_at
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import room_of
@@ -99,6 +100,7 @@ def _on_decision(tx: Transaction, command: AskToAbstain) -> AskedToAbstain | Ref
     data = {"conflict": conflict.id, "of_seat": conflict.seat, "reason": tx.text(conflict.nature)}
     tx.log(decision.body, "slack:conflict:abstention-asked", data, decision=decision.id)
     carry_out_ruling(tx, decision, conflict, Ruling.SPEAK, by=tx.act.person, at=now, told=conflict.declared_by)
+    record_ruling(tx, decision, conflict, Ruling.SPEAK)
     tell_abstention(tx, get_body(tx, decision), terms, conflict, called(decision))
     return AskedToAbstain(about=decision.id, seat=conflict.seat, person=conflict.declared_by)
 
@@ -134,6 +136,7 @@ def _on_item(
         copy = copied(tx, decision, conflict)
         tx.add_conflict(copy)
         carry_out_ruling(tx, decision, copy, Ruling.SPEAK, by=by, at=now, told=conflict.declared_by)
+    record_ruling(tx, item, conflict, Ruling.SPEAK)
     if house.sitting.state is SittingState.SITTING:
         refresh_panel(tx, house)
     tell_abstention(tx, house.body, house.terms, conflict, called_item(item))

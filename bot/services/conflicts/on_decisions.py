@@ -2,24 +2,21 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Ruling
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import get_body, notify, refresh_card, refresh_notification
+from bot.services.common.messages import get_body, notify, refresh_notification
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.conflicts.abstention_told import called, tell_abstention
 from bot.services.conflicts.own_rulings import rule_for_oneself
-from bot.services.conflicts.ruling_effects import (
-    carry_out_ruling,
-    redraw_receipts,
-    rule_after_close,
-    too_late_to_rule,
-)
+from bot.services.conflicts.standing_rulings import check_reason
+from bot.services.decisions.matter_interests import apply_interests, ask_for_ruling, record_ruling
+from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
 from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presiding import presiding_over
 from storage.facts import Act, Conflict, DecisionState
@@ -64,9 +61,12 @@ class ConflictDeclared:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RuleOnConflict:
+    """`reason` is needed to change a ruling that has applied on an earlier occasion."""
+
     act: Act
     conflict: str
     ruling: Ruling
+    reason: str = ""
 
 
 @service_result
@@ -132,18 +132,9 @@ def _errors(kind: str, nature: str) -> FieldErrors | None:
 
 
 def enter_conflict(tx: Transaction, decision: Decision, conflict: Conflict) -> ConflictDeclared:
-    """Store a declared interest, and ask whoever presides over the decision to rule on it."""
-    presiding = presiding_over(tx, decision, tx.terms_on(decision), conflict)
-    tx.add_conflict(replace(conflict, asked=presiding.person))
-    facts = {"conflict": conflict.id, "seat": conflict.seat, "kind": conflict.kind}
-    data = {**facts, "nature": tx.text(conflict.nature), "asked": presiding.person, "as": presiding.as_what}
-    tx.log(decision.body, "slack:conflict:declared", data, decision=decision.id)
-    tx.redraw(decision=decision.id, to=conflict.declared_by)
-    redraw_receipts(tx, decision, conflict)
-    if presiding.person is not None:
-        asked = {**facts, "as": presiding.as_what}
-        notify(tx, "conflict-ruling", decision, presiding.person, conflict.id, data=asked)
-    refresh_card(tx, decision)
+    """Store an interest in a decision's matter, and ask the person who presides to rule on it."""
+    presiding = ask_for_ruling(tx, decision, conflict)
+    apply_interests(tx, decision.matter)
     return ConflictDeclared(
         conflict=conflict.id,
         decision=decision.id,
@@ -166,6 +157,10 @@ def rule_on_conflict(tx: Transaction, command: RuleOnConflict) -> ConflictRuled 
         return refuse_unknown("no-such-offer")
     now = tx.now()
     finding = not_his_to_rule(tx, decision, conflict, now)
+    terms = tx.terms_on(decision)
+    finding = finding or check_reason(
+        tx, terms, decision.matter, conflict, ruling=command.ruling, reason=command.reason
+    )
     if finding is not None:
         return refuse(tx, "ruling", finding, decision)
 
@@ -185,7 +180,8 @@ def rule_on_conflict(tx: Transaction, command: RuleOnConflict) -> ConflictRuled 
                 tx, "conflict-ruling", decision, command.act.person, conflict.id, data={"conflict": conflict.id}
             )
         elif not command.ruling.recuses:
-            tell_abstention(tx, get_body(tx, decision), tx.terms_on(decision), conflict, called(decision), over=True)
+            tell_abstention(tx, get_body(tx, decision), terms, conflict, called(decision), over=True)
+    record_ruling(tx, decision, conflict, command.ruling, command.reason)
     return ConflictRuled(
         conflict=conflict.id,
         decision=decision.id,

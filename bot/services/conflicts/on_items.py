@@ -1,4 +1,4 @@
-"""Declaring an interest in an agenda item; the ruling on it holds for every decision that is put under the item."""
+"""Declaring an interest in an agenda item; the ruling on it applies to the whole matter."""
 
 from __future__ import annotations
 
@@ -15,16 +15,17 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.abstention_told import called_item, tell_abstention
-from bot.services.conflicts.items_ahead import asked_to_rule, seat_at, too_late
-from bot.services.conflicts.on_decisions import enter_conflict
+from bot.services.conflicts.items_ahead import seat_at, too_late
 from bot.services.conflicts.own_rulings import rule_for_oneself
-from bot.services.conflicts.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
-from bot.services.conflicts.same_matter import bring_conflict
+from bot.services.conflicts.standing_rulings import check_reason
+from bot.services.decisions.matter_interests import apply_interests, record_ruling
+from bot.services.matters.interests import get_interest_id
 from bot.services.people.at_meeting import load_meeting, open_at, refuse_at
+from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
 from bot.services.people.on_decision import seats_of
-from storage.facts import Act, Conflict, DecisionState, ItemConflict, ItemKind
+from storage.facts import Act, Conflict, ItemConflict, ItemKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -57,9 +58,12 @@ class ItemConflictDeclared:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RuleOnItem:
+    """`reason` is needed to change a ruling that has applied on an earlier occasion."""
+
     act: Act
     conflict: str
     ruling: Ruling
+    reason: str = ""
 
 
 @service_result
@@ -114,14 +118,14 @@ def _decided(
 ) -> ItemConflictDeclared:
     """The member says whether they vote on it, and so has changed what they said before."""
     member, at = conflict.declared_by, conflict.declared_at
-    for one in tx.item_conflicts(house.meeting.id, item.id):
-        if one.declared_by == member:
-            tx.rule_item_conflict(one.id, ruling, member, at)
+    earlier = [entry for entry in tx.item_conflicts(house.meeting.id, item.id) if entry.declared_by == member]
     tx.add_item_conflict(replace(conflict, asked=member, ruling=ruling, ruled_by=member, ruled_at=at))
     data = {"conflict": conflict.id, "item": item.id, "of_seat": conflict.seat, "ruling": ruling.value}
     tx.log(house.body.id, "slack:item-conflict:declared", {**data, "nature": tx.text(conflict.nature)})
     for decision in open_under(tx, house, item):
         rule_for_oneself(tx, decision, copied(tx, decision, conflict), ruling)
+    for entry in (*earlier, conflict):
+        record_ruling(tx, item, entry, ruling)
     redraw_invited(tx, house, member)
     return ItemConflictDeclared(conflict=conflict.id, item=item.id, seat=conflict.seat, asked=member, ruling=ruling)
 
@@ -133,8 +137,7 @@ def _declared(tx: Transaction, house: MeetingFacts, item: AgendaItem, conflict: 
     tx.log(house.body.id, "slack:item-conflict:declared", {**data, "nature": tx.text(conflict.nature)})
     if asked is not None:
         notify_about_body(tx, "item-ruling", house.body, asked, conflict.id, data=_told(house, item, conflict))
-    for decision in open_under(tx, house, item):
-        enter_conflict(tx, decision, copied(tx, decision, conflict))
+    apply_interests(tx, item.matter)
     redraw_invited(tx, house, conflict.declared_by)
     return ItemConflictDeclared(conflict=conflict.id, item=item.id, seat=conflict.seat, asked=asked)
 
@@ -148,6 +151,9 @@ def rule_on_item(tx: Transaction, command: RuleOnItem) -> ItemConflictRuled | Re
         return refuse_unknown("no-such-offer")
     now = tx.now()
     finding = not_to_rule(tx, house, item, conflict)
+    finding = finding or check_reason(
+        tx, house.terms, item.matter, conflict, ruling=command.ruling, reason=command.reason
+    )
     if finding is not None:
         return refuse_at(tx, "ruling", finding, house)
 
@@ -164,30 +170,8 @@ def rule_on_item(tx: Transaction, command: RuleOnItem) -> ItemConflictRuled | Re
     notify_about_body(
         tx, "item-ruled", house.body, conflict.declared_by, f"{conflict.id}:{now.isoformat()}", data=told | withheld
     )
-    for decision in open_under(tx, house, item):
-        for copy in tx.conflicts(decision.id):
-            if (copy.declared_by, copy.declared_at) == (conflict.declared_by, conflict.declared_at):
-                carry_out_ruling(tx, decision, copy, command.ruling, by=command.act.person, at=now)
-    _settle_closed(tx, item, conflict, command.ruling)
+    record_ruling(tx, item, conflict, command.ruling, command.reason)
     return ItemConflictRuled(conflict=conflict.id, item=item.id, seat=conflict.seat, ruling=command.ruling)
-
-
-def _settle_closed(tx: Transaction, item: AgendaItem, conflict: ItemConflict, ruling: Ruling) -> None:
-    """A vote under the item that has closed, and whose result waits for this ruling, has it too."""
-    for tabled in tx.tabled_at(item.meeting):
-        decision = tx.lock_decision(tabled.decision, exclusive=True) if tabled.item == item.id else None
-        if decision is None or decision.state is not DecisionState.CLOSED:
-            continue
-        for copy in tx.conflicts(decision.id):
-            same = (copy.declared_by, copy.declared_at) == (conflict.declared_by, conflict.declared_at)
-            if same and too_late_to_rule(tx, decision, copy, tx.now()) is None:
-                rule_after_close(tx, decision, copy, ruling, tx.now())
-
-
-def bring_conflicts(tx: Transaction, decision: Decision, meeting: str, item: str) -> None:
-    """A decision has been put under an agenda item: what was declared on the item, and ruled, holds for it."""
-    for conflict in tx.item_conflicts(meeting, item):
-        bring_conflict(tx, decision, copied(tx, decision, conflict), conflict, item_conflict=conflict.id)
 
 
 def not_to_rule(tx: Transaction, house: MeetingFacts, item: AgendaItem, conflict: ItemConflict) -> Finding | None:
@@ -222,6 +206,7 @@ def copied(tx: Transaction, decision: Decision, conflict: ItemConflict) -> Confl
         declared_at=conflict.declared_at,
         bars_seat=conflict.seat in seats_of(tx, decision, conflict.declared_by),
         raised_by=conflict.raised_by,
+        interest=get_interest_id(conflict),
     )
 
 

@@ -6,7 +6,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.common.permissions import not_met
-from bot.services.conflicts.ruling_effects import carry_out_ruling
+from bot.services.decisions.matter_interests import record_ruling
+from bot.services.decisions.ruling_effects import carry_out_ruling
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
@@ -31,3 +32,5 @@ def rule_for_oneself(tx: Transaction, decision: Decision, conflict: Conflict, ru
     tx.redraw(decision=decision.id, to=member)
     for one in (*before, conflict):
         carry_out_ruling(tx, decision, one, ruling, by=member, at=at, told=member)
+    for one in (*before, conflict):
+        record_ruling(tx, decision, one, ruling)

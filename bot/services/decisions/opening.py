@@ -17,6 +17,7 @@ from bot.services.decisions.closing import close_and_announce
 from bot.services.decisions.discussing import ask_members, with_discussion
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.funding import keep_funding
+from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
 from bot.services.decisions.proposals import take_up
 from bot.services.decisions.reopening import (
@@ -163,9 +164,10 @@ def enter(
     if earlier is not None:
         skip_consensus(tx, decision, earlier)
         redraw_earlier(tx, decision)
-    carry_over(tx, decision)
     if decision.channel is not Channel.MEETING:
+        apply_to_decision(tx, decision)
         refresh_card(tx, decision)
+    carry_over(tx, decision)
     send_confidential_copies(tx, decision)
     if decision.closes_at is None or decision.closes_at > now:
         suggest_on(tx, decision, now)

@@ -8,10 +8,11 @@ from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.record import Channel
 from bot.services.bodies.handovers import seconders
 from bot.services.common.visibility import WITHHELD
-from bot.services.conflicts.items_ahead import asked_to_rule, too_late
+from bot.services.conflicts.items_ahead import too_late
 from bot.services.decisions.proposals import openers
 from bot.services.duties.meetings import LAST
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.setup.checks import others, terms_of
 from storage.facts import DraftState, ItemKind, MandateKind, OfferState, SittingState

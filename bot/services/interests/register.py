@@ -14,17 +14,19 @@ from bot.services.common.roles import Role
 from bot.services.common.visibility import WITHHELD, Shown, can_see
 from bot.services.interests.confirmations import latest_answers, outstanding, owed_by
 from bot.services.interests.form import day_in, stands
+from bot.services.matters.interests import get_interest_id
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.people.in_body import acting_in, bodies_for, members, roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import Act
+from storage.facts import Act, Conflict
 
 if TYPE_CHECKING:
     from datetime import date, datetime
 
     from bot.rules.facts.findings import Finding
+    from bot.rules.facts.record import Ruling
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, Conflict, Decision, Interest, ItemConflict, Round
+    from storage.facts import AgendaItem, Body, Decision, Interest, ItemConflict, Round
     from storage.transaction import Transaction
 
 
@@ -205,18 +207,34 @@ class DeclaredOn:
     closed_at: datetime | None = None
     held_at: datetime | None = None
     """When the meeting is whose agenda has the item."""
+    reason: str = ""
+    """Why an earlier ruling was changed to this one."""
 
 
 def declared_on(tx: Transaction, body: Body) -> tuple[DeclaredOn, ...]:
-    """Everything of the body, the newest first; what follows from a declaration on an item is told once, with it."""
-    on_items = tx.item_conflicts_of(body.id)
-    known = {(one.declared_by, one.declared_at, one.ruling) for one in on_items}
-    found = [_on_item(tx, one) for one in on_items]
-    for one in tx.conflicts_of(body.id):
-        decision = tx.decision(one.decision)
-        if decision is not None and (one.declared_by, one.declared_at, one.ruling) not in known:
-            found.append(_on_decision(tx, one, decision))
-    return tuple(sorted(found, key=lambda one: one.made.declared_at, reverse=True))
+    """List the committee's declarations, newest first. An interest appears once for each ruling that it has had."""
+    entries: dict[tuple[str, Ruling | None], Conflict | ItemConflict] = {}
+    stored: list[Conflict | ItemConflict] = [*tx.item_conflicts_of(body.id), *tx.conflicts_of(body.id)]
+    for entry in sorted(stored, key=lambda entry: entry.interest is not None):
+        entries.setdefault((get_interest_id(entry), entry.ruling), entry)
+    ruled = {interest for interest, ruling in entries if ruling is not None}
+    described = (
+        _describe(tx, entry) for (interest, ruling), entry in entries.items() if ruling or interest not in ruled
+    )
+    return tuple(sorted(filter(None, described), key=lambda declared: declared.made.declared_at, reverse=True))
+
+
+def _describe(tx: Transaction, entry: Conflict | ItemConflict) -> DeclaredOn | None:
+    occasion: Decision | AgendaItem | None
+    if isinstance(entry, Conflict):
+        occasion = tx.decision(entry.decision)
+        declared = None if occasion is None else _on_decision(tx, entry, occasion)
+    else:
+        occasion, declared = tx.item(entry.item), _on_item(tx, entry)
+    if declared is None or occasion is None or entry.interest is None or declared.made.nature == WITHHELD:
+        return declared
+    rulings = (given for given in tx.matter_rulings(occasion.matter) if given.interest == entry.interest)
+    return replace(declared, reason=next((given.reason for given in rulings if given.ruling is entry.ruling), ""))
 
 
 def _on_decision(tx: Transaction, conflict: Conflict, decision: Decision) -> DeclaredOn:

@@ -9,7 +9,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.record import Ruling
-    from storage.facts import Conflict, ItemConflict
+    from storage.facts import Conflict, ItemConflict, MatterRuling
     from storage.transaction import Transaction
 
 
@@ -43,25 +43,25 @@ def list_interests(tx: Transaction, matter: str) -> tuple[MatterInterest, ...]:
     entries = tx.matter_conflicts(matter)
     if not entries:
         return ()
-    interests: dict[tuple[object, ...], MatterInterest] = {}
-    for entry in sorted(entries, key=lambda entry: entry.declared_at):
-        interest = interests.setdefault(identify(entry), _as_interest(entry))
-        # Rulings from before matters were kept are stored only on the occasion, so take the latest.
+    declarations = sorted((entry for entry in entries if entry.interest is None), key=lambda entry: entry.declared_at)
+    interests = {entry.id: _as_interest(entry) for entry in declarations}
+    # A ruling from before revision 0063 is stored only with the occasion on which it was given.
+    for entry in entries:
+        interest = interests[get_interest_id(entry)]
         if entry.ruled_at is not None and (interest.ruled_at is None or interest.ruled_at <= entry.ruled_at):
-            ruled = replace(interest, ruling=entry.ruling, ruled_by=entry.ruled_by, ruled_at=entry.ruled_at)
-            interests[identify(entry)] = ruled
-    keys = {entry.id: identify(entry) for entry in entries}
-    for given in tx.matter_rulings(matter):
-        key = keys[given.conflict]
-        interests[key] = replace(
-            interests[key], ruling=given.ruling, ruled_by=given.ruled_by, ruled_at=given.ruled_at, reason=given.reason
-        )
+            interests[interest.id] = _with_ruling(interest, entry)
+    for ruling in tx.matter_rulings(matter):
+        interests[ruling.interest] = replace(_with_ruling(interests[ruling.interest], ruling), reason=ruling.reason)
     return tuple(interests.values())
 
 
-def identify(entry: Conflict | ItemConflict | MatterInterest) -> tuple[object, ...]:
-    """Return a key that is the same for every occasion's record of one interest."""
-    return (entry.declared_by, entry.declared_at, entry.kind, str(entry.nature))
+def get_interest_id(entry: Conflict | ItemConflict) -> str:
+    """Return the ID of the `MatterInterest` that an occasion's entry records."""
+    return entry.interest or entry.id
+
+
+def _with_ruling(interest: MatterInterest, ruled: Conflict | ItemConflict | MatterRuling) -> MatterInterest:
+    return replace(interest, ruling=ruled.ruling, ruled_by=ruled.ruled_by, ruled_at=ruled.ruled_at)
 
 
 def _as_interest(entry: Conflict | ItemConflict) -> MatterInterest:

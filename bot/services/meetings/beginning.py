@@ -11,6 +11,7 @@ from bot.services.agenda.coming import prepared
 from bot.services.agenda.invitations import retell_invited
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.decisions.matter_interests import apply_to_item
 from bot.services.meetings.attendance import Noted, note, noted, own_place
 from bot.services.people.at_meeting import (
     after_votes,
@@ -63,6 +64,8 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
     mine = {*house.seats_of(command.act.person), *named_for(tx, house, command.act.person)}
     chair = next((seat for seat in (*house.terms.may_preside, house.stand_in) if seat in mine), "")
     items = unsettled(tx.items(house.meeting.id))
+    for pending in items:  # an item from before revision 0063 lacks its matter's earlier rulings
+        apply_to_item(tx, pending, announce=False)
     house = change(
         tx,
         house,

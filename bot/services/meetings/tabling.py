@@ -21,8 +21,8 @@ from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.conflicts.on_items import bring_conflicts
 from bot.services.decisions.form import FIELD_OF, read_draft
+from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.meetings.closing_checks import proxy_against
@@ -192,7 +192,7 @@ def _put(
     data |= {"supported_by": tabled.supported_by.split(",")} if tabled.supported_by else {}
     tx.log(house.body.id, "slack:decision:put-to-the-meeting", data, decision=decision.id)
     let_those_there_act(tx, house, decision, now, votes=not agreed)
-    bring_conflicts(tx, decision, house.meeting.id, item.id)
+    apply_to_decision(tx, decision)
     tx.update_sitting(house.meeting.id, item=item.id)
     refresh_card(tx, decision)
     result = close_now(tx, house, decision, item, tx.now()).result.value if agreed else ""

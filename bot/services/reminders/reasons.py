@@ -32,7 +32,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "channel-back": (ACTED, ""),
     "conflict-ruling": (OWED, "conflicts"),
     "item-ruling": (OWED, "conflicts"),
-    "abstention-asked": (ACTED, "conflicts"),
+    **dict.fromkeys(("abstention-asked", "earlier-ruling"), (ACTED, "conflicts")),
     "petition": (ACTED, "meeting"),
     "petition-due": (OWED, "meeting"),
     "proposal-made": (OWED, "opening"),

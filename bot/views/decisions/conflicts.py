@@ -75,13 +75,14 @@ def _on_matter(one: DeclaredOn, terms: Terms, words: Words) -> str:
         about = words.say("named", ref=one.ref, title=title)
     else:
         about = words.say("interests-item", title=title, date=words.date(one.held_at, terms.time_zone))
-    return words.say(
+    line = words.say(
         "interests-on-matter",
         entry=words.say("interest-entry", kind=kind, nature=own(one.made.nature, NATURE)),
         date=words.date(one.made.declared_at, HOME_ZONE),
         about=about,
         ruling=words.say(_ruled(one.made, one.closed_at), **body_words(terms)),
     )
+    return f"{line} {words.say('change-ruling-because', reason=own(one.reason, NATURE))}" if one.reason else line
 
 
 def declared_line(brief: DecisionBrief, words: Words) -> str:

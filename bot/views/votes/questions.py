@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Waiting
 from bot.text import Words, body_words, holder_of, own_lines, person
 from bot.views.components.blocks import Block, Message, actions, message, note, paragraph, quote, rich
 from bot.views.components.message_data import text_of
@@ -18,6 +19,7 @@ from bot.views.decisions.prospects import if_barred, no_way
 from bot.views.decisions.readers import proxy_quorum, signing
 from bot.views.decisions.titles import in_short, sitting
 from bot.views.decisions.wording import named, running, seat_title, until, who_with_seat
+from bot.views.votes.earlier_rulings import change_button
 from bot.views.votes.rulings import by_name, final_rulings, rulings
 
 if TYPE_CHECKING:
@@ -67,6 +69,8 @@ def _ruling(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> tupl
                 no_way(brief, words) if conflict.ruling.recuses else "",
                 words.say("ruling-again", moment=until(brief, words)),
             ]
+        elif conflict.ruling.recuses and brief.outcome and Waiting.RATIFICATION in brief.outcome.waiting_for:
+            row = [change_button(conflict.id, words)]
         return " ".join(filter(None, said)), row
     if brief.outcome is None and not row:
         return words.say("reminder-over"), row

@@ -43,6 +43,7 @@ def upgrade() -> None:
         op.execute(f"UPDATE {table} SET matter = id")  # noqa: S608 - the names above
         op.create_index(f"ix_{table}_team_matter", table, ["team", "matter"])
     _link_occasions()
+    _link_interests()
     _create_rulings()
 
 
@@ -76,11 +77,28 @@ def _find_deferrals(connection: sa.Connection) -> Iterator[tuple[str, str, str]]
                 yield later.team, later.id, earlier.id
 
 
+def _link_interests() -> None:
+    """Point each copy of a declaration at the first one. Only their details show that they are the same."""
+    connection = op.get_bind()
+    first: dict[tuple[object, ...], str] = {}
+    for table, occasions, column in (("item_conflicts", "agendaitems", "item"), ("conflicts", "decisions", "decision")):
+        op.add_column(table, sa.Column("interest", sa.String(), nullable=True))
+        entries = sa.text(
+            "SELECT c.id, c.team, o.matter, c.declared_by, c.declared_at, c.kind, c.nature"  # noqa: S608 - the names above
+            f" FROM {table} c JOIN {occasions} o ON o.team = c.team AND o.id = c.{column} ORDER BY c.number"
+        )
+        link = sa.text(f"UPDATE {table} SET interest = :interest WHERE team = :team AND id = :id")  # noqa: S608 - the names above
+        for entry in connection.execute(entries).all():
+            interest = first.setdefault(tuple(entry[1:]), entry.id)
+            if interest != entry.id:
+                connection.execute(link, {"interest": interest, "team": entry.team, "id": entry.id})
+
+
 def _create_rulings() -> None:
     op.create_table(
         "matterrulings",
         sa.Column("number", NUMBER, autoincrement=True, nullable=False),
-        *(sa.Column(name, sa.String(), nullable=False) for name in ("team", "id", "body", "matter", "conflict")),
+        *(sa.Column(name, sa.String(), nullable=False) for name in ("team", "id", "body", "matter", "interest")),
         sa.Column("ruling", WORD, nullable=False),
         sa.Column("ruled_by", sa.String(), nullable=False),
         sa.Column("ruled_at", MOMENT, nullable=False),

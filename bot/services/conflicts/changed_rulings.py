@@ -1,0 +1,91 @@
+"""Change a ruling that has applied on an earlier occasion of a matter. That needs a reason."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.refusals import refuse_unknown
+from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
+from bot.services.conflicts.standing_rulings import find_pending_entry, get_occasion, is_reason_needed
+from bot.services.decisions.ruling_notices import find_ruler
+from bot.services.people.confidence import decision_told, item_told
+from storage.facts import Act, Conflict, Decision
+
+if TYPE_CHECKING:
+    from bot.rules.facts.record import Ruling
+    from bot.rules.terms.parts import Terms
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChangeRuling:
+    """`conflict` is the ID of the interest's entry on any occasion of the matter."""
+
+    act: Act
+    conflict: str
+    ruling: Ruling
+    reason: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RulingQuery:
+    act: Act
+    conflict: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RulingToChange:
+    """What the form shows to the person who can change a ruling."""
+
+    conflict: str
+    title: str
+    person: str
+    nature: str
+    ruling: Ruling
+    terms: Terms
+    is_member: bool
+    """The person holds the seat, so a deputy could vote in their place."""
+    needs_reason: bool
+
+
+def find_ruling_to_change(tx: Transaction, query: RulingQuery) -> RulingToChange | None:
+    """Return the ruling that applies now. None if there is none, nothing is open, or this person cannot change it."""
+    entry = find_pending_entry(tx, query.conflict)
+    occasion = None if entry is None else get_occasion(tx, entry)
+    body = None if occasion is None else tx.body(occasion.body)
+    if entry is None or entry.ruling is None or occasion is None or body is None:
+        return None
+    person = query.act.person
+    if find_ruler(tx, entry) != person:
+        return None
+    shown = decision_told(tx, occasion, person) if isinstance(occasion, Decision) else item_told(tx, occasion, person)
+    return RulingToChange(
+        conflict=entry.id,
+        title=shown.title,
+        person=entry.declared_by,
+        nature=entry.nature if shown is occasion else "",
+        ruling=entry.ruling,
+        terms=tx.terms(body.terms),
+        is_member=tx.holders(body.id).get(entry.seat) == entry.declared_by,
+        needs_reason=is_reason_needed(tx, occasion.matter, entry),
+    )
+
+
+def change_ruling(tx: Transaction, command: ChangeRuling) -> ConflictRuled | ItemConflictRuled | Refusal | FieldErrors:
+    """Change a ruling for the matter's open vote or pending agenda item, and for every later occasion."""
+    entry = find_pending_entry(tx, command.conflict)
+    if entry is None:
+        return refuse_unknown("nothing-to-rule-on")
+    reason = clean_text(command.reason, lines=True)
+    if (error := check_words(reason, name="reason", limit=REASON_LIMIT)) is not None:
+        return FieldErrors(errors={"reason": error})
+    if entry.ruling is command.ruling:
+        return FieldErrors(errors={"ruling": Finding(code="ruling-unchanged", met=False, reading="entry")})
+    if isinstance(entry, Conflict):
+        on_vote = RuleOnConflict(act=command.act, conflict=entry.id, ruling=command.ruling, reason=reason)
+        return rule_on_conflict(tx, on_vote)
+    return rule_on_item(tx, RuleOnItem(act=command.act, conflict=entry.id, ruling=command.ruling, reason=reason))

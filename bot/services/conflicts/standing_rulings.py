@@ -1,0 +1,57 @@
+"""Where an interest applies now, and whether its ruling can still be changed without a reason."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.common.permissions import not_met
+from bot.services.decisions.matter_interests import is_item_pending
+from bot.services.matters.interests import get_interest_id
+from storage.facts import Conflict, Decision, DecisionState
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Finding
+    from bot.rules.facts.record import Ruling
+    from bot.rules.terms.parts import Terms
+    from storage.facts import AgendaItem, ItemConflict
+    from storage.transaction import Transaction
+
+
+def get_occasion(tx: Transaction, entry: Conflict | ItemConflict) -> Decision | AgendaItem | None:
+    return tx.decision(entry.decision) if isinstance(entry, Conflict) else tx.item(entry.item)
+
+
+def find_pending_entry(tx: Transaction, entry_id: str) -> Conflict | ItemConflict | None:
+    """Return the same interest's entry on an open vote or, failing that, on a pending agenda item."""
+    entry = tx.conflict(entry_id) or tx.item_conflict(entry_id)
+    occasion = None if entry is None else get_occasion(tx, entry)
+    if entry is None or occasion is None:
+        return None
+    pending = [other for other in _list_entries(tx, occasion.matter, entry) if _is_pending(tx, other)]
+    return min(pending, key=lambda other: (not isinstance(other, Conflict), other.id != entry_id), default=None)
+
+
+def is_reason_needed(tx: Transaction, matter: str, entry: Conflict | ItemConflict) -> bool:
+    """Whether a ruling on this interest has applied to a vote or agenda item that is over."""
+    entries = _list_entries(tx, matter, entry)
+    return entry.ruling is not None and any(other.ruling and not _is_pending(tx, other) for other in entries)
+
+
+def check_reason(
+    tx: Transaction, terms: Terms, matter: str, entry: Conflict | ItemConflict, *, ruling: Ruling, reason: str
+) -> Finding | None:
+    """Return a `Finding` if this would change an earlier occasion's ruling without a reason."""
+    if reason or ruling is entry.ruling or not is_reason_needed(tx, matter, entry):
+        return None
+    return not_met(terms, "ruling-needs-reason", "conflicts")
+
+
+def _list_entries(tx: Transaction, matter: str, entry: Conflict | ItemConflict) -> list[Conflict | ItemConflict]:
+    return [other for other in tx.matter_conflicts(matter) if get_interest_id(other) == get_interest_id(entry)]
+
+
+def _is_pending(tx: Transaction, entry: Conflict | ItemConflict) -> bool:
+    occasion = get_occasion(tx, entry)
+    if isinstance(occasion, Decision):
+        return occasion.state is DecisionState.OPEN
+    return occasion is not None and is_item_pending(tx, occasion)

@@ -1,0 +1,82 @@
+"""Tell people that a ruling from an earlier occasion applies again, or that it no longer bars a seat."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.common.messages import notify_about_body
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.confidence import decision_told, item_told
+from bot.services.people.item_rulings import asked_to_rule
+from bot.services.people.presiding import presiding_over
+from storage.facts import Conflict, Decision
+
+if TYPE_CHECKING:
+    from storage.facts import AgendaItem, ItemConflict
+    from storage.transaction import Transaction
+
+
+def announce_earlier_ruling(tx: Transaction, occasion: Decision | AgendaItem, entry: Conflict | ItemConflict) -> None:
+    """Tell a member that they are still ruled out, and tell the person who can change that."""
+    if entry.ruling is None or not entry.ruling.recuses:
+        return
+    holder = tx.holders(occasion.body).get(entry.seat)
+    was_holder = any(
+        elector.person == entry.declared_by
+        for decision in tx.matter_decisions(occasion.matter)
+        for elector in tx.electorate(decision.id)
+    )
+    is_member = entry.declared_by in tx.holders(occasion.body).values()
+    if is_member:
+        _notify(tx, occasion, entry, entry.declared_by, own=True)
+    successor = holder if was_holder and not is_member else None
+    if (ruler := find_ruler(tx, entry)) is not None:
+        _notify(tx, occasion, entry, ruler, successor=successor)
+
+
+def announce_predecessors_ruling(
+    tx: Transaction, decision: Decision, conflict: Conflict, successor: str | None
+) -> None:
+    """Tell the person who rules that a member who was ruled out has been succeeded by someone who can vote."""
+    if conflict.ruling is not None and conflict.ruling.recuses and (ruler := find_ruler(tx, conflict)) is not None:
+        _notify(tx, decision, conflict, ruler, successor=successor)
+
+
+def find_ruler(tx: Transaction, entry: Conflict | ItemConflict) -> str | None:
+    """Return who can rule on this entry now. None if no one can, or if the terms leave it to the member."""
+    if isinstance(entry, Conflict):
+        decision = tx.decision(entry.decision)
+        if decision is None or (terms := tx.terms_on(decision)).conflicts.members_decide:
+            return None
+        return presiding_over(tx, decision, terms, entry).person
+    meeting = load_meeting(tx, entry.meeting, lock=False)
+    return None if meeting is None or meeting.terms.conflicts.members_decide else asked_to_rule(tx, meeting, entry)
+
+
+def _notify(
+    tx: Transaction,
+    occasion: Decision | AgendaItem,
+    entry: Conflict | ItemConflict,
+    person: str,
+    *,
+    own: bool = False,
+    successor: str | None = None,
+) -> None:
+    body = tx.body(occasion.body)
+    if body is None or entry.ruling is None or entry.ruled_at is None:
+        return
+    shown = decision_told(tx, occasion, person) if isinstance(occasion, Decision) else item_told(tx, occasion, person)
+    terms = tx.terms(body.terms)
+    data = {
+        "conflict": entry.id,
+        "title": shown.title,
+        "person": entry.declared_by,
+        "ruling": entry.ruling.value,
+        "by": entry.ruled_by,
+        "ruled_at": entry.ruled_at.isoformat(),
+        "own": own,
+        "successor": successor,
+        "words": dict(terms.words),
+        "zone": terms.time_zone,
+    }
+    notify_about_body(tx, "earlier-ruling", body, person, f"{entry.id}:{successor or ''}", data=data)

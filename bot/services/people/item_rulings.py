@@ -1,0 +1,38 @@
+"""Who rules on an interest in an agenda item."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.unconfirmed_alternates import unsent
+from storage.facts import MandateKind, OfferState
+
+if TYPE_CHECKING:
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import ItemConflict
+    from storage.transaction import Transaction
+
+
+def asked_to_rule(tx: Transaction, house: MeetingFacts, conflict: ItemConflict) -> str | None:
+    """Who rules: whoever presides; where it is their own or they are barred, the next who may, or the secretariat.
+
+    Whoever was asked keeps the right to, while they may. Nobody rules who acts in the seat, or for a member who has not
+    said that they sent them. Members who are there go before those who are not.
+    """
+    recused = {
+        one.seat for one in tx.item_conflicts(house.meeting.id, conflict.item) if one.ruling and one.ruling.recuses
+    }
+    barred_seats = recused | {conflict.seat}
+    seats = [seat for seat in house.terms.may_preside if seat not in barred_seats]
+    people = [house.holders.get(seat) for seat in seats]
+    people.sort(key=lambda one: one not in house.there.values())
+    doubted = (house.sitting.presiding, house.presider) in unsent(tx, house.meeting.id)
+    if house.sitting.presiding not in barred_seats and not doubted:
+        people.insert(0, house.presider)
+    never = {conflict.declared_by, house.holders.get(conflict.seat), house.there.get(conflict.seat)}
+    named = (one for one in tx.mandates(house.body.id, MandateKind.ALTERNATE) if one.state is OfferState.ACCEPTED)
+    never |= {one.person for one in named if one.seat == conflict.seat}
+    candidates = (*people, *tx.officers(house.body.id, SECRETARIAT))
+    able = [one for one in candidates if one is not None and one not in never]
+    return conflict.asked if conflict.asked in able else next(iter(able), None)

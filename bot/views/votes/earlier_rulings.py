@@ -1,0 +1,75 @@
+"""A ruling from an earlier occasion of a matter: the notice that it still applies, and the form to change it."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Ruling
+from bot.text import HOME_ZONE, body_words, own, own_lines, person
+from bot.views.components import form, pages
+from bot.views.components.blocks import Block, Message, actions, button, message, paragraph, quote, rich
+from bot.views.components.form import Field, question
+from bot.views.components.message_data import Data, text_of
+
+if TYPE_CHECKING:
+    from bot.services.conflicts.changed_rulings import RulingToChange
+    from bot.text import Words
+
+TITLE_LIMIT, TEXT_LIMIT = 150, 500
+_LABELS = {
+    Ruling.TAKE_PART: "button-may-vote",
+    Ruling.SPEAK: "button-may-speak",
+    Ruling.WITHDRAW: "button-must-take-no-part",
+    Ruling.SEND_ALTERNATE: "button-let-alternate-vote",
+}
+
+
+def render_notice(_brief: object, data: Data, words: Words) -> Message | None:
+    """Render the notice for the member, or for the person who can change the ruling."""
+    ruled_at, successor, committee_words = text_of(data, "ruled_at"), text_of(data, "successor"), data.get("words")
+    if not ruled_at:
+        return None
+    facts = {
+        **body_words(None),
+        **(committee_words if isinstance(committee_words, dict) else {}),
+        "member": person(text_of(data, "person"), words.say("somebody")),
+        "who": person(text_of(data, "by"), words.say("somebody")),
+        "successor": person(successor, words.say("somebody")),
+        "date": words.date(datetime.fromisoformat(ruled_at), text_of(data, "zone") or HOME_ZONE),
+    }
+    reader = "own" if data.get("own") is True else "successor" if successor else "member"
+    heading, title = words.say(f"earlier-ruling-{reader}.heading", **facts), own(text_of(data, "title"), TITLE_LIMIT)
+    lines = [words.say(f"earlier-ruling-{reader}", **facts)]
+    if text_of(data, "ruling") == Ruling.SEND_ALTERNATE and not successor:
+        lines.append(words.say("earlier-ruling-alternate", **facts))
+    blocks = [rich(paragraph(heading, bold=True), paragraph("\n".join((title, " ".join(lines)))))]
+    if reader == "member":
+        blocks.append(change_button(text_of(data, "conflict") or "-", words))
+    return message([f"{heading}: {title}", *lines], blocks)
+
+
+def change_button(conflict: str, words: Words) -> Block:
+    return actions("change-ruling", button("ruling.change", words.say("button-change-ruling"), conflict))
+
+
+def render_form(current: RulingToChange | None, words: Words) -> Block:
+    """Render the form, or say why there is nothing to change."""
+    if current is None:
+        return pages.page(words, "change-ruling", [words.say("change-ruling-none")])
+    own_words, alternates = body_words(current.terms), current.terms.alternates
+    may_send = current.is_member and alternates is not None and alternates.votes
+    choices = [
+        (ruling.value, words.say(key, **own_words), "")
+        for ruling, key in _LABELS.items()
+        if ruling is not current.ruling and (may_send or ruling is not Ruling.SEND_ALTERNATE)
+    ]
+    ruling = words.say(f"ruling-{current.ruling}", **own_words)
+    intro = words.say("change-ruling-intro", member=person(current.person), ruling=ruling)
+    nature = [quote(own_lines(current.nature, TEXT_LIMIT))] if current.nature else []
+    blocks = [
+        rich(paragraph(own(current.title, TITLE_LIMIT), bold=True), paragraph(intro), *nature),
+        form.picked(Field(name="ruling", label=words.say("change-ruling-which")), choices),
+        form.typed(question("reason", "change-ruling-reason", words), lines=True, most=TEXT_LIMIT),
+    ]
+    return form.sheet("ruling.change", "change-ruling", blocks, words, about=current.conflict)
