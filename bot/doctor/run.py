@@ -7,6 +7,7 @@ from typing import TextIO
 
 from bot.doctor.database import look_at_database
 from bot.doctor.remark import Grade, Remark, trouble
+from bot.doctor.rulings import check_rulings
 from bot.doctor.site import look_at_site
 from bot.doctor.workspace import look_at_slack
 from bot.environment import SettingsError
@@ -38,20 +39,21 @@ def doctor(*, out: TextIO) -> int:
 
 
 async def _outside(settings: Settings, *, there: bool) -> list[Remark]:
-    bodies = await _bodies(settings.database_url) if there else ()
-    return [*await look_at_slack(settings, bodies), *await look_at_site(settings)]
+    bodies, remarks = await _check_records(settings.database_url) if there else ((), [])
+    return [*remarks, *await look_at_slack(settings, bodies), *await look_at_site(settings)]
 
 
-async def _bodies(database: str) -> tuple[Body, ...]:
-    """None where the tables are of another version: that has been said."""
+async def _check_records(database: str) -> tuple[tuple[Body, ...], list[Remark]]:
+    """Return the committees and the remarks on their records. A schema of another version is reported elsewhere."""
     store = open_store(database)
     try:
         await store.start()
     except SchemaError:
         store.dispose()
-        return ()
+        return (), []
     try:
-        return tuple(await store.bodies())
+        bodies = tuple(await store.bodies())
+        return bodies, await check_rulings(store, bodies)
     finally:
         await store.stop()
 

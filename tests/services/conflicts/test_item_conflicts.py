@@ -72,7 +72,7 @@ async def test_a_ruling_on_the_item_holds_for_every_decision_under_it(either):
     assert await conflicts(either, second) == ()
 
 
-async def test_the_register_tells_what_was_declared_on_an_item_once_unless_a_decision_was_ruled_otherwise(either):
+async def test_the_register_tells_what_was_declared_on_an_item_once_with_the_ruling_that_applies(either):
     meeting = await gathered(either)
     item = await item_of(either, meeting)
     await rule(either, await declare(either, item))
@@ -85,8 +85,7 @@ async def test_the_register_tells_what_was_declared_on_an_item_once_unless_a_dec
     assert await told() == [("", Ruling.WITHDRAW)]
     (copy,) = await conflicts(either, decision)
     await either.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=copy.id, ruling=Ruling.TAKE_PART)
-    ref = (await either.look(lambda tx: tx.decision(decision))).ref
-    assert sorted(await told()) == [("", Ruling.WITHDRAW), (ref, Ruling.TAKE_PART)]
+    assert await told() == [("", Ruling.TAKE_PART)]
 
 
 async def test_what_is_declared_while_a_decision_is_open_reaches_it_and_its_ruling_makes_the_vote_void(world):

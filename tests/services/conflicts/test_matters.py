@@ -1,0 +1,309 @@
+"""An interest and its ruling belong to the matter, and apply each time it comes back (cluster 3.2.7).
+
+The figures are those of clause 3.2.4: spending needs 75% of the members who may vote, so 9 of 12 and 9 of 11.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.rules.facts.findings import Result
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
+from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
+from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.common.fields import FieldErrors
+from bot.services.common.visibility import WITHHELD
+from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
+from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.decisions.matter_interests import join_matters
+from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.interests.register import InterestsQuery, interests_of
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.read_models.explanation import VerifyQuery, verify
+from storage.facts import ItemState
+from tests.services.meeting_world import LEAD, attended, close, gathered, matters, put
+from tests.services.world import CHANNEL, COLLEAGUE, DEADLINE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, Query, refused
+
+EIGHT = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp", "third-sector", "mental-health")
+THREE = ("medicines", "senior-manager", "development-manager")
+DENTAL = PEOPLE["dental"]
+VAN = {"title": "Dental van", "text": "That we buy a dental van.", "amount": "£6,000"}
+OWNS = {"kind": "financial", "nature": "I own the van"}
+SECOND_DEADLINE = DEADLINE + timedelta(days=8)
+WHY = "He has sold the van."
+
+
+async def declare(world, decision, who=DENTAL):
+    return (await world.do(declare_conflict, DeclareConflict, who, decision=decision, **OWNS)).conflict
+
+
+async def rule(world, conflict, ruling=Ruling.WITHDRAW, by=LEAD):
+    return await world.do(rule_on_conflict, RuleOnConflict, by, conflict=conflict, ruling=ruling)
+
+
+async def split(world, decision):
+    await world.votes(decision, EIGHT)
+    await world.votes(decision, THREE, Choice.AGAINST)
+
+
+async def lost_after_ruling(world, ruling=Ruling.WITHDRAW, who=DENTAL, by=LEAD, **changes):
+    decision = await world.opened(**VAN, **changes)
+    await rule(world, await declare(world, decision, who), ruling, by)
+    await world.close(decision)
+    return decision
+
+
+async def again(world, earlier, **changes):
+    return await world.opened(**{**VAN, "after": earlier, "date": f"{SECOND_DEADLINE:%Y-%m-%d}", **changes})
+
+
+async def entry_on(world, decision):
+    (conflict,) = await world.look(lambda tx: tx.conflicts(decision))
+    return conflict
+
+
+async def tally(world, decision):
+    outcome = (await world.look(lambda tx: tx.decision(decision))).outcome
+    return outcome.result, outcome.votes_for, outcome.needed
+
+
+async def change(world, decision, ruling=Ruling.TAKE_PART, by=LEAD, reason=WHY):
+    conflict = (await entry_on(world, decision)).id
+    return await world.do(change_ruling, ChangeRuling, by, conflict=conflict, ruling=ruling, reason=reason)
+
+
+async def notices(world):
+    return {message["to"]: message["data"] for message in await world.parcels("earlier-ruling")}
+
+
+async def name_deputy(world, person=COLLEAGUE):
+    named = await world.do(name_alternate, NameAlternate, DENTAL, body=world.body, scope="standing", person=person)
+    await world.do(answer_mandate, AnswerMandate, person, mandate=named.mandate, accept=True)
+
+
+async def replace_dental(world, person=OTHER):
+    facts = {"body": world.body, "place": "seat:dental", "person": person, "agreed": "By the collaborative"}
+    assert (await world.do(appoint, Appoint, LEAD, **facts)).now
+
+
+async def assert_verifies(world, *decisions):
+    for decision in decisions:
+        assert (await world.ask(verify, VerifyQuery, LEAD, decision=decision, channel=CHANNEL)).holds
+
+
+async def test_a_member_who_was_ruled_out_cannot_carry_it_when_it_is_started_again(either):
+    first = await lost_after_ruling(either)
+    second = await again(either, first)
+    refused(await either.vote(second, "dental"), "recused", "3.2.7")
+    await split(either, second)
+    await either.close(second, SECOND_DEADLINE)
+    assert await tally(either, second) == (Result.LOST, 8, 9)
+    await assert_verifies(either, first, second)
+
+
+async def test_the_member_is_told_and_not_asked_to_vote_and_the_lead_can_change_it(world):
+    second = await again(world, await lost_after_ruling(world))
+    asked = {message["to"] for message in await world.parcels("reminder") if message["decision"] == second}
+    assert asked == set(PEOPLE.values()) - {DENTAL}
+    assert {person: data["own"] for person, data in (await notices(world)).items()} == {DENTAL: True, LEAD: False}
+
+
+async def test_a_ruling_that_the_member_can_vote_is_kept_and_no_one_is_asked_again(world):
+    second = await again(world, await lost_after_ruling(world, Ruling.TAKE_PART))
+    assert (await entry_on(world, second)).ruling is Ruling.TAKE_PART
+    assert (await world.vote(second, "dental")).seat == "dental"
+    assert await notices(world) == {}
+
+
+async def test_it_survives_a_withdrawal_and_a_third_vote(world):
+    second = await again(world, await lost_after_ruling(world))
+    await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=second, reason="A typing mistake")
+    third = await again(world, second, title="Mobile surgery", text="That we buy a vehicle.")
+    refused(await world.vote(third, "dental"), "recused")
+
+
+async def test_a_request_to_abstain_applies_again(world):
+    first = await world.opened(**VAN)
+    await world.do(ask_to_abstain, AskToAbstain, LEAD, about=first, seat="dental", reason="He owns the van")
+    await world.close(first)
+    refused(await world.vote(await again(world, first), "dental"), "recused")
+
+
+async def test_an_interest_without_a_ruling_comes_along_and_the_result_waits_for_one(world):
+    first = await world.opened(**VAN)
+    await declare(world, first)
+    await world.close(first)
+    second = await again(world, first)
+    assert [message["decision"] for message in await world.parcels("conflict-ruling")].count(second) == 1
+    await world.vote(second, "dental")
+    await split(world, second)
+    await world.close(second, SECOND_DEADLINE)
+    assert (await tally(world, second))[0] is Result.UNDETERMINED
+
+
+async def test_another_matter_is_not_affected(world):
+    await lost_after_ruling(world)
+    other = await world.opened(date=f"{SECOND_DEADLINE:%Y-%m-%d}")
+    assert (await world.vote(other, "dental")).seat == "dental"
+
+
+async def test_two_open_votes_on_one_matter_share_a_new_ruling(world):
+    first, second = await world.opened(**VAN), await world.opened()
+    await world.vote(second, "dental")
+    await world.do(lambda tx, _: join_matters(tx, second, first), Query, LEAD)
+    await rule(world, await declare(world, first))
+    assert await world.look(lambda tx: tx.ballots(second)) == ()
+
+
+class TestChangingARuling:
+    async def test_it_needs_a_reason(self, world):
+        second = await again(world, await lost_after_ruling(world))
+        refused(await rule(world, (await entry_on(world, second)).id, Ruling.TAKE_PART), "ruling-needs-reason")
+        assert isinstance(await change(world, second, reason=" "), FieldErrors)
+        assert isinstance(await change(world, second, Ruling.WITHDRAW), FieldErrors)
+        refused(await world.vote(second, "dental"), "recused")
+
+    async def test_with_a_reason_the_member_votes_and_the_first_result_stands(self, either):
+        first = await lost_after_ruling(either)
+        second = await again(either, first)
+        await change(either, second)
+        await either.vote(second, "dental")
+        await split(either, second)
+        await either.close(second, SECOND_DEADLINE)
+        assert await tally(either, second) == (Result.CARRIED, 9, 9)
+        assert (await entry_on(either, first)).ruling is Ruling.WITHDRAW
+        await assert_verifies(either, first, second)
+
+    async def test_the_change_applies_from_then_on_even_from_the_first_vote(self, world):
+        first = await lost_after_ruling(world)
+        second = await again(world, first)
+        await change(world, second)
+        await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=second, reason="A typing mistake")
+        assert (await world.vote(await again(world, first), "dental")).seat == "dental"
+
+    async def test_the_register_has_both_rulings_and_the_reason(self, world):
+        await change(world, await again(world, await lost_after_ruling(world)))
+        register = await world.ask(interests_of, InterestsQuery, PEOPLE["gp"], body=world.body)
+        lines = [(line.made.ruling, line.reason) for person in register.people for line in person.on_matters]
+        assert lines == [(Ruling.WITHDRAW, ""), (Ruling.TAKE_PART, WHY)]
+
+    async def test_no_one_changes_a_ruling_about_themselves(self, world):
+        second = await again(world, await lost_after_ruling(world, who=LEAD, by=SECRETARY))
+        refused(await change(world, second, by=LEAD), "ruling-own-conflict")
+        refused(await change(world, second, by=PEOPLE["gp"]), "not-presiding")
+        assert (await change(world, second, by=SECRETARY)).ruling is Ruling.TAKE_PART
+
+    async def test_there_is_nothing_to_change_while_nothing_is_open(self, world):
+        refused(await change(world, await lost_after_ruling(world)), "nothing-to-rule-on")
+
+
+class TestWhoseInterestItIs:
+    @pytest.mark.parametrize(("ruling", "votes"), [(Ruling.SPEAK, False), (Ruling.SEND_ALTERNATE, True)])
+    async def test_a_members_ruling_stops_their_deputy_unless_it_says_otherwise(self, world, ruling, votes):
+        first = await lost_after_ruling(world, ruling)
+        await name_deputy(world)
+        assert hasattr(await world.vote(await again(world, first), COLLEAGUE), "seat") is votes
+
+    async def test_a_members_ruling_stops_their_proxy(self, world):
+        first = await lost_after_ruling(world)
+        period = {"body": world.body, "scope": "period", "last": "2027-01-31", "instruction": Choice.FOR}
+        given = await world.do(give_standing_proxy, GiveStandingProxy, DENTAL, holder_person=PEOPLE["gp"], **period)
+        await world.do(answer_mandate, AnswerMandate, PEOPLE["gp"], mandate=given.mandate, accept=True)
+        second = await again(world, first)
+        assert await world.look(lambda tx: tx.proxies(second)) == ()
+
+    async def test_a_deputys_own_interest_stops_only_the_deputy(self, world):
+        await name_deputy(world)
+        second = await again(world, await lost_after_ruling(world, who=COLLEAGUE))
+        assert not hasattr(await world.vote(second, COLLEAGUE), "seat")
+        assert (await world.vote(second, "dental")).seat == "dental"
+
+    async def test_a_deputy_who_becomes_the_member_keeps_their_ruling(self, world):
+        await name_deputy(world)
+        first = await lost_after_ruling(world, who=COLLEAGUE)
+        await replace_dental(world, COLLEAGUE)
+        second = await again(world, first)
+        refused(await world.vote(second, COLLEAGUE), "recused")
+        assert (await entry_on(world, second)).bars_seat
+
+    async def test_a_successor_during_the_vote_starts_clear_and_the_lead_is_told(self, either):
+        decision = await either.opened(**VAN)
+        await rule(either, await declare(either, decision))
+        await replace_dental(either)
+        assert (await notices(either))[LEAD]["successor"] == OTHER
+        await either.votes(decision, [OTHER])
+        await split(either, decision)
+        await either.close(decision)
+        assert await tally(either, decision) == (Result.CARRIED, 9, 9)
+        await assert_verifies(either, decision)
+
+    async def test_a_ruling_after_the_member_has_left_voids_their_vote_and_frees_the_successor(self, world):
+        decision = await world.opened(**VAN)
+        conflict = await declare(world, decision)
+        await world.vote(decision, "dental")
+        await replace_dental(world)
+        assert (await rule(world, conflict)).voided == 1
+        await world.votes(decision, [OTHER])
+
+    async def test_a_successor_starts_clear_on_the_next_vote_and_the_lead_is_told(self, world):
+        first = await lost_after_ruling(world)
+        await replace_dental(world)
+        await world.votes(await again(world, first), [OTHER])
+        assert {person: data["successor"] for person, data in (await notices(world)).items()} == {LEAD: OTHER}
+
+
+@pytest.mark.parametrize(("confidential", "nature"), [("", WITHHELD), ("It names staff.", OWNS["nature"])])
+async def test_words_declared_in_confidence_stay_out_of_a_public_vote(world, confidential, nature):
+    first = await lost_after_ruling(world, confidential="It names staff.")
+    entry = await entry_on(world, await again(world, first, confidential=confidential))
+    assert (entry.ruling, entry.nature) == (Ruling.WITHDRAW, nature)
+
+
+class TestAtMeetings:
+    async def vote_and_close(self, world, meeting):
+        decision = (await put(world, meeting, decision_class="financial", **VAN)).decision
+        refused(await world.vote(decision, "dental"), "recused")
+        await split(world, decision)
+        await close(world, decision)
+        assert await tally(world, decision) == (Result.LOST, 8, 9)
+        await assert_verifies(world, decision)
+
+    async def test_a_ruling_on_one_motion_applies_to_the_next_under_the_item(self, world):
+        meeting = await gathered(world, SEATS[1:])
+        first = (await put(world, meeting, decision_class="financial", **VAN)).decision
+        await rule(world, await declare(world, first))
+        await close(world, first)
+        await self.vote_and_close(world, meeting)
+
+    async def test_a_ruling_on_an_item_applies_after_it_is_deferred(self, either):
+        meeting = await gathered(either, SEATS[1:], matters="Dental van")
+        (item,) = await matters(either, meeting)
+        declared = await either.do(declare_on_item, DeclareOnItem, DENTAL, item=item.id, **OWNS)
+        await either.do(rule_on_item, RuleOnItem, LEAD, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+        await either.do(settle_item, SettleItem, LEAD, item=item.id, outcome=ItemState.DEFERRED)
+        await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+        (later,) = await either.look(lambda tx: tx.meetings(either.body, after=either.now))
+        either.now = MEETING
+        await either.do(begin, Begin, LEAD, meeting=later.id)
+        await attended(either, later.id, SEATS[1:])
+        (entry,) = await either.look(lambda tx: tx.item_conflicts(later.id))
+        assert (entry.declared_by, entry.ruling) == (DENTAL, Ruling.WITHDRAW)
+        assert set(await notices(either)) == {DENTAL, LEAD}
+        await self.vote_and_close(either, later.id)
+
+    async def test_after_a_motion_has_closed_the_ruling_on_the_item_changes_only_with_a_reason(self, world):
+        meeting = await gathered(world, SEATS[1:])
+        item = (await matters(world, meeting))[0]
+        conflict = (await world.do(declare_on_item, DeclareOnItem, DENTAL, item=item.id, **OWNS)).conflict
+        await world.do(rule_on_item, RuleOnItem, LEAD, conflict=conflict, ruling=Ruling.WITHDRAW)
+        await self.vote_and_close(world, meeting)
+        lift = {"conflict": conflict, "ruling": Ruling.TAKE_PART}
+        refused(await world.do(rule_on_item, RuleOnItem, LEAD, **lift), "ruling-needs-reason")
+        await world.do(change_ruling, ChangeRuling, LEAD, reason=WHY, **lift)
+        await world.votes((await put(world, meeting, decision_class="financial", **VAN)).decision, ["dental"])
