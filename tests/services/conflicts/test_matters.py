@@ -28,7 +28,7 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, close_meetin
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import ItemState
 from tests.services.meeting_world import LEAD, attended, close, gathered, matters, put
-from tests.services.world import CHANNEL, COLLEAGUE, DEADLINE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, Query, refused
+from tests.services.world import COLLEAGUE, DEADLINE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, Query, refused
 
 EIGHT = ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp", "third-sector", "mental-health")
 THREE = ("medicines", "senior-manager", "development-manager")
@@ -92,9 +92,8 @@ async def replace_dental(world, person=OTHER):
     assert (await world.do(appoint, Appoint, LEAD, **facts)).now
 
 
-async def assert_verifies(world, *decisions):
-    for decision in decisions:
-        assert (await world.ask(verify, VerifyQuery, LEAD, decision=decision, channel=CHANNEL)).holds
+async def assert_verifies(world):
+    assert (await world.ask(verify, VerifyQuery)).problems == ()
 
 
 async def test_a_member_who_was_ruled_out_cannot_carry_it_when_it_is_started_again(either):
@@ -104,7 +103,7 @@ async def test_a_member_who_was_ruled_out_cannot_carry_it_when_it_is_started_aga
     await split(either, second)
     await either.close(second, SECOND_DEADLINE)
     assert await tally(either, second) == (Result.LOST, 8, 9)
-    await assert_verifies(either, first, second)
+    await assert_verifies(either)
 
 
 async def test_the_member_is_told_and_not_asked_to_vote_and_the_lead_can_change_it(world):
@@ -178,7 +177,7 @@ class TestChangingARuling:
         await either.close(second, SECOND_DEADLINE)
         assert await tally(either, second) == (Result.CARRIED, 9, 9)
         assert (await entry_on(either, first)).ruling is Ruling.WITHDRAW
-        await assert_verifies(either, first, second)
+        await assert_verifies(either)
 
     async def test_the_change_applies_from_then_on_even_from_the_first_vote(self, world):
         first = await lost_after_ruling(world)
@@ -241,7 +240,7 @@ class TestWhoseInterestItIs:
         await split(either, decision)
         await either.close(decision)
         assert await tally(either, decision) == (Result.CARRIED, 9, 9)
-        await assert_verifies(either, decision)
+        await assert_verifies(either)
 
     async def test_a_ruling_after_the_member_has_left_voids_their_vote_and_frees_the_successor(self, world):
         decision = await world.opened(**VAN)
@@ -272,7 +271,7 @@ class TestAtMeetings:
         await split(world, decision)
         await close(world, decision)
         assert await tally(world, decision) == (Result.LOST, 8, 9)
-        await assert_verifies(world, decision)
+        await assert_verifies(world)
 
     async def test_a_ruling_on_one_motion_applies_to_the_next_under_the_item(self, world):
         meeting = await gathered(world, SEATS[1:])
