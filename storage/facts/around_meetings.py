@@ -103,6 +103,8 @@ class Chairing:
     seat: str
     said_by: str
     at: datetime
+    item: str | None = None
+    """The one agenda item for which the chair was handed over, or None if it is for the whole meeting."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -87,14 +87,17 @@ class MeetingDetailQueries(MeetingQueries):
         return tuple(max(one.at for one in facts) for facts in noted if facts)
 
     def chairings(self, meeting: str) -> tuple[Chairing, ...]:
-        """Who was to preside, and who said so, in the order in which it was said."""
-        return tuple(self._all(CHAIRINGS, _CHAIRINGS, meeting=meeting))
+        """Return who was named to chair the whole meeting, and by whom, oldest first."""
+        return tuple(entry for entry in self._all(CHAIRINGS, _CHAIRINGS, meeting=meeting) if entry.item is None)
+
+    def item_chairs(self, meeting: str, until: datetime | None = None) -> dict[str, Chairing]:
+        """Return the latest hand-over of the chair for each agenda item that has had one, up to `until`."""
+        entries = self._all(CHAIRINGS, _CHAIRINGS, meeting=meeting)
+        return {entry.item: entry for entry in entries if entry.item and (until is None or entry.at <= until)}
 
     def presided(self, meeting: str, at: datetime) -> str:
-        """The seat that presided at a moment; "" where nobody had said which."""
-        return next(
-            (one.seat for one in reversed(self._all(CHAIRINGS, _CHAIRINGS, meeting=meeting)) if one.at <= at), ""
-        )
+        """Return the seat that chaired the whole meeting at a moment, or an empty string if none was named."""
+        return next((entry.seat for entry in reversed(self.chairings(meeting)) if entry.at <= at), "")
 
     def invitations(self, meeting: str) -> tuple[Invitation, ...]:
         """Who is invited for which item, in the order in which they were; none that was taken back."""

@@ -72,6 +72,7 @@ class Chairings(Row, table=True):
     seat: str
     said_by: str
     at: datetime = column(Instant())
+    item: str | None = None
     __table_args__ = (_of_meeting(), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
 
 

@@ -69,6 +69,12 @@ def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) 
     )
 
 
+def find_proxies_against(terms: Terms, record: Record) -> tuple[str, ...]:
+    """Return the seats whose proxy counts and votes against. While there is one, there is no consensus."""
+    against = {proxy.grantor for proxy in record.proxies if proxy.instruction is Choice.AGAINST}
+    return tuple(sorted(against.intersection(build_roll(terms, record).proxied)))
+
+
 def _find_stand_in(facts: Facts, present: frozenset[str]) -> frozenset[str]:
     """Return the presiding seat if it stands in for the chair: its holder attends in person and the chair is away."""
     terms = facts.terms

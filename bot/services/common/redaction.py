@@ -54,12 +54,13 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        corrected_as withheld
+        corrected_as withheld outstanding
     """,
     "DecisionLine": "decision terms outcome dispute withheld meeting agreed again signature ratification",
     "ItemBrief": """
         item put about minutes_of minutes_approved open_corrections minutes_sent ratification answered dispute
-        disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed
+        disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed chair possible_chairs
+        needs_hand_over
     """,
     "PutBrief": "decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few",
     "Answered": "answer meeting vote finding people",
@@ -76,7 +77,7 @@ _PUBLIC_FIELDS = {
         counted reminds corrects
     """,
     "Replaced": "ref halted disputed",
-    "Room": "meeting there agreed presiding sent vouched objecting had_quorum",
+    "Room": "meeting there agreed presiding sent vouched objecting had_quorum item",
     "SeatBrief": """
         seat title person alternate answered recused voted via cast_by since doubled not_counted organisations
         awaits_alternate

@@ -182,7 +182,7 @@ def _cannot(tx: Transaction, house: MeetingFacts, seat: str, said: str) -> Findi
     holder = house.holders.get(seat)
     if holder is None:
         return not_met(house.terms, "seat-vacant", "membership", seat=seat)
-    gone = said != PresenceState.PRESENT and seat == house.sitting.presiding
+    gone = said != PresenceState.PRESENT and seat == house.chair_seat
     if gone and (presides := _presides_over_a_vote(tx, house)) is not None:
         return presides
     acting = house.there.get(seat, holder)
@@ -200,7 +200,7 @@ def _presides_over_a_vote(tx: Transaction, house: MeetingFacts) -> Finding | Non
     silent = max([*(vote.opened_at for vote in running), *voted, *noted]) + SILENT
     if tx.now() >= silent:
         return None
-    seat = house.sitting.presiding
+    seat = house.chair_seat
     return not_met(house.terms, "presides-over-a-vote", "membership", seat=seat, begins_at=silent.isoformat())
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
@@ -13,6 +13,7 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.matter_interests import apply_to_item
 from bot.services.meetings.attendance import Noted, note, noted, own_place
+from bot.services.meetings.hand_over import check_hand_over
 from bot.services.people.at_meeting import (
     after_votes,
     change,
@@ -27,6 +28,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed, not_its_time
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.record.roll import take_roll
 from storage.facts import Act, PresenceState, SittingState
 from storage.facts.around_meetings import Chairing
 
@@ -93,24 +95,34 @@ def _as_whoever_writes(tx: Transaction, house: MeetingFacts) -> tuple[str, str, 
 
 
 def _in_the_chair(tx: Transaction, house: MeetingFacts) -> MeetingFacts:
-    """Keep who presides from now on: a casting vote is theirs who presided when the vote was closed."""
+    """Record who chairs the meeting from now on. A casting vote belongs to the person in the chair at the close."""
+    _record_chair(tx, house, house.sitting.presiding, None)
+    return house
+
+
+def _chair_current_item(tx: Transaction, meeting: MeetingFacts, seat: str) -> MeetingFacts:
+    _record_chair(tx, meeting, seat, meeting.sitting.item)
+    return replace(meeting, item_chairs={**meeting.item_chairs, meeting.sitting.item: seat})
+
+
+def _record_chair(tx: Transaction, meeting: MeetingFacts, seat: str, item: str | None) -> None:
     chairing = Chairing(
-        team=house.meeting.team,
+        team=meeting.meeting.team,
         id=tx.new_id(),
-        meeting=house.meeting.id,
-        seat=house.sitting.presiding,
+        meeting=meeting.meeting.id,
+        seat=seat,
         said_by=tx.act.person,
-        at=after_votes(tx, house.meeting.id, tx.now()),
+        at=after_votes(tx, meeting.meeting.id, tx.now()),
+        item=item,
     )
     tx.add_chairing(chairing)
-    return house
 
 
 def _not_theirs_to_give(tx: Transaction, house: MeetingFacts, command: Preside) -> Finding | None:
     """A chair who is there and presides hands over; the secretariat notes that they did, but not during a vote."""
     chair, person = house.terms.chair, command.act.person
-    presides = house.sitting.presiding == chair and house.presider == house.holders.get(chair or "")
-    if command.seat == chair or not presides or house.presider == person:
+    presides = house.sitting.presiding == chair and house.there.get(chair or "") == house.holders.get(chair or "")
+    if command.seat == chair or not presides or house.there.get(chair or "") == person:
         return None
     if person not in tx.officers(house.body.id, SECRETARIAT) or open_at(tx, house.meeting.id):
         return not_met(house.terms, "chair-presides", "membership", seat=chair or "")
@@ -125,16 +137,19 @@ def _another(tx: Transaction, house: MeetingFacts) -> Finding | None:
     return not_met(house.terms, "another-meeting", "meeting", held_at=meeting.held_at.isoformat())
 
 
-def _tell_presiders(tx: Transaction, house: MeetingFacts, before: str | None) -> None:
+def _tell_presiders(tx: Transaction, house: MeetingFacts, before: str | None, *, for_item: bool) -> None:
     """Whoever takes the chair of a meeting hears of it, and whoever had it; but for who said so."""
     now, ident = house.presider, tx.new_id()
     for person in dict.fromkeys((now, before)) if now != before else ():
         if person is not None and person != tx.act.person:
-            tell_at(tx, "chair-handed", house, person, ident, by=tx.act.person, presides=now)
+            tell_at(tx, "chair-handed", house, person, ident, by=tx.act.person, presides=now, for_item=for_item)
 
 
 def preside(tx: Transaction, command: Preside) -> Noted | Refusal:
-    """Say who presides; the powers of the chair at this meeting go with it."""
+    """Put someone in the chair, with all its powers.
+
+    If the meeting's chair is ruled out of the item that is being taken, this is for that item only.
+    """
     house = load_meeting(tx, command.meeting)
     if house is None:
         return refuse_unknown("no-such-meeting-here")
@@ -143,12 +158,18 @@ def preside(tx: Transaction, command: Preside) -> Noted | Refusal:
         finding = not_met(house.terms, "presider-not-there", "meeting", seat=command.seat)
     if finding is None and not may_take_chair(house.terms, command.seat):
         finding = not_met(house.terms, "not-to-preside", "chair-absent", seat=command.seat)
-    finding = finding or _not_theirs_to_give(tx, house, command)
+    roll = take_roll(tx, house, tx.item(house.sitting.item))
+    for_item = house.sitting.presiding in roll.ruled_out
+    if finding is None:
+        finding = check_hand_over(tx, roll, command.seat) if for_item else _not_theirs_to_give(tx, house, command)
     if finding is not None:
         return refuse_at(tx, "presiding", finding, house)
 
-    before = house.presider
-    house = _in_the_chair(tx, change(tx, house, presiding=command.seat))
-    _tell_presiders(tx, house, before)
-    tx.log(house.body.id, "slack:meeting:presiding", {"meeting": house.meeting.id, "presiding": command.seat})
+    before, data = house.presider, {"meeting": house.meeting.id, "presiding": command.seat}
+    if not for_item:
+        house = _in_the_chair(tx, change(tx, house, presiding=command.seat))
+    if for_item or house.sitting.item in house.item_chairs:
+        house = _chair_current_item(tx, house, command.seat)
+    _tell_presiders(tx, house, before, for_item=for_item)
+    tx.log(house.body.id, "slack:meeting:presiding", data | ({"item": house.sitting.item} if for_item else {}))
     return noted(tx, house)

@@ -6,19 +6,21 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.decision.franchise import build_roll
+from bot.rules.decision.franchise import find_proxies_against
 from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Fact, Finding
-from bot.rules.facts.record import Choice
 from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
-from bot.services.people.at_meeting import lasts, load_meeting
-from bot.services.record.rules_input import build_record, load_facts
-from storage.facts import DecisionState, MandateKind, OfferState
+from bot.services.people.at_meeting import load_meeting
+from bot.services.record.owing_votes import list_outstanding_votes
+from bot.services.record.roll import take_roll
+from bot.services.record.rules_input import load_facts
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import ItemQuery, MeetingFacts
+    from bot.services.record.roll import MeetingRoll
     from storage.facts import Decision, MoneyWord
     from storage.transaction import Transaction
 
@@ -35,18 +37,11 @@ class Unheard:
     money: str = ""
 
 
-def proxy_against(tx: Transaction, house: MeetingFacts) -> Finding | None:
-    """Why it cannot be said that all agree: an absent member has given a proxy for this meeting that votes against."""
-    against = [
-        one.seat
-        for one in tx.mandates(house.body.id, MandateKind.PROXY)
-        if one.instruction is Choice.AGAINST
-        and one.state is OfferState.ACCEPTED
-        and one.seat not in house.there
-        and house.holders.get(one.seat) == one.given_by
-        and lasts(one, tx.now(), house.meeting.id)
-    ]
-    return not_met(house.terms, "proxy-against", "proxies", seats=tuple(sorted(set(against)))) if against else None
+def check_consensus(roll: MeetingRoll) -> Finding | None:
+    """Return a finding if a proxy votes against, so that a motion cannot be agreed by consensus."""
+    terms = roll.meeting.terms
+    seats = find_proxies_against(terms, roll.to_record())
+    return not_met(terms, "proxy-against", "proxies", seats=seats) if seats else None
 
 
 def tell_earlier_voters(tx: Transaction, house: MeetingFacts, decision: Decision) -> None:
@@ -58,23 +53,20 @@ def tell_earlier_voters(tx: Transaction, house: MeetingFacts, decision: Decision
         notify(tx, "result-notice", decision, person, decision.id)
 
 
-def unheard(tx: Transaction, house: MeetingFacts, decision: Decision) -> tuple[str, ...]:
-    """Seats for which somebody is there who has a vote and has not cast it, in the order of the terms.
-
-    Where an organisation has one vote, nobody once that is cast.
-    """
+def check_outstanding_votes(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> tuple[Finding, ...]:
+    """Return a finding for those present who have not voted, and one for the free proxies that have not been cast."""
     terms = tx.terms_on(decision)
-    at = build_roll(terms, build_record(load_facts(tx, decision)))
-    by_organisation = terms.ballots.unit == "organisation"
-    left = at.eligible.difference(at.votes)
-    voting = (seat for seat in terms.seats if seat.id in house.there and seat.id in terms.voters - at.recused)
-    return tuple(seat.id for seat in voting if (seat.organisation if by_organisation else seat.id) in left)
+    outstanding = list_outstanding_votes(terms, load_facts(tx, decision))
+    seats_by_code = {
+        "not-all-voted": tuple(seat for seat in outstanding if seat in meeting.there),
+        "proxy-not-cast": tuple(seat for seat in outstanding if seat not in meeting.there),
+    }
+    return tuple(not_met(terms, code, "meeting", seats=seats) for code, seats in seats_by_code.items() if seats)
 
 
 def not_all_voted(tx: Transaction, house: MeetingFacts, decision: Decision) -> Finding | None:
-    """Why a vote is not closed yet by a tap alone."""
-    seats = unheard(tx, house, decision)
-    return not_met(tx.terms_on(decision), "not-all-voted", "meeting", seats=seats) if seats else None
+    """Return the first reason to ask about outstanding votes before closing, or None if there are none."""
+    return next(iter(check_outstanding_votes(tx, house, decision)), None)
 
 
 def not_heard(tx: Transaction, house: MeetingFacts, decision: Decision, *, asked: bool, money: str) -> Finding | None:
@@ -84,7 +76,8 @@ def not_heard(tx: Transaction, house: MeetingFacts, decision: Decision, *, asked
     if why is not None:
         return why
     if silent is not None:
-        tx.log(house.body.id, "slack:vote:asked", {"seats": silent.facts["seats"]}, decision=decision.id)
+        seats = list_outstanding_votes(tx.terms_on(decision), load_facts(tx, decision))
+        tx.log(house.body.id, "slack:vote:asked", {"seats": seats}, decision=decision.id)
     if (word := _taken_back(tx, decision)) is not None:
         tx.log(house.body.id, "slack:money:asked", {"word": word.id}, decision=decision.id)
     return None
@@ -128,7 +121,9 @@ def still_to_ask(tx: Transaction, query: ItemQuery) -> Unheard | None:
         return None
     if house.presider != query.act.person or just_taken_back(tx, decision) is not None:
         return None
-    findings = tuple(filter(None, (not_all_voted(tx, house, decision), money_taken_back(tx, decision))))
+    if tabled is not None and take_roll(tx, house, tx.item(tabled.item)).needs_hand_over:
+        return None
+    findings = tuple(filter(None, (*check_outstanding_votes(tx, house, decision), money_taken_back(tx, decision))))
     if not findings:
         return None
     word = _taken_back(tx, decision)

@@ -13,6 +13,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.closing import Closed, close_and_announce
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.meetings.closing_checks import not_heard, tell_earlier_voters
+from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.people.at_meeting import (
     JUST_AFTER,
     load_meeting,
@@ -21,6 +22,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.record.roll import take_roll
 from storage.facts import Act, ItemState
 
 if TYPE_CHECKING:
@@ -53,6 +55,7 @@ def close_vote(tx: Transaction, command: CloseVote) -> Closed | Refusal:
         return refuse_unknown("no-such-decision")
     now = tx.now()
     finding = unfit_at(tx, "vote-closing", house, command.act.person) or check_timing("ballot", decision, now)
+    finding = finding or check_chair_is_free(take_roll(tx, house, item))
     finding = finding or not_heard(tx, house, decision, asked=command.asked, money=command.money)
     if finding is not None:
         return refuse_at(tx, "vote-closing", finding, house)

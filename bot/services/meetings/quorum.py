@@ -6,19 +6,16 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll, build_sets
-from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.quorum import Quorum, resolve_rules
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
+from bot.rules.facts.record import Ballot, Capacity, Choice, Record
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.next_attempts import attempt_now
-from bot.services.people.at_meeting import lasts
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.on_decision import doubled_seats
 from bot.services.people.unconfirmed_alternates import unsent
+from bot.services.record.roll import assemble_roll, take_roll
 from bot.services.record.rules_input import build_record, load_facts
-from storage.facts import Elector, MandateKind, OfferState
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Fact
@@ -31,33 +28,10 @@ def quorum_at(terms: Terms, house: MeetingFacts, *, decision_class: str = "", re
     """Whether those who are there now are a quorum to decide; `record`: on one decision, with its recusals."""
     kind = terms.decision_class(decision_class or next(iter(terms.classes)))
     if record is None:
-        record = record_here(house, kind.id)
+        record = assemble_roll(house).to_record(kind.id)
     terms = as_for(terms, kind.id)
     sets = build_sets(terms, build_roll(terms, record))
     return resolve_rules(terms, kind, record, sets).quorum
-
-
-def record_here(
-    house: MeetingFacts, decision_class: str, recused: frozenset[str] = frozenset(), attempt: int = 1
-) -> Record:
-    """The room as the rules are told of it, before anything is decided; `recused`: seats, on the item in hand."""
-    acting = [seat for seat, who in house.there.items() if seat in house.holders and house.holders[seat] != who]
-    seated = [Elector(seat=seat, person=person) for seat, person in house.holders.items()]
-    doubled = doubled_seats(house.terms, seated).difference(acting)
-    here = Record(
-        decision_class=decision_class,
-        channel=Channel.MEETING,
-        attempt=attempt,
-        had_quorum=decision_class in house.begun,
-        vacant=frozenset(seat for seat, person in house.holders.items() if person is None) | doubled,
-        doubled=doubled,
-        present=frozenset(seat for seat in house.there if seat in house.holders and seat not in acting),
-        alternates=tuple(Alternate(seat=seat) for seat in acting),
-        recused=recused,
-        presiding=house.stand_in or None,
-        stands_in=bool(house.stand_in),
-    )
-    return exclude_lapsed(here, house.lapses)
 
 
 def inquorate(tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str) -> Finding | None:
@@ -66,7 +40,7 @@ def inquorate(tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_c
     lacking = _lacking(enough)
     if lacking is None:
         return None
-    recused = recused_on(tx, house, item.id).intersection(house.there)
+    recused = take_roll(tx, house, item).ruled_out.intersection(house.there)
     if not recused or quorum_at(house.terms, house, decision_class=decision_class).met is False:
         return lacking
     facts: dict[str, Fact] = {"present": enough.present, "needed": enough.needed or 0, "seats": tuple(sorted(recused))}
@@ -90,17 +64,10 @@ def _lacking(quorum: Quorum) -> Finding | None:
     return next((one for one in reversed(quorum.findings) if one.met is False), None) if quorum.met is False else None
 
 
-def recused_on(tx: Transaction, house: MeetingFacts, item: str) -> frozenset[str]:
-    """Seats that a ruling keeps from voting on an agenda item: the latest ruling on each of their declarations."""
-    return frozenset(
-        one.seat for one in tx.item_conflicts(house.meeting.id, item) if one.ruling is not None and one.ruling.recuses
-    )
-
-
 def quorum_on_item(tx: Transaction, house: MeetingFacts, item: AgendaItem, decision_class: str = "") -> Quorum:
     """The quorum among those who are there and not recused on the item."""
     kind = decision_class or next(iter(house.terms.classes))
-    record = record_here(house, kind, recused_on(tx, house, item.id), attempt_now(tx, house, item, kind))
+    record = take_roll(tx, house, item).to_record(kind, attempt_now(tx, house, item, kind))
     return quorum_at(house.terms, house, decision_class=kind, record=record)
 
 
@@ -121,9 +88,9 @@ class TooFew:
 
 def out_of_reach(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> tuple[TooFew, ...]:
     """The classes of decisions that no vote on this item can carry, as the room is now."""
-    recused, lodged = recused_on(tx, house, item.id), _lodged(tx, house)
-    here = (replace(record_here(house, name, recused), proxies=lodged) for name in house.terms.classes)
-    return tuple(one for one in (too_few(house.terms, record) for record in here) if one is not None)
+    roll = take_roll(tx, house, item)
+    shortfalls = (too_few(house.terms, roll.to_record(name)) for name in house.terms.classes)
+    return tuple(shortfall for shortfall in shortfalls if shortfall is not None)
 
 
 def out_of_reach_now(tx: Transaction, decision: Decision) -> TooFew | None:
@@ -149,13 +116,3 @@ def _all_for(record: Record) -> Record:
     )
     proxies = tuple(replace(one, instruction=Choice.FOR) for one in record.proxies)
     return replace(record, ballots=ballots, proxies=proxies, unruled=frozenset(), objections=None, closes_at=None)
-
-
-def _lodged(tx: Transaction, house: MeetingFacts) -> tuple[Proxy, ...]:
-    """Proxies of those who are away that a decision opened now would take over."""
-    lasting = (
-        one
-        for one in tx.mandates(house.body.id, MandateKind.PROXY)
-        if one.state is OfferState.ACCEPTED and lasts(one, tx.now(), house.meeting.id) and one.seat not in house.there
-    )
-    return tuple(Proxy(grantor=one.seat, holder=one.holder or "", instruction=Choice.FOR) for one in lasting)

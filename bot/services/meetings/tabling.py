@@ -25,14 +25,16 @@ from bot.services.decisions.form import FIELD_OF, read_draft
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
-from bot.services.meetings.closing_checks import proxy_against
+from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ending_votes import close_now
-from bot.services.meetings.quorum import inquorate, recused_on
+from bot.services.meetings.hand_over import check_chair_is_free
+from bot.services.meetings.quorum import inquorate
 from bot.services.people.at_meeting import actors_at, days_off, first_met, load_meeting, open_at, refuse_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import not_the_hour
 from bot.services.record.dispute_stage import led_to_dispute, still_in_dispute
 from bot.services.record.outcomes import put_before
+from bot.services.record.roll import MeetingRoll, take_roll
 from storage.facts import Act, ItemKind, ItemState, Tabled
 from storage.queries.inbox import service_result
 
@@ -92,8 +94,9 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     item = tx.item(command.item)
     if item is None or house is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "tabling", house, command.act.person) or _not_now(tx, house, item)
-    if finding is not None:
+    finding = unfit_at(tx, "tabling", house, command.act.person) or _not_now(tx, house.at_item(item.id), item)
+    roll = take_roll(tx, house, item)
+    if (finding := finding or check_chair_is_free(roll)) is not None:
         return refuse_at(tx, "decision", finding, house)
     draft = read_draft(tx, house.body, _as_opened(tx, house, item, command), tx.now())
     sought = as_for(house.terms, command.decision_class).consensus
@@ -105,7 +108,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
         return draft
     agreed = sought is not None and command.consensus == AGREED
     wrong = out_of_order(tx, house, item, draft.decision_class, command.supported_by)
-    if (wrong := wrong or _unheard(tx, house, command.declared, agreed=agreed)) is not None:
+    if (wrong := wrong or _unheard(tx, roll, command.declared, agreed=agreed)) is not None:
         return wrong
     finding = _permitted(tx, house, draft) or inquorate(tx, house, item, draft.decision_class)
     if finding is not None:
@@ -113,7 +116,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
             return FieldErrors(errors={FIELD_OF[finding.code]: finding})
         return refuse_at(tx, "decision", finding, house)
     note_asked(tx, house, command.declared)
-    return _put(tx, house, item, draft, agreed=agreed, form=command)
+    return _put(tx, house.at_item(item.id), item, draft, agreed=agreed, form=command)
 
 
 def _as_opened(tx: Transaction, house: MeetingFacts, item: AgendaItem, command: PutDecision) -> OpenDecision:
@@ -130,11 +133,11 @@ def _as_opened(tx: Transaction, house: MeetingFacts, item: AgendaItem, command: 
     )
 
 
-def _unheard(tx: Transaction, house: MeetingFacts, declared: str, *, agreed: bool) -> FieldErrors | None:
+def _unheard(tx: Transaction, roll: MeetingRoll, declared: str, *, agreed: bool) -> FieldErrors | None:
     """Who has a say in it and was not heard: an absent member's proxy, and those not asked for declarations."""
-    if agreed and (against := proxy_against(tx, house)) is not None:
+    if agreed and (against := check_consensus(roll)) is not None:
         return FieldErrors(errors={"consensus": against})
-    missing = unasked(tx, house, declared)
+    missing = unasked(tx, roll.meeting, declared)
     return None if missing is None else FieldErrors(errors={"declared": missing})
 
 
@@ -143,7 +146,7 @@ def _not_now(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> Finding 
     if item.state is not ItemState.ACCEPTED or item.kind is not ItemKind.MATTER:
         return not_met(house.terms, "item-settled", "meeting", title=item.title)
     if house.presider is None:
-        return not_met(house.terms, "presider-not-there", "meeting", seat=house.sitting.presiding)
+        return not_met(house.terms, "presider-not-there", "meeting", seat=house.chair_seat)
     if (running := open_at(tx, house.meeting.id)) != ():
         return not_met(house.terms, "vote-still-open", "meeting", ref=running[0].ref)
     return still_in_dispute(tx, put_before(tx, item)) or not_in_notice(house, item) or not_the_hour(house, tx.now())
@@ -182,7 +185,7 @@ def _put(
         meeting=house.meeting.id,
         item=item.id,
         agreed=agreed,
-        presiding=house.sitting.presiding,
+        presiding=house.chair_seat,
         looked_at=clean_text(form.looked_at) or None,
         supported_by=",".join(dict.fromkeys(form.supported_by)) or None,
     )
@@ -225,7 +228,7 @@ def _unsupported(
     rule = seconders(terms, decision_class, Channel.MEETING)
     if rule is None and not any(people):
         return {}
-    taking_part = (house.there.keys() & terms.seat_ids) - recused_on(tx, house, item.id)
+    taking_part = (house.there.keys() & terms.seat_ids) - take_roll(tx, house, item).ruled_out
     seat_of = {house.there[seat]: seat for seat in sorted(taking_part, key=lambda one: (one in terms.voters, one))}
     for field, named in (("proposed_by", people[:1]), ("seconded_by", people[1:])):
         if not seat_of.keys() >= set(named):

@@ -56,6 +56,7 @@ def load_meeting(tx: Transaction, meeting: str, *, lock: bool = True) -> Meeting
         there=tx.present_seats(meeting),
         stored=sitting is not None,
         put_there=put_there(tx, terms, meeting, holders),
+        item_chairs={item: hand_over.seat for item, hand_over in tx.item_chairs(meeting).items()},
         begun=begun_for(tx, terms, meeting, holders),
         lapses=lapsed_by(tx, body.id, terms, min(at.held_at, tx.now())),
         named_until=named_until(terms, at.held_at, days_off(terms, at.held_at)),
@@ -103,7 +104,7 @@ def named_for(tx: Transaction, house: MeetingFacts, person: str) -> tuple[str, .
 
 def unfit_at(tx: Transaction, act: str, house: MeetingFacts, person: str) -> Finding | None:
     """Why somebody may not do this now at this meeting, or None."""
-    finding = check_role(act, roles_at(tx, house, person), house.terms, presiding=house.sitting.presiding)
+    finding = check_role(act, roles_at(tx, house, person), house.terms, presiding=house.chair_seat)
     when = PERMISSIONS[act].when
     return out_of_phase(house, when) if finding is None and isinstance(when, Phase) else finding
 
@@ -245,14 +246,25 @@ def lasts(mandate: Mandate, at: datetime, meeting: str | None) -> bool:
 
 
 def put_there(
-    tx: Transaction, terms: Terms, meeting: str, holders: Mapping[str, str | None], until: datetime | None = None
+    tx: Transaction,
+    terms: Terms,
+    meeting: str,
+    holders: Mapping[str, str | None],
+    until: datetime | None = None,
+    *,
+    item: str = "",
 ) -> frozenset[str]:
-    """The seats that the chair has said should preside at a meeting; none where the terms know no such thing.
+    """Return the seats that count as the chair's nominated deputy while they preside, as of `until` (None: now).
 
-    `holders`: who sits in each seat; `until`: as it was at a moment (None: now).
+    They are those that the chair named for the meeting, and the one that took over `item` from the chair or a deputy.
+    There are none unless the terms let a member stand in.
     """
     chair = holders.get(terms.chair or "")
     if terms.stand_in is None or chair is None:
         return frozenset()
-    said = (one for one in tx.chairings(meeting) if one.said_by == chair and one.seat != terms.chair)
-    return frozenset(one.seat for one in said if until is None or one.at <= until)
+    by_chair = (entry for entry in tx.chairings(meeting) if entry.said_by == chair and entry.seat != terms.chair)
+    seats = {entry.seat for entry in by_chair if until is None or entry.at <= until}
+    hand_over = tx.item_chairs(meeting, until).get(item) if item else None
+    if hand_over is not None and tx.presided(meeting, hand_over.at) in {terms.chair, *seats}:
+        seats.add(hand_over.seat)
+    return frozenset(seats)

@@ -45,4 +45,4 @@ def why_not(tx: Transaction, query: MayQuery) -> Finding | None:
     house = load_meeting(tx, query.meeting, lock=False)
     if house is None:
         return refuse_unknown("no-such-meeting-here").finding
-    return check_role(query.to, roles_at(tx, house, query.act.person), house.terms, presiding=house.sitting.presiding)
+    return check_role(query.to, roles_at(tx, house, query.act.person), house.terms, presiding=house.chair_seat)

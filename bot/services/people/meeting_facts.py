@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import NO_LAPSES, Lapses
@@ -58,6 +58,12 @@ class MeetingFacts:
 
     begun: frozenset[str] = frozenset()
     """Classes of decisions for which a smaller quorum is enough, since it has had the full one."""
+    item_chairs: Mapping[str, str] = field(default_factory=dict)
+    """The seat to which the chair was handed, by agenda item."""
+
+    def at_item(self, item: str) -> MeetingFacts:
+        """Return the meeting as it would be if this agenda item were being taken."""
+        return replace(self, sitting=replace(self.sitting, item=item))
 
     def seats_of(self, person: str) -> tuple[str, ...]:
         """The seats that somebody holds at this meeting, those with a vote first."""
@@ -79,9 +85,14 @@ class MeetingFacts:
         return rule is None or rule.confirmed_later or began is None or named.given_at < began
 
     @property
+    def chair_seat(self) -> str:
+        """The seat in the chair for the item that is being taken."""
+        return self.item_chairs.get(self.sitting.item, self.sitting.presiding)
+
+    @property
     def presider(self) -> str | None:
-        """Who presides."""
-        return self.there.get(self.sitting.presiding)
+        """The person in the chair for the item that is being taken, or None if they are not present."""
+        return self.there.get(self.chair_seat)
 
     @property
     def stand_in(self) -> str:

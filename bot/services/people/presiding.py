@@ -79,6 +79,8 @@ def presides_there(tx: Transaction, decision: Decision) -> tuple[str, str] | Non
         return None
     closed = decision.closed_at
     seat = (sitting.presiding if closed is None else tx.presided(tabled.meeting, closed)) or tabled.presiding
+    if (hand_over := tx.item_chairs(tabled.meeting, closed).get(tabled.item)) is not None:
+        seat = hand_over.seat
     person = tx.present_seats(tabled.meeting, until=closed or sitting.closed_at).get(seat)
     return None if person is None else (seat, person)
 

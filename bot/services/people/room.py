@@ -31,7 +31,7 @@ class Room:
     agreed: bool
     """It was agreed by consensus: nobody objected, and nobody votes."""
     presiding: str
-    """The seat that presided when the decision was put."""
+    """The seat in the chair when the motion was put or, if the chair was then handed over, the one that took it."""
 
     sent: frozenset[str] = frozenset()
     """Seats in which an alternate is there."""
@@ -42,6 +42,8 @@ class Room:
 
     had_quorum: bool = False
     """The meeting has had its quorum, so that a smaller one is enough now."""
+    item: str = ""
+    """The agenda item under which the motion was put."""
 
     def present(self, holders: Mapping[str, str | None]) -> frozenset[str]:
         """Seats whose own holder is there: whoever held it when the decision was opened, or a successor."""
@@ -65,12 +67,14 @@ def room_of(tx: Transaction, decision: Decision, *, without: frozenset[str] = fr
         if one.state in THERE and one.person not in without
     }
     terms, holders = tx.terms_on(decision), {one.seat: one.person for one in tx.electorate(decision.id)}
+    hand_over = tx.item_chairs(tabled.meeting, decision.closed_at).get(tabled.item)
     return Room(
         had_quorum=decision.judged_as in begun_for(tx, terms, tabled.meeting, holders, decision.closed_at),
         meeting=tabled.meeting,
         there={seat: one.person for seat, one in there.items()},
         agreed=tabled.agreed,
-        presiding=tabled.presiding,
+        presiding=tabled.presiding if hand_over is None else hand_over.seat,
+        item=tabled.item,
         sent=frozenset(seat for seat, one in there.items() if one.state is PresenceState.ACTING),
         vouched={seat: one.recorded_by for seat, one in there.items() if one.recorded_by != one.person},
     )

@@ -197,6 +197,8 @@ class DecisionBrief:
     """Under which reference it stands corrected, where it was withdrawn for a mistake."""
     withheld: bool = False
     """It is confidential, and its reader is none of those who read it whole."""
+    outstanding: tuple[str, ...] = ()
+    """The seats whose vote on an open motion can still be cast and count."""
 
     @property
     def held(self) -> Mapping[str, str]:

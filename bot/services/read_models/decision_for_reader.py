@@ -26,6 +26,7 @@ from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import dispute_of
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.outcomes import opened_again, outcome_now
+from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import periods_of
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.rules_input import build_record, load_facts
@@ -88,6 +89,7 @@ def brief_of(
         dispute=dispute_of(tx, facts),
         **signing,
         room=facts.room,
+        outstanding=list_outstanding_votes(terms, facts) if decision.state is DecisionState.OPEN else (),
         periods=periods_of(tx, decision, outcome, now),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)

@@ -7,13 +7,15 @@ from typing import TYPE_CHECKING, Any
 
 from bot.services.agenda.items import not_in_notice
 from bot.services.conflicts.items_ahead import DECIDED
-from bot.services.meetings.quorum import out_of_reach_now, quorum_on, quorum_on_item, recused_on
+from bot.services.matters.interests import list_interests
+from bot.services.meetings.quorum import out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
 from bot.services.record.dispute_stage import dispute_before
 from bot.services.record.disputes import dispute_of, dispute_on
 from bot.services.record.outcomes import ended, put_before, settled_by
 from bot.services.record.ratification_meetings import answer_at, as_asked
+from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, ItemKind, MinutesState, SittingState
 
@@ -103,6 +105,11 @@ class ItemBrief:
     """Those out of which money can be decided on now; for the same form."""
     funding: FundingBrief | None = None
     """Of the decision to ratify or to note."""
+    chair: str = ""
+    """The seat to which the chair was handed for this item only."""
+    possible_chairs: tuple[str, ...] = ()
+    """The seats that can take the chair for this item, if the meeting's chair is ruled out of it."""
+    needs_hand_over: bool = False
 
     @property
     def answer(self) -> Ratification | None:
@@ -158,11 +165,22 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
 
 
 def _recusals(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> dict[str, Any]:
-    """Who is recused on an item, and what that leaves of the quorum."""
-    recused = recused_on(tx, house, item.id) if item.kind in DECIDED else frozenset()
-    sitting = house.sitting.state is SittingState.SITTING
-    left = quorum_on_item(tx, house, item) if recused and sitting else None
-    return {"recused": tuple(sorted(recused)), "quorum": left}
+    """Return the fields that say who is ruled out of an item, and what that means for its quorum and its chair."""
+    if item.kind not in DECIDED:
+        return {}
+    fields: dict[str, Any] = {"chair": house.item_chairs.get(item.id, "")}
+    # A ruling on a later occasion must not change the minutes of a closed meeting.
+    closed = house.sitting.state is SittingState.CLOSED
+    interests = tx.item_conflicts(house.meeting.id, item.id) if closed else list_interests(tx, item.matter)
+    if not interests:
+        return fields
+    roll = take_roll(tx, house, item, interests)
+    fields["recused"] = tuple(sorted(roll.recused_members))
+    if house.sitting.state is SittingState.SITTING and (roll.recused_members or roll.ruled_out):
+        fields["quorum"] = quorum_on_item(tx, house, item)
+        fields["needs_hand_over"] = roll.needs_hand_over
+        fields["possible_chairs"] = roll.possible_chairs if house.sitting.presiding in roll.ruled_out else ()
+    return fields
 
 
 def _item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> ItemBrief:

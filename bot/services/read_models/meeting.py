@@ -26,6 +26,7 @@ from bot.services.read_models.minuted import Minuted, minuted
 from bot.services.read_models.readers import MeetingReader, reader_of
 from bot.services.read_models.withheld import actions_shown, drop_revealing_budgets, items_shown, redact_around
 from bot.services.record.budgets import budgets_now, budgets_of
+from bot.services.record.roll import take_roll
 from storage.facts import ItemKind, SittingState
 
 if TYPE_CHECKING:
@@ -153,7 +154,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
     waits = () if house.sitting.state is SittingState.CLOSED else agenda_waits_for(tx, house)
     agreed, then = agreed_to_stand_down(tx, house), as_held(tx, house)
     beside = around(tx, house, reader, then)
-    presences, items = presences_held(tx, house), items_of(tx, house)
+    presences, items = presences_held(tx, house), items_of(tx, then)
     actions = tuple(one for one in tx.actions(house.body.id) if one.meeting == house.meeting.id)
     corrections, told = tx.corrections(house.meeting.id), minuted(tx, house)
     named = {*named_there(then, presences, items, beside), *named_after(corrections, (*actions, *told.earlier))}
@@ -166,7 +167,7 @@ def _whole(tx: Transaction, house: MeetingFacts, reader: str | None) -> MeetingB
         presences=presences,
         holders=then.holders,
         attendees=tx.attendees(house.body.id),
-        quorum=quorum_at(then.terms, then),
+        quorum=quorum_at(then.terms, then, record=take_roll(tx, then).to_record()),
         notice=_notice(then),
         agenda_waits=waits,
         stand_down_waits=tuple(seat for seat in stands_down(house.terms) if seat not in agreed),

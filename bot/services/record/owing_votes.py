@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.quorum import resolve_rules
+from bot.rules.forecast.early import still_to_come
 from bot.services.record.rules_input import build_record
 
 if TYPE_CHECKING:
@@ -58,6 +59,23 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
         for seat, person in facts.holders.items()
         if person is not None and seat not in settled and terms.seat(seat).votes
     )
+
+
+def list_outstanding_votes(terms: Terms, facts: DecisionFacts) -> tuple[str, ...]:
+    """Return the seats whose vote on a motion can still be cast and count: in person, by an alternate or by free proxy.
+
+    An organisation's vote is settled only once its lead has voted. No choice is read, so the answer reveals none.
+    """
+    if facts.room is None or facts.room.agreed:
+        return ()
+    record = build_record(facts)
+    able = {seat for seat, person in facts.room.there.items() if person not in facts.ruled.people}
+    able -= {alternate.seat for alternate in record.alternates if alternate.attends}
+    able |= {proxy.grantor for proxy in unused_proxies(facts) if proxy.grantor not in facts.room.there}
+    if terms.ballots.unit == "organisation":
+        voted = facts.answered.keys() - build_roll(terms, record).refused.keys()
+        able -= {seat.id for seat in terms.seats if terms.leads.get(seat.organisation or "") in voted}
+    return tuple(seat for seat in still_to_come(terms, record) if seat in able)
 
 
 def spoken_for(terms: Terms, facts: DecisionFacts) -> frozenset[str]:

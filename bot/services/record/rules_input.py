@@ -48,7 +48,9 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         lapses=lapsed_on(tx, decision, terms),
         alone=find_urgent_seat(terms, decision, electorate),
         room=room,
-        put_there=frozenset() if room is None else put_there(tx, terms, room.meeting, seated, decision.closed_at),
+        put_there=frozenset()
+        if room is None
+        else put_there(tx, terms, room.meeting, seated, decision.closed_at, item=room.item),
         sendings=() if room is None else tx.sendings(room.meeting),
         nominations=tx.nominations(decision=decision.id),
         conflicts=conflicts,

@@ -99,6 +99,8 @@ card-answered = { $unit ->
     [organisation] Mae { $voted } o { $all } sefydliad wedi ateb.
    *[other] Mae { $voted } o { $all } wedi ateb.
  }
+card-proxies-outstanding = I’w bwrw o hyd drwy brocsi: { $seats }.
+card-votes-outstanding = Heb bleidleisio eto: { $seats }.
 card-there = { $unit ->
     [organisation] Mae { $voted } o’r { $all } sefydliad sydd yma wedi pleidleisio.
    *[other] Mae { $voted } o’r { $all } aelod sydd yma wedi pleidleisio.

@@ -111,6 +111,8 @@ card-answered = { $unit ->
        *[other] have
      } answered.
  }
+card-proxies-outstanding = Still to be cast by proxy: { $seats }.
+card-votes-outstanding = Still to vote: { $seats }.
 card-there = { $unit ->
     [organisation] { $voted } of the { $all } organisations here { $voted ->
         [one] has

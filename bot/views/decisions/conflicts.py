@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
-from bot.text import HOME_ZONE, Words, body_words, holder_of, own
+from bot.text import HOME_ZONE, Words, body_words, holder_of, own, person
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
@@ -16,14 +16,24 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import ConflictBrief, DecisionBrief
     from storage.facts import Conflict, ItemConflict, Nomination
 
+NAME = 100
 NATURE = 500
 MAX_DECLARATIONS = 10
 """Declarations of one person on single matters that the register shows."""
 
 
 def declared(brief: DecisionBrief, words: Words) -> list[str]:
-    """Huw Jones (waiting for a ruling): each seat in which somebody declared, with the ruling."""
-    return interests(brief.conflicts, brief.nominations, brief.terms, words, brief.closed_at)
+    """List who declared an interest in a decision, each with the ruling."""
+    others = {
+        conflict.declared_by: _name(conflict.declared_by, brief.names)
+        for conflict in brief.conflicts
+        if not conflict.of_member
+    }
+    return interests(brief.conflicts, brief.nominations, brief.terms, words, brief.closed_at, others=others)
+
+
+def _name(who: str, names: Mapping[str, str]) -> str:
+    return own(names[who], NAME) if names.get(who) else person(who)
 
 
 def interests(
@@ -32,20 +42,23 @@ def interests(
     terms: Terms,
     words: Words,
     closed: datetime | None = None,
+    *,
+    others: Mapping[str, str] | None = None,
 ) -> list[str]:
-    """Each seat with a declared interest, and the ruling; an alternate's own is not the seat's, and says so."""
-    alternates = {(one.seat, one.person) for one in nominations}
+    """List each declared interest with its ruling.
+
+    `others` names the people who declared one without holding the seat, such as alternates and former members.
+    """
+    alternates = {(nomination.seat, nomination.person) for nomination in nominations}
     own_words = body_words(terms)
-    said = (
-        words.say(
-            "declared-alternate" if (one.seat, one.declared_by) in alternates else "declared",
-            seat=holder_of(terms, one.seat, words),
-            ruling=words.say(_ruled(one, closed), **own_words),
-            **own_words,
-        )
-        for one in conflicts
-    )
-    return list(dict.fromkeys(said))
+    lines = []
+    for conflict in conflicts:
+        name = (others or {}).get(conflict.declared_by)
+        is_unnamed_alternate = name is None and (conflict.seat, conflict.declared_by) in alternates
+        key = "declared-alternate" if is_unnamed_alternate else "declared"
+        ruling = words.say(_ruled(conflict, closed), **own_words)
+        lines.append(words.say(key, seat=name or holder_of(terms, conflict.seat, words), ruling=ruling, **own_words))
+    return list(dict.fromkeys(lines))
 
 
 def _ruled(one: ConflictBrief | Conflict | ItemConflict, closed: datetime | None) -> str:

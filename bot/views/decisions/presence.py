@@ -34,7 +34,15 @@ def so_far(brief: DecisionBrief, words: Words) -> str:
         asked = tuple(seat for seat in seats if seat.answered or is_asked(brief, seat))
     key = "card-there" if brief.room is not None else "card-answered" if brief.consenting else "card-voted"
     facts = {"voted": len(_units(brief, (one for one in asked if one.answered))), "all": len(_units(brief, asked))}
-    return words.say(key, unit=brief.terms.ballots.unit, **facts)
+    lines = [words.say(key, unit=brief.terms.ballots.unit, **facts)]
+    present = [seat for seat in brief.outstanding if brief.room is not None and seat in brief.room.there]
+    by_proxy = [seat for seat in brief.outstanding if seat not in present]
+    # If each organisation has one vote, the count can be complete while a member can still change that vote.
+    uncounted = present if facts["voted"] == facts["all"] else []
+    for line, waiting in (("card-votes-outstanding", uncounted), ("card-proxies-outstanding", by_proxy)):
+        if waiting:
+            lines.append(words.say(line, seats=words.listing(holder_of(brief.terms, seat, words) for seat in waiting)))
+    return " ".join(lines)
 
 
 def _units(brief: DecisionBrief, seats: Iterable[SeatBrief]) -> frozenset[str]:

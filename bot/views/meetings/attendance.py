@@ -106,6 +106,8 @@ def preside(call: NamedMeeting, words: Words) -> Block:
     there = {one.seat: one.person for one in brief.presences if one.state in ("present", "acting")}
     there = {seat: person for seat, person in there.items() if seat in brief.holders}
     there = {seat: person for seat, person in there.items() if may_take_chair(brief.terms, seat)}
+    for_item = brief.current.possible_chairs if brief.current else ()
+    there = {seat: person for seat, person in there.items() if seat in for_item or not for_item}
     if not there:
         return page(words, "preside", [heading(brief, words), words.say("preside-nobody")])
     first = [seat for seat in brief.terms.may_preside if seat in there]
@@ -114,8 +116,8 @@ def preside(call: NamedMeeting, words: Words) -> Block:
         for seat in dict.fromkeys((*first, *there))
     ]
     field = Field(name="seat", label=words.say("preside-seat"))
-    chosen = form.chosen(field, choices, entered=brief.sitting.presiding)
-    intro = rich(paragraph(words.say("preside-intro", **body_words(brief.terms))))
+    chosen = form.chosen(field, choices, entered=next(iter(first), "") if for_item else brief.sitting.presiding)
+    intro = rich(paragraph(words.say("preside-item-intro" if for_item else "preside-intro", **body_words(brief.terms))))
     return form.sheet("meeting.preside", "preside", [which(brief, words), intro, chosen], words, about=brief.meeting.id)
 
 
@@ -157,7 +159,16 @@ def chair_handed(brief: MeetingBrief, data: Data, words: Words) -> Message:
     presides = text_of(data, "presides")
     facts = {"who": person(text_of(data, "by")), "meeting": heading(brief, words)}
     if brief.reader is None or brief.reader.person != presides:
-        return note([words.say("chair-handed-on", presides=person(presides), **facts)])
+        return note(
+            [
+                words.say(
+                    "chair-handed-on-item" if data.get("for_item") else "chair-handed-on",
+                    presides=person(presides),
+                    **facts,
+                )
+            ]
+        )
     run = button("meeting.run", words.say("button-run"), brief.meeting.id)
     held = brief.sitting.state == "sitting"
-    return note([words.say("chair-handed-you", **facts)], *([actions("run", run)] if held else []))
+    key = "chair-handed-you-item" if data.get("for_item") else "chair-handed-you"
+    return note([words.say(key, **facts)], *([actions("run", run)] if held else []))

@@ -72,8 +72,8 @@ def unheard(left: Unheard, decision: str, words: Words) -> Block:
 
 def recused_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Empty where nobody is recused, or the meeting is not being held."""
-    if not one.recused or one.quorum is None:
+    if one.quorum is None:
         return ""
     seats = words.listing([holder_of(brief.terms, seat, words) for seat in one.recused])
     said = words.say("vote-quorum", said=quorum_line(brief, one.quorum, words))
-    return words.say("item-and", first=words.say("item-recused", seats=seats), second=said)
+    return words.say("item-and", first=words.say("item-recused", seats=seats), second=said) if one.recused else said

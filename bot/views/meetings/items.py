@@ -12,9 +12,11 @@ from bot.views.decisions.wording import reason_kept
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
-    from storage.facts import AgendaItem
+    from storage.facts import AgendaItem, Conflict, ItemConflict
 
 TITLE = 150
 
@@ -44,9 +46,19 @@ def item_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     if one.recused:
         seats = words.listing([holder_of(brief.terms, seat, words) for seat in one.recused])
         said = words.say("item-and", first=said, second=words.say("item-recused", seats=seats))
+    if chair := describe_chair(one, brief, words):
+        said = words.say("item-and", first=said, second=chair)
     if ended := [put_line(put, words) for put in one.put if not put.is_open]:
         said = words.say("item-and", first=said, second=" ".join(ended))
     return said
+
+
+def describe_chair(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Say who took the chair for this item only. Empty if the chair was not handed over."""
+    person = next((presence.person for presence in brief.presences if item.chair and presence.seat == item.chair), None)
+    if person is None or item.chair == brief.sitting.presiding:
+        return ""
+    return words.say("item-chaired-by", who=who(brief, person))
 
 
 def with_guests(said: str, one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
@@ -94,7 +106,17 @@ def item_now(item: AgendaItem, brief: MeetingBrief, words: Words) -> str:
     return words.say("item-now", state=state_of_item(item, brief, words))
 
 
+def name_non_members(conflicts: Iterable[Conflict | ItemConflict], brief: MeetingBrief) -> dict[str, str]:
+    """Name those who declared an interest in a seat that they do not hold, so that it is not shown as the member's."""
+    people = (
+        conflict.declared_by for conflict in conflicts if brief.holders.get(conflict.seat) != conflict.declared_by
+    )
+    return {person: who(brief, person) for person in people}
+
+
 def declared_on(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     """Who declared an interest in the item, with the ruling; empty where nobody did."""
-    said = interests(one.declared, (), brief.terms, words, brief.sitting.closed_at)
+    said = interests(
+        one.declared, (), brief.terms, words, brief.sitting.closed_at, others=name_non_members(one.declared, brief)
+    )
     return f"{words.say('declared-label')} {words.listing(said)}." if said else ""

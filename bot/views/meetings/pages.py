@@ -33,7 +33,7 @@ from bot.views.meetings.attendance import invite, room
 from bot.views.meetings.before_vote import dispute_line, recused_line
 from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.confidences import mark
-from bot.views.meetings.items import declared_on, item_line, item_title
+from bot.views.meetings.items import declared_on, describe_chair, item_line, item_title
 from bot.views.meetings.meeting import coming, heading, kind_of, nothing_to_declare, state_of, vote_line, when, where
 from bot.views.meetings.papers import papers_buttons, papers_lines
 from bot.views.meetings.recalled import missing_lines, recalled
@@ -75,7 +75,8 @@ def run(brief: MeetingBrief, words: Words, said: str = "") -> Block:
             label,
             words.say("close-form"),
         )
-        closes = brief.reader is None or brief.reader.presides
+        must_hand_over = brief.current is not None and brief.current.needs_hand_over
+        closes = (brief.reader is None or brief.reader.presides) and not must_hand_over
         blocks.append(rich(paragraph(vote_line(brief, put, words))))
         blocks.append(actions(f"vote.{at}", asked) if closes else context(words.say("whose-vote-to-close")))
     if brief.current is not None:
@@ -248,11 +249,13 @@ def current_item(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Bloc
         due = END if one.in_dispute.noticed else NOTICE
         value = f"{brief.body.id}:{due}:{one.in_dispute.decision.id}"
         row.append(button("duty.done", words.say(f"button-{due}"), value))
+    elif one.needs_hand_over:
+        row.append(button("meeting.preside", words.say("button-hand-over"), brief.meeting.id))
     elif kind == "matter" and one.item.state == "accepted" and one.unnamed is None:
         row.append(button("meeting.put", words.say("button-put"), one.item.id))
     if kind == "noting" and one.about is not None:
         row.append(button("decision.explain", words.say("button-explain"), one.about.id))
-    if kind == "ratification" and one.about is not None and one.ratification is None:
+    if kind == "ratification" and one.about is not None and one.ratification is None and not one.needs_hand_over:
         if one.dispute is None or one.dispute.stands:
             row.append(button("ratification.ratified", words.say("button-ratified"), one.about.id))
         row.append(button("ratification.refused", words.say("button-not-ratified"), one.about.id))
@@ -273,6 +276,7 @@ def current_item(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Bloc
         dispute_line(one, brief.terms, words),
         declared_on(one, brief, words),
         recused_line(one, brief, words),
+        words.say("hand-over-needed") if one.needs_hand_over else describe_chair(one, brief, words),
     )
     before = [line for line in said if line]
     blocks = [rich(paragraph(label, bold=True), about), *(rich(paragraph(line)) for line in before)]

@@ -16,7 +16,7 @@ from bot.views.decisions.hindrances import denied, ended_as, in_few_words, way_o
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
 from bot.views.decisions.tallies import agreed_there, ballots, ratified_how, with_needed
-from bot.views.meetings.items import declared_on, item_title, state_of_item
+from bot.views.meetings.items import declared_on, describe_chair, item_title, name_non_members, state_of_item
 from bot.views.meetings.motions import supporters
 from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.who_is_there import doubts, quorum_line
@@ -143,6 +143,8 @@ def _about(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     if one.recused:
         seats = words.listing([_who(brief, seat, words) for seat in one.recused])
         said.append(f"{words.say('item-recused', seats=seats)}.")
+    if chair := describe_chair(one, brief, words):
+        said.append(f"{chair}.")
     if one.invited:
         said.append(f"{words.say('item-invited', names=words.listing([person(who) for who in one.invited]))}.")
     return said
@@ -248,7 +250,8 @@ def put_parts(put: PutBrief, brief: MeetingBrief, words: Words) -> list[Part]:
         lines.append(words.say("minutes-looked-at", said=own(put.looked_at, LOOKED_AT)))
     if on_money := all_said(put.money, brief.terms, put.decision.decision_class, words):
         lines.append(f"{words.say('money-back-label')} {on_money}")
-    if said := interests(put.conflicts, put.nominations, brief.terms, words, put.decision.closed_at):
+    others = name_non_members(put.conflicts, brief)
+    if said := interests(put.conflicts, put.nominations, brief.terms, words, put.decision.closed_at, others=others):
         lines.append(f"{words.say('declared-label')} {words.listing(said)}.")
     parts = _decision(result, put.decision, lines, words)
     if later and put.outcome is not None:

@@ -86,7 +86,7 @@ async def test_it_is_closed_by_one_tap_once_all_have_voted_or_left(world):
     assert (await close(world, decision, asked=False)).result == "carried"
 
 
-async def test_where_organisations_vote_nobody_is_waited_for_whose_organisation_has_voted(world):
+async def test_where_organisations_vote_nobody_is_waited_for_whose_lead_has_voted(world):
     facts = {"key": "pcpg", "fill": GROUP_FILL, "seats": GROUP, "attendees": {}, "meetings": ()}
     await adopt(world, terms_data("pcpg"), **facts)
     meeting = await sits(world, await called(world, by=CHAIR, kind="ordinary"), CHAIR, GROUP)

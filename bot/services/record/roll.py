@@ -1,0 +1,211 @@
+"""The roll of a meeting: who may vote, who is present, who acts for whom, the proxies held and who is in the chair.
+
+A roll is the facts that a motion would start with if it were put now. `build_record` converts them as for a real
+motion, so a count taken before a vote, or for a ratification, cannot differ from the count of the vote itself.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.meetings import may_take_chair
+from bot.rules.decision.franchise import build_roll
+from bot.rules.facts.record import EDITION, Channel
+from bot.services.matters.interests import list_interests
+from bot.services.people.at_meeting import lasts, put_there
+from bot.services.people.on_decision import doubled_seats
+from bot.services.people.room import Room
+from bot.services.people.seats import judged_as_of
+from bot.services.record.facts import DecisionFacts
+from bot.services.record.rules_input import build_record
+from storage.facts import Conflict, Decision, Elector, LodgedProxy, MandateKind, Nomination, OfferState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+    from datetime import datetime
+
+    from bot.rules.facts.record import Record
+    from bot.services.matters.interests import MatterInterest
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import AgendaItem, ItemConflict, Mandate
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingRoll:
+    """The roll of one meeting, for one matter or for the meeting as a whole."""
+
+    meeting: MeetingFacts
+    facts: DecisionFacts
+
+    def to_record(self, decision_class: str = "", attempt: int = 1) -> Record:
+        """Return the input of `decide` for a motion of this class (by default the first), before anyone has voted."""
+        name = decision_class or self.facts.decision.decision_class
+        record = build_record(self.facts)
+        return replace(record, decision_class=name, attempt=attempt, had_quorum=name in self.meeting.begun)
+
+    @property
+    def recused_members(self) -> frozenset[str]:
+        """The seats whose own member is ruled out, even if an alternate may vote instead."""
+        return self.facts.ruled.seats
+
+    @property
+    def ruled_out(self) -> frozenset[str]:
+        """The seats in which the person present, or else the member, may take no part."""
+        record = self.to_record()
+        barred_alternates = {alternate.seat for alternate in record.alternates if alternate.recused}
+        return build_roll(self.meeting.terms, record).recused | barred_alternates
+
+    @property
+    def possible_chairs(self) -> tuple[str, ...]:
+        """The seats that can take over the chair: those with an office if any, then members, then alternates."""
+        meeting, terms, ruled_out = self.meeting, self.meeting.terms, self.ruled_out
+        present = [seat.id for seat in terms.seats if seat.id in meeting.there and seat.id not in ruled_out]
+        able = tuple(seat for seat in present if may_take_chair(terms, seat))
+        members = tuple(seat for seat in able if meeting.there[seat] == meeting.holders.get(seat))
+        return tuple(seat for seat in terms.may_preside if seat in members) or members or able
+
+    @property
+    def needs_hand_over(self) -> bool:
+        """Whether the person in the chair is ruled out, and someone can take over."""
+        return self.meeting.chair_seat in self.ruled_out and bool(self.possible_chairs)
+
+
+def take_roll(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    item: AgendaItem | None = None,
+    interests: Iterable[MatterInterest | ItemConflict] | None = None,
+) -> MeetingRoll:
+    """Take the roll for an agenda item or, without one, for the meeting as a whole.
+
+    The interests are those of the item's matter, with their current rulings, unless `interests` gives others.
+    """
+    item_id, closed_at = item.id if item else "", meeting.sitting.closed_at
+    if interests is None:
+        interests = list_interests(tx, item.matter) if item else ()
+    stand_ins = put_there(tx, meeting.terms, meeting.meeting.id, meeting.holders, closed_at, item=item_id)
+    at = judged_as_of(meeting.meeting, closed_at or tx.now())
+    mandates = [mandate for mandate in tx.mandates(meeting.body.id) if _is_in_force(meeting, mandate, at)]
+    return assemble_roll(replace(meeting.at_item(item_id), put_there=stand_ins), interests, mandates)
+
+
+def assemble_roll(
+    meeting: MeetingFacts, interests: Iterable[MatterInterest | ItemConflict] = (), mandates: Iterable[Mandate] = ()
+) -> MeetingRoll:
+    """Build the roll from facts that are already loaded. `mandates` must be in force."""
+    mandates = sorted(mandates, key=lambda mandate: (mandate.given_at, mandate.id))
+    holders = meeting.holders
+    electorate = tuple(Elector(seat=seat, person=person) for seat, person in holders.items())
+    there = {seat: person for seat, person in meeting.there.items() if seat in holders}
+    acting = {seat: person for seat, person in there.items() if person != holders[seat]}
+    room = Room(
+        meeting=meeting.meeting.id, there=there, agreed=False, presiding=meeting.chair_seat, sent=frozenset(acting)
+    )
+    facts = DecisionFacts(
+        decision=_draft_motion(meeting),
+        electorate=electorate,
+        holders=holders,
+        doubled=doubled_seats(meeting.terms, electorate),
+        lapses=meeting.lapses,
+        room=room,
+        put_there=meeting.put_there,
+        conflicts=tuple(_as_conflict(meeting, interest) for interest in interests),
+        nominations=_list_nominations(meeting, acting, mandates),
+        proxies=_list_proxies(meeting, mandates),
+        ballots=(),
+        signature=None,
+        ratification=None,
+    )
+    return MeetingRoll(meeting=meeting, facts=facts)
+
+
+def _is_in_force(meeting: MeetingFacts, mandate: Mandate, at: datetime) -> bool:
+    """Whether a mandate holds at the meeting. Once that is over, accepting or ending one changes nothing."""
+    if meeting.holders.get(mandate.seat) != mandate.given_by or not lasts(mandate, at, meeting.meeting.id):
+        return False
+    if meeting.sitting.began_at is not None and meeting.sitting.closed_at is None:
+        return mandate.state is OfferState.ACCEPTED
+    ended_later = mandate.state is OfferState.ENDED and mandate.ended_at is not None and mandate.ended_at > at
+    accepted_by_then = mandate.answered_at is not None and mandate.answered_at <= at
+    return accepted_by_then and (mandate.state is OfferState.ACCEPTED or ended_later)
+
+
+def _draft_motion(meeting: MeetingFacts) -> Decision:
+    return Decision(
+        team=meeting.meeting.team,
+        id="",
+        ref="",
+        body=meeting.body.id,
+        title="",
+        text="",
+        decision_class=next(iter(meeting.terms.classes)),
+        channel=Channel.MEETING,
+        opened_by="",
+        opened_at=meeting.meeting.held_at,
+        terms=meeting.body.terms,
+        text_sha="",
+        electorate_sha="",
+        edition=EDITION,
+    )
+
+
+def _as_conflict(meeting: MeetingFacts, interest: MatterInterest | ItemConflict) -> Conflict:
+    """An interest is a person's, so it bars a seat only while that person holds it."""
+    held = meeting.seats_of(interest.declared_by)
+    return Conflict(
+        team=meeting.meeting.team,
+        id=interest.id,
+        decision="",
+        seat=held[0] if held and interest.seat not in held else interest.seat,
+        declared_by=interest.declared_by,
+        kind=interest.kind,
+        nature=interest.nature,
+        declared_at=interest.declared_at,
+        ruling=interest.ruling,
+        bars_seat=bool(held),
+    )
+
+
+def _list_nominations(
+    meeting: MeetingFacts, acting: Mapping[str, str], mandates: Iterable[Mandate]
+) -> tuple[Nomination, ...]:
+    named = (mandate for mandate in mandates if mandate.kind is MandateKind.ALTERNATE)
+    authority = {(mandate.seat, mandate.person): mandate.authority for mandate in named}
+    return tuple(
+        Nomination(
+            team=meeting.meeting.team,
+            id="",
+            body=meeting.body.id,
+            decision=None,
+            seat=seat,
+            person=person,
+            nominated_by="",
+            nominated_at=meeting.meeting.held_at,
+            state=OfferState.ACCEPTED,
+            authority=authority.get((seat, person)),
+        )
+        for seat, person in acting.items()
+    )
+
+
+def _list_proxies(meeting: MeetingFacts, mandates: Iterable[Mandate]) -> tuple[LodgedProxy, ...]:
+    """Return each seat's earliest proxy whose holder is still a member."""
+    proxies: dict[str, LodgedProxy] = {}
+    for mandate in mandates:
+        holder = mandate.holder or ""
+        if meeting.holders.get(holder) == mandate.person and mandate.seat not in proxies:
+            proxies[mandate.seat] = LodgedProxy(
+                team=mandate.team,
+                id=mandate.id,
+                decision="",
+                grantor=mandate.seat,
+                holder=holder,
+                holder_person=mandate.person,
+                instruction=mandate.instruction,
+                lodged_by=mandate.given_by,
+                lodged_at=mandate.given_at,
+                state=OfferState.ACCEPTED,
+            )
+    return tuple(proxies.values())

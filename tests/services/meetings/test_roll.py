@@ -1,0 +1,321 @@
+"""Every count at a meeting uses one roll: the item's quorum, consensus, the hand-over and the closing check."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from bot.compat import roll as old
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
+from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.closing_checks import still_to_ask
+from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.text import plainly, words
+from bot.views.decisions.conflicts import declared_line
+from bot.views.decisions.presence import so_far
+from bot.views.meetings import pages
+from bot.views.meetings.items import declared_on, item_line
+from storage.facts import ItemState
+from tests.services.alternates.naming import answer, appoint, lodge, name
+from tests.services.conflicts.test_item_conflicts import declare, rule
+from tests.services.deciding import adopt
+from tests.services.duties.conftest import PMG_FILL
+from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, here, look, matters, put
+from tests.services.meetings.test_everybody_heard import CHAIR, GROUP, GROUP_FILL, gives_proxy, sits
+from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
+
+EN = words("en")
+VICE = GROUP["county-director"]
+
+
+async def reach_item(world, meeting, by=LEAD):
+    """Finish the standing items, and return the first matter, which is then being taken."""
+    item = (await matters(world, meeting))[0].id
+    while (current := (await look(world, meeting)).sitting.item) != item:
+        await world.do(settle_item, SettleItem, by, item=current, outcome=ItemState.DONE, note="Asked.")
+    return item
+
+
+async def start(world, seats=SEVEN):
+    meeting = await sits(world, await called(world), seats=seats)
+    return meeting, await reach_item(world, meeting)
+
+
+async def start_planning_group(world, seats=GROUP):
+    await adopt(world, terms_data("pcpg"), key="pcpg", fill=GROUP_FILL, seats=GROUP, attendees={}, meetings=())
+    meeting = await sits(world, await called(world, by=CHAIR, kind="ordinary"), CHAIR, seats)
+    return meeting, await reach_item(world, meeting, CHAIR)
+
+
+async def rule_out(world, item, who, ruling=Ruling.WITHDRAW):
+    declared = await declare(world, item, who)
+    assert (await rule(world, declared, ruling, declared.asked)).ruling is ruling
+    return declared
+
+
+async def seat_deputy(world, meeting, seat, by=LEAD):
+    noted = await world.do(note_acting, NoteActing, by, meeting=meeting, seat=seat, person=COLLEAGUE)
+    assert hasattr(noted, "there"), noted
+
+
+async def name_deputy(world, meeting, member, **facts):
+    await answer(world, await name(world, by=member, scope="meeting", meeting=meeting, **facts))
+
+
+async def hand_over(world, meeting, seat, by=LEAD):
+    return await world.do(preside, Preside, by, meeting=meeting, seat=seat)
+
+
+async def run_screen(world, meeting, reader=LEAD):
+    return json.dumps(pages.run(await look(world, meeting, reader), EN), ensure_ascii=False)
+
+
+async def assert_verifies(world, decision):
+    assert (await world.ask(verify, VerifyQuery, decision=decision)).problems == ()
+
+
+@pytest.mark.parametrize("seat", ["dental", "lead"])
+@pytest.mark.parametrize(("ruling", "quorate"), [(Ruling.SEND_ALTERNATE, True), (Ruling.WITHDRAW, False)])
+async def test_a_deputy_is_the_sixth_only_if_they_may_vote_instead(world, seat, ruling, quorate):
+    meeting = await called(world)
+    await name_deputy(world, meeting, seat)
+    item = (await matters(world, meeting))[0].id
+    await rule_out(world, item, seat, ruling)
+    world.now = HELD
+    await world.do(begin, Begin, SECRETARY, meeting=meeting)
+    members = dict.fromkeys({"lead", *SEVEN[:5]} - {seat}, "present")
+    await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=members)
+    await seat_deputy(world, meeting, seat, SECRETARY)
+    await hand_over(world, meeting, "lead", SECRETARY)
+    await reach_item(world, meeting, SECRETARY)
+    current = (await look(world, meeting)).current
+    assert (current.quorum.met, current.quorum.present, current.recused) == (quorate, 5 + quorate, (seat,))
+    motion = await put(world, meeting, SECRETARY, consensus="agreed")
+    assert getattr(motion, "result", None) == ("carried" if quorate else None)
+
+
+async def test_a_partners_deputy_who_may_vote_instead_makes_the_quorum(world):
+    seats = {"chief-operating-officer": LEAD, "ccg-chief-finance-officer": "U02", "council-chief-executive": "U03"}
+    await adopt(world, terms_data("pmg"), key="pmg", fill=PMG_FILL, seats=seats, attendees={}, meetings=())
+    meeting = await called(world, by="U03", kind="extraordinary")
+    await name_deputy(world, meeting, "U02", authority=True)
+    await rule_out(world, (await matters(world, meeting))[0].id, "U02", Ruling.SEND_ALTERNATE)
+    await sits(world, meeting, seats=["council-chief-executive"])
+    await seat_deputy(world, meeting, "ccg-chief-finance-officer")
+    decision = (
+        await put(world, meeting, decision_class=next(iter((await look(world, meeting)).terms.classes)))
+    ).decision
+    await world.vote(decision, "U03")
+    assert refused(await close(world, decision, asked=False), "not-all-voted").facts["seats"] == (
+        "ccg-chief-finance-officer",
+    )
+    await world.vote(decision, COLLEAGUE)
+    assert (await close(world, decision, asked=False)).result == "carried"
+
+
+@pytest.mark.parametrize("member_comes", [True, False])
+async def test_a_deputys_own_interest_stops_only_the_deputy(world, member_comes):
+    meeting = await called(world)
+    await name_deputy(world, meeting, "dental")
+    await rule_out(world, (await matters(world, meeting))[0].id, COLLEAGUE)
+    await sits(world, meeting, seats=[seat for seat in SEVEN[:5] if member_comes or seat != "dental"])
+    if not member_comes:
+        await seat_deputy(world, meeting, "dental")
+    await reach_item(world, meeting)
+    brief = await look(world, meeting)
+    assert brief.current.recused == ()
+    shown = plainly(declared_on(brief.current, brief, EN.naming(brief.held)))
+    assert shown == f"Interests declared: {brief.names[COLLEAGUE]} (takes no part)."
+    motion = await put(world, meeting, consensus="agreed")
+    if member_comes:
+        assert motion.result == "carried"
+        assert f"{plainly(declared_line(await world.brief(motion.decision), EN))}" == shown
+    else:
+        assert refused(motion, "inquorate-on-item").facts["present"] == 5
+
+
+async def test_a_successor_counts_towards_an_item_that_their_predecessor_was_ruled_out_of(world):
+    meeting = await called(world)
+    await rule_out(world, (await matters(world, meeting))[0].id, "dental")
+    await appoint(world, "dental", OTHER)
+    await sits(world, meeting, seats=SEVEN[:5])
+    assert (await put(world, meeting, consensus="agreed")).result == "carried"
+
+
+async def test_a_ruled_out_members_proxy_does_not_block_consensus(world):
+    meeting = await called(world)
+    await gives_proxy(world, meeting, Choice.AGAINST)
+    await rule_out(world, (await matters(world, meeting))[0].id, "medicines")
+    await sits(world, meeting)
+    assert (await put(world, meeting, consensus="agreed")).result == "carried"
+
+
+@pytest.mark.parametrize("by", [LEAD, SECRETARY])
+async def test_a_ruled_out_lead_hands_over_for_one_item(either, by):
+    meeting, item = await start(either, SEATS[1:])
+    await rule_out(either, item, "lead")
+    refused(await put(either, meeting), "chair-ruled-out", "3.2.7")
+    screen = await run_screen(either, meeting)
+    assert ("Hand over the chair" in screen, '"meeting.put"' in screen) == (True, False)
+
+    await hand_over(either, meeting, "gp", by)
+    assert '"meeting.put"' in await run_screen(either, meeting, PEOPLE["gp"])
+    decision = (await put(either, meeting, "gp")).decision
+    await either.votes(decision, SEATS[1:7])
+    refused(await close(either, decision), "not-the-presider")
+    assert (await close(either, decision, "gp")).result == "carried"  # 6 of 11
+
+    await either.do(settle_item, SettleItem, PEOPLE["gp"], item=item, outcome=ItemState.DONE)
+    assert (await look(either, meeting, LEAD)).reader.presides
+    await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    brief = await look(either, meeting)
+    line = item_line(next(entry for entry in brief.items if entry.item.id == item), brief, EN)
+    assert f"In the chair for this item: {brief.names[PEOPLE['gp']]}" in plainly(line)
+    await assert_verifies(either, decision)
+
+
+async def test_the_member_who_takes_over_is_no_deputy_under_terms_without_a_stand_in(world):
+    await adopt(world, terms_data(), fill={**FILL, "leads_deputy": "outsider"})
+    meeting, item = await start(world, SEATS[1:])
+    await rule_out(world, item, "lead")
+    await hand_over(world, meeting, "gp")
+    refused(await put(world, meeting, "gp"), "inquorate-on-item")
+
+
+async def test_a_hand_over_makes_no_deputy_of_a_lead_who_named_none(world):
+    meeting = await called(world)
+    world.now = HELD
+    await world.do(begin, Begin, SECRETARY, meeting=meeting)
+    await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=dict.fromkeys(SEATS[1:], "present"))
+    await hand_over(world, meeting, "gp", SECRETARY)
+    await rule_out(world, await reach_item(world, meeting, SECRETARY), "gp")
+    await hand_over(world, meeting, "dental", SECRETARY)
+    current = (await look(world, meeting)).current
+    assert (current.chair, current.quorum.met) == ("dental", False)
+
+
+async def test_no_one_who_is_ruled_out_takes_or_keeps_the_chair(world):
+    meeting, item = await start(world, SEATS[1:])
+    await rule_out(world, item, "dental")
+    await rule_out(world, item, "lead")
+    for seat in ("dental", "lead"):
+        refused(await hand_over(world, meeting, seat), "new-chair-ruled-out")
+    await hand_over(world, meeting, "gp")
+    await rule_out(world, item, "gp")
+    refused(await put(world, meeting), "chair-ruled-out")
+    await hand_over(world, meeting, "ahp")
+    assert (await put(world, meeting, "ahp", consensus="agreed")).result == "carried"
+
+
+async def test_the_lead_takes_the_chair_back_once_the_ruling_is_lifted(world):
+    meeting, item = await start(world)
+    declared = await rule_out(world, item, "lead")
+    await hand_over(world, meeting, "gp")
+    await world.store.run(
+        lambda tx, _: tx.rule_item_conflict(declared.conflict, Ruling.TAKE_PART, SECRETARY, tx.now()),
+        ItemQuery(act=world.act(SECRETARY, ""), about=item),
+    )
+    await hand_over(world, meeting, "lead")
+    assert (await look(world, meeting, LEAD)).reader.presides
+
+
+async def test_a_lead_who_is_ruled_out_on_the_card_hands_over_before_the_vote_closes(world):
+    meeting, _ = await start(world, SEATS[1:])
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, SEATS[:7])
+    declared = await world.do(
+        declare_conflict, DeclareConflict, LEAD, decision=decision, kind="personal", nature="Mine"
+    )
+    await world.do(rule_on_conflict, RuleOnConflict, SECRETARY, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+    refused(await close(world, decision), "chair-ruled-out")
+    screen = await run_screen(world, meeting)
+    assert ("Hand over the chair" in screen, '"meeting.close-vote"' in screen) == (True, False)
+    await hand_over(world, meeting, "gp")
+    refused(await hand_over(world, meeting, "dental"), "vote-still-open")
+    assert (await close(world, decision, "gp")).result == "carried"  # 6 of 11
+    await assert_verifies(world, decision)
+
+
+@pytest.mark.parametrize("vice_chair_is_present", [True, False])
+async def test_the_vice_chair_takes_over_if_present_and_has_the_casting_vote(world, vice_chair_is_present):
+    seats = [seat for seat in GROUP if vice_chair_is_present or seat != "county-director"]
+    meeting, item = await start_planning_group(world, seats)
+    await rule_out(world, item, CHAIR)
+    handed = await hand_over(world, meeting, "cluster-lead", CHAIR)
+    if vice_chair_is_present:
+        assert refused(handed, "others-chair-first").facts["seats"] == ("county-director",)
+        await hand_over(world, meeting, "county-director", CHAIR)
+    chair = VICE if vice_chair_is_present else GROUP["cluster-lead"]
+    decision = (await put(world, meeting, chair)).decision
+    await world.vote(decision, GROUP["cluster-lead"])
+    await world.vote(decision, GROUP["director-of-social-services"], Choice.AGAINST)
+    assert (await close(world, decision, chair)).result == "tied"
+    assert (await world.brief(decision)).presiding == chair
+
+
+@pytest.mark.parametrize("holder", ["gp", "senior-manager"], ids=["holder present", "holder absent"])
+async def test_closing_asks_about_a_free_proxy_that_is_not_cast(world, holder):
+    meeting = await called(world)
+    await answer(world, await lodge(world, holder, "medicines", scope="meeting", meeting=meeting, last=""), holder)
+    await sits(world, meeting, seats=SEATS[1:8])
+    decision = (await put(world, meeting, decision_class="financial", amount="6000")).decision
+    await world.votes(decision, SEATS[:8])
+    assert refused(await close(world, decision, asked=False), "proxy-not-cast").facts["seats"] == ("medicines",)
+    assert [finding.code for finding in (await world.ask(still_to_ask, ItemQuery, LEAD, about=decision)).findings] == [
+        "proxy-not-cast"
+    ]
+    assert "Still to be cast by proxy" in so_far(await world.brief(decision), EN)
+
+    (proxy,) = await world.look(lambda tx: tx.proxies(decision))
+    await world.do(cast_for_proxy, CastForProxy, PEOPLE[holder], proxy=proxy.id, choice=Choice.FOR)
+    assert "Still to" not in so_far(await world.brief(decision), EN)
+    assert (await close(world, decision, asked=False)).result == "carried"  # 9 of 12
+
+
+async def test_closing_asks_the_member_and_not_their_proxy_once_they_are_present(world):
+    meeting = await called(world)
+    await gives_proxy(world, meeting, None)
+    await sits(world, meeting)
+    await here(world, meeting, "medicines")
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, ("lead", *SEVEN))
+    questions = await world.ask(still_to_ask, ItemQuery, LEAD, about=decision)
+    assert [(finding.code, finding.facts["seats"]) for finding in questions.findings] == [
+        ("not-all-voted", ("medicines",))
+    ]
+
+
+async def test_closing_asks_an_organisations_lead_whose_vote_would_replace_a_colleagues(world):
+    meeting, _ = await start_planning_group(world)
+    decision = (await put(world, meeting, CHAIR)).decision
+    lead = (await look(world, meeting)).terms.leads["health-board"]
+    for seat in GROUP.keys() - {lead}:
+        await world.vote(decision, GROUP[seat])
+    assert refused(await close(world, decision, CHAIR, asked=False), "not-all-voted").facts["seats"] == (lead,)
+    assert "Still to vote" in so_far(await world.brief(decision), EN)
+
+
+async def test_the_released_counts_read_the_roll(world):
+    meeting = await called(world)
+    await gives_proxy(world, meeting, Choice.AGAINST)
+    await sits(world, meeting)
+    item = await reach_item(world, meeting)
+    await rule_out(world, item, "dental")
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, ("lead", "gp", "pharmacy", "optometry", "nursing"))
+
+    def count(tx):
+        facts = load_meeting(tx, meeting, lock=False)
+        record = old.record_here(facts, "financial", old.recused_on(tx, facts, item), 2)
+        return record, old.proxy_against(tx, facts).facts["seats"], old.unheard(tx, facts, tx.decision(decision))
+
+    record, against, unheard = await world.look(count)
+    assert (record.present, record.recused, record.attempt) == ({"lead", *SEVEN}, {"dental"}, 2)
+    assert (against, unheard) == (("medicines",), ("ahp",))
