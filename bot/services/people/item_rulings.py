@@ -20,6 +20,7 @@ def asked_to_rule(tx: Transaction, house: MeetingFacts, conflict: ItemConflict) 
     Whoever was asked keeps the right to, while they may. Nobody rules who acts in the seat, or for a member who has not
     said that they sent them. Members who are there go before those who are not.
     """
+    house = house.at_item(conflict.item)
     recused = {
         one.seat for one in tx.item_conflicts(house.meeting.id, conflict.item) if one.ruling and one.ruling.recuses
     }
@@ -27,8 +28,8 @@ def asked_to_rule(tx: Transaction, house: MeetingFacts, conflict: ItemConflict) 
     seats = [seat for seat in house.terms.may_preside if seat not in barred_seats]
     people = [house.holders.get(seat) for seat in seats]
     people.sort(key=lambda one: one not in house.there.values())
-    doubted = (house.sitting.presiding, house.presider) in unsent(tx, house.meeting.id)
-    if house.sitting.presiding not in barred_seats and not doubted:
+    doubted = (house.chair_seat, house.presider) in unsent(tx, house.meeting.id)
+    if house.chair_seat not in barred_seats and not doubted:
         people.insert(0, house.presider)
     never = {conflict.declared_by, house.holders.get(conflict.seat), house.there.get(conflict.seat)}
     named = (one for one in tx.mandates(house.body.id, MandateKind.ALTERNATE) if one.state is OfferState.ACCEPTED)
