@@ -75,8 +75,7 @@ def brief_of(
         answered=answered(tx, facts) if _ratifies(outcome) else None,
         reader=reader_on(tx, facts, terms, reader, presiding.person if presiding else None) if reader else None,
         attendees=tx.attendees(body.id),
-        votes_received=len(facts.responded),
-        free_proxies=frozenset(proxy.id for proxy in facts.proxies if proxy.instruction is None),
+        **_describe_turnout(facts, terms),
         chosen=_chosen(facts, reader),
         names=_names(tx, facts, signing, recorded) if names else {},
         consenting=facts.consenting,
@@ -89,10 +88,18 @@ def brief_of(
         dispute=dispute_of(tx, facts),
         **signing,
         room=facts.room,
-        outstanding=list_outstanding_votes(terms, facts) if decision.state is DecisionState.OPEN else (),
         periods=periods_of(tx, decision, outcome, now),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
+
+
+def _describe_turnout(facts: DecisionFacts, terms: Terms) -> dict[str, Any]:
+    is_open = facts.decision.state is DecisionState.OPEN
+    return {
+        "votes_received": len(facts.responded),
+        "free_proxies": frozenset(proxy.id for proxy in facts.proxies if proxy.instruction is None),
+        "outstanding": list_outstanding_votes(terms, facts) if is_open else (),
+    }
 
 
 def _in_place_of(tx: Transaction, decision: Decision) -> Replaced | None:

@@ -8,6 +8,7 @@ import pytest
 
 from bot.compat import roll as old
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
@@ -218,10 +219,8 @@ async def test_the_lead_takes_the_chair_back_once_the_ruling_is_lifted(world):
     meeting, item = await start(world)
     declared = await rule_out(world, item, "lead")
     await hand_over(world, meeting, "gp")
-    await world.store.run(
-        lambda tx, _: tx.rule_item_conflict(declared.conflict, Ruling.TAKE_PART, SECRETARY, tx.now()),
-        ItemQuery(act=world.act(SECRETARY, ""), about=item),
-    )
+    lifted = {"conflict": declared.conflict, "ruling": Ruling.TAKE_PART, "reason": "She has sold the shop."}
+    assert (await world.do(change_ruling, ChangeRuling, declared.asked, **lifted)).ruling is Ruling.TAKE_PART
     await hand_over(world, meeting, "lead")
     assert (await look(world, meeting, LEAD)).reader.presides
 
