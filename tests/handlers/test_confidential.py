@@ -72,7 +72,7 @@ async def called(room):
     await room.types("LEAD", "/quorate invite")
     await room.sends("LEAD", item=room.choice("LEAD", ZEBRA), person="U0ALTERNATE2", access="no")
     await room.types("PHARMACY", "/quorate declare item")
-    kin = {"kind": "personal", "nature": "My sister holds one of them."}
+    kin = {"kind": "personal", "nature": "My sister holds one of them.", "open_votes": "none"}
     await room.sends("PHARMACY", item=room.choice("PHARMACY", ZEBRA), **kin)
     await room.taps("LEAD", "item.rule.withdraw", on="My sister")
     await room.types("LEAD", "/quorate agenda")

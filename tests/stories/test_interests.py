@@ -34,7 +34,7 @@ async def register(workspace, user, channel=CHANNEL):
 
 async def test_an_interest_is_declared_remembered_on_a_decision_and_declared_there_with_two_taps(workspace):
     await workspace.slack.command("U0PHARMACY", CHANNEL, "/quorate declare")
-    await workspace.fill_in("U0PHARMACY", **SHOP, starts_on="2026-10-01")
+    await workspace.fill_in("U0PHARMACY", **SHOP, starts_on="2026-10-01", open_votes="none")
     assert "An open decision names this organisation" in page(workspace, "U0PHARMACY")
     await workspace.slack.close("U0PHARMACY")
     await workspace.answer("U0PHARMACY", f"names {CENTRE}. You have declared an interest there", "interest.use")
@@ -50,15 +50,15 @@ async def test_the_register_is_read_by_members_and_brought_up_to_date_from_it(wo
     await workspace.slack.press_view("U0GP", "interest.nothing")
     await workspace.until(lambda: "Nothing to declare; recorded on" in page(workspace, "U0GP"), "the record of nothing")
     await workspace.slack.press_view("U0GP", "interest.declare")
-    outcome = await workspace.fill_in("U0GP", kind="personal")
+    outcome = await workspace.fill_in("U0GP", kind="personal", open_votes="none")
     assert outcome.errors == {"nature": "Please say what the interest is."}
-    await workspace.fill_in("U0GP", kind="personal", nature="My brother is its caretaker")
+    await workspace.fill_in("U0GP", kind="personal", nature="My brother is its caretaker", open_votes="none")
     await workspace.slack.close("U0GP")
     await workspace.slack.close("U0GP")
     assert "My brother is its caretaker" in await register(workspace, "U0DENTAL")
     await register(workspace, "U0GP")
     await workspace.slack.press_view("U0GP", "interest.change")
-    await workspace.fill_in("U0GP", nature="My brother was its caretaker")
+    await workspace.fill_in("U0GP", nature="My brother was its caretaker", open_votes="none")
     await workspace.slack.close("U0GP")
     await workspace.slack.close("U0GP")
     await register(workspace, "U0GP")
@@ -111,7 +111,7 @@ async def test_a_conflict_on_an_agenda_item_is_declared_from_the_notice_and_rule
     assert "Flu clinics" in page(workspace, "U0PHARMACY")
     items = workspace.slack.view("U0PHARMACY")["blocks"][2]["element"]["options"]
     item = next(one["value"] for one in items if "Flu clinics" in one["text"]["text"])
-    facts = {"kind": "financial", "nature": "My shop would give the jabs"}
+    facts = {"kind": "financial", "nature": "My shop would give the jabs", "open_votes": "none"}
     assert "item" in (await workspace.fill_in("U0PHARMACY", **facts)).errors  # none is chosen before it is taken
     await workspace.fill_in("U0PHARMACY", item=item, **facts)
     assert "has been asked to rule" in page(workspace, "U0PHARMACY")

@@ -8,9 +8,16 @@ from bot.handlers.core.answers import open_decision_modal, render_refusal_page, 
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.votes import conflicts
+from bot.handlers.votes.open_votes import (
+    declare_on_chosen_votes,
+    list_chosen_votes,
+    read_open_votes,
+    respond_with_receipt,
+)
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import telling
 from bot.rules.terms.interests import NOTHING
+from bot.services.common.fields import FieldErrors
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
@@ -20,6 +27,7 @@ from bot.services.interests.declarations import (
     declare_interest,
     end_interest,
 )
+from bot.services.interests.form import read_interest
 from bot.services.interests.register import (
     InterestQuery,
     InterestsQuery,
@@ -28,7 +36,6 @@ from bot.services.interests.register import (
     interests_of,
 )
 from bot.services.read_models.register import BriefQuery, brief
-from bot.text import Words
 from bot.views.components import pages
 from bot.views.people import interests as views
 from bot.views.votes import decision_forms
@@ -50,18 +57,27 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     places = await desk.read(bodies_to_declare_in, InterestsQuery(act=tap.act, channel=tap.channel))
     said = await desk.words(tap)
     chosen = next((place.body.id for place in places if place.body.id == tap.value), "")
-    await desk.open_modal(tap, views.declaring(places, said, chosen=chosen) if places else views.nobody(said))
+    votes = await read_open_votes(desk, tap)
+    await desk.open_modal(
+        tap, views.declaring(places, said, chosen=chosen, votes=votes) if places else views.nobody(said)
+    )
     return None
 
 
 async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Declare an interest on the chosen votes, then add it to the register unless one of them is confidential."""
     command = DeclareInterest(act=tap.act, body=tap.entered("body") or tap.value, **_entered(tap))
+    words = await desk.words(tap)
+    if command.kind == NOTHING and list_chosen_votes(tap):
+        return {"response_action": "errors", "errors": {"kind": words.say("open-votes-need-interest")}}
+    if isinstance(errors := read_interest(command), FieldErrors):
+        return await respond_to_form(desk, tap, errors, "")
+    on_votes = await declare_on_chosen_votes(desk, tap)
+    if on_votes.confidential:
+        return await respond_with_receipt(desk, tap, [*on_votes.lines, words.say("open-vote-confidential")])
     result = await desk.run(declare_interest, command)
-    if isinstance(result, InterestDeclared) and (result.suggested or result.late):
-        return _told(result, "interest-declared-done", "interest-late-done", await desk.words(tap))
-    return await respond_to_form(
-        desk, tap, result, "interest-nothing-done" if command.kind == NOTHING else "interest-declared-done"
-    )
+    done = "interest-nothing-done" if command.kind == NOTHING else "interest-declared-done"
+    return await _respond(desk, tap, result, on_votes.lines, (done, "interest-late-done"))
 
 
 async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -83,10 +99,11 @@ async def ask_change(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def change(desk: HandlerContext, tap: Interaction) -> Answer:
     command = ChangeInterest(act=tap.act, interest=tap.value, **_entered(tap))
+    if isinstance(errors := read_interest(command, nothing=False), FieldErrors):
+        return await respond_to_form(desk, tap, errors, "")
+    on_votes = await declare_on_chosen_votes(desk, tap)
     result = await desk.run(change_interest, command)
-    if isinstance(result, InterestDeclared) and (result.suggested or result.late):
-        return _told(result, "interest-changed-done", "interest-change-late-done", await desk.words(tap))
-    return await respond_to_form(desk, tap, result, "interest-changed-done")
+    return await _respond(desk, tap, result, on_votes.lines, ("interest-changed-done", "interest-change-late-done"))
 
 
 async def end(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -138,15 +155,23 @@ async def _about(desk: HandlerContext, tap: Interaction) -> None:
     elif tap.name == "interest.end":
         await desk.open_modal(tap, views.ending(found, register.today.isoformat(), said))
     else:
-        await desk.open_modal(tap, views.changing(found, said))
+        await desk.open_modal(tap, views.changing(found, said, await read_open_votes(desk, tap)))
 
 
-def _told(result: InterestDeclared, done: str, late: str, said: Words) -> Answer:
-    """What was recorded; on how many open decisions it bears; and that it came late, which the register says too."""
-    text = said.say("interest-declared-suggested", count=result.suggested) if result.suggested else said.say(done)
+async def _respond(
+    desk: HandlerContext, tap: Interaction, result: object, on_votes: list[str], keys: tuple[str, str]
+) -> Answer:
+    """Say what happened on the chosen votes and in the register. `keys` name the sentences for done and for late."""
+    words = await desk.words(tap)
+    if isinstance(result, Refusal) and on_votes:
+        return await respond_with_receipt(desk, tap, [*on_votes, words.finding(result.finding, None)])
+    if not isinstance(result, InterestDeclared):
+        return await respond_to_form(desk, tap, result, "")
+    done, late = keys
+    text = words.say("interest-declared-suggested", count=result.suggested) if result.suggested else words.say(done)
     if result.late is not None:
-        text = f"{text} {said.say(late, days=result.late, cited=said.cited(result.clause))}"
-    return {"response_action": "update", "view": pages.receipt(text, said)}
+        text = f"{text} {words.say(late, days=result.late, cited=words.cited(result.clause))}"
+    return await respond_with_receipt(desk, tap, [*on_votes, text])
 
 
 def _entered(tap: Interaction) -> dict[str, str]:

@@ -5,8 +5,16 @@ from __future__ import annotations
 from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.meeting_answers import respond_to_meeting_form
+from bot.handlers.core.meeting_answers import RUN, refresh_current_modal, respond_to_meeting_form
+from bot.handlers.votes.open_votes import (
+    declare_on_chosen_votes,
+    list_chosen_votes,
+    read_open_votes,
+    respond_with_receipt,
+)
+from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
+from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
 from bot.services.conflicts.changed_rulings import ChangeRuling, RulingQuery, change_ruling, find_ruling_to_change
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
@@ -27,7 +35,7 @@ from bot.services.conflicts.on_items import (
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.read_models.register import BriefQuery, brief
-from bot.text import person
+from bot.text import Words, person
 from bot.views.components import fields, pages
 from bot.views.meetings import item_conflicts
 from bot.views.votes import abstaining, decision_forms, earlier_rulings, rulings
@@ -47,17 +55,23 @@ async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
     if not isinstance(result, ConflictDeclared):
         return await respond_to_form(desk, tap, result, "")
     if result.ruling is not None:
-        return await respond_to_form(desk, tap, result, f"own-ruling-done-{result.ruling.value}")
+        words = await desk.words(tap)
+        return await respond_with_receipt(desk, tap, [words.say(f"own-ruling-done-{result.ruling.value}")])
     about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False))
     said = await desk.words(tap)
     told = rulings.declared(result.asked, result.asked_as, about.terms if about else None, said)
-    return {"response_action": "update", "view": pages.receipt(told, said)}
+    return await respond_with_receipt(desk, tap, [told])
 
 
 async def rule(desk: HandlerContext, tap: Interaction) -> Answer:
     ruling = _RULINGS[tap.name]
-    if not await _ask_for_reason(desk, tap, ruling):
-        await desk.run(rule_on_conflict, RuleOnConflict(act=tap.act, conflict=tap.value, ruling=ruling))
+    if await _ask_for_reason(desk, tap, ruling):
+        return None
+    on_run_meeting = tap.view.get("callback_id") == RUN
+    act = tap.act_on_page if on_run_meeting else tap.act
+    result = await desk.run(rule_on_conflict, RuleOnConflict(act=act, conflict=tap.value, ruling=ruling))
+    if on_run_meeting:
+        await refresh_current_modal(desk, tap, result, "run-ruling-done")
     return None
 
 
@@ -90,19 +104,29 @@ _ITEM_RULINGS = {f"item.rule.{ruling.value}": ruling for ruling in Ruling}
 async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     """`/quorate declare item`, or the button below an agenda: the form with the items of the meetings ahead."""
     items = await desk.read(items_to_declare_on, ItemsQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
-    await desk.open_modal(tap, item_conflicts.declaring(items, await desk.words(tap)))
+    await desk.open_modal(tap, item_conflicts.declaring(items, await desk.words(tap), await read_open_votes(desk, tap)))
     return None
 
 
 async def declare_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("item", "kind", "nature")}
     result = await desk.run(declare_on_item, DeclareOnItem(act=tap.act, votes=_votes(tap), **facts))
-    if isinstance(result, ItemConflictDeclared) and result.ruling is not None:
-        return await respond_to_form(desk, tap, result, f"own-ruling-done-{result.ruling.value}")
-    asked = result.asked if isinstance(result, ItemConflictDeclared) else None
-    if asked is None:
-        return await respond_to_form(desk, tap, result, "item-declared-nobody")
-    return await respond_to_form(desk, tap, result, "item-declared-done", who=person(asked))
+    if isinstance(result, FieldErrors) or (isinstance(result, Refusal) and not list_chosen_votes(tap)):
+        return await respond_to_form(desk, tap, result, "")
+    on_votes = await declare_on_chosen_votes(desk, tap)
+    return await respond_with_receipt(
+        desk, tap, [_describe_item_result(result, await desk.words(tap)), *on_votes.lines]
+    )
+
+
+def _describe_item_result(result: ItemConflictDeclared | Refusal, words: Words) -> str:
+    if isinstance(result, Refusal):
+        return words.finding(result.finding, None)
+    if result.ruling is not None:
+        return words.say(f"own-ruling-done-{result.ruling.value}")
+    if result.asked is None:
+        return words.say("item-declared-nobody")
+    return words.say("item-declared-done", who=person(result.asked))
 
 
 async def rule_for_item(desk: HandlerContext, tap: Interaction) -> Answer:

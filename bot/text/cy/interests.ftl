@@ -9,10 +9,24 @@ submit-interest = Datgan
 submit-interest-change = Cofnodi’r newid
 submit-interest-end = Cofnodi
 submit-confirm = Cofnodi fy atebion
-interest-intro = Gall pawb yn y corff ddarllen yr hyn rydych yn ei ddatgan yma. Os yw penderfyniad yn ymwneud ag ef, datganwch ef yno hefyd: byddaf yn eich atgoffa os bydd penderfyniad yn enwi’r sefydliad.
+interest-intro = Gall y pwyllgor ddarllen yr hyn a ddatganwch yma. Cewch eich atgoffa os bydd cynnig diweddarach yn enwi’r sefydliad.
 interest-change-intro = Bydd y gofrestr yn dangos yr hyn a nodwch nawr. Bydd yr hyn a ddatganwyd o’r blaen yn aros ar gofnod.
 interest-end-intro = Bydd y buddiant hwn yn cael ei dynnu o’r gofrestr, ac yn aros ar gofnod:
 interest-body = Ym mha gorff?
+open-votes = { $count ->
+    [one] A yw hyn yn ymwneud â’r bleidlais agored?
+   *[other] Â pha bleidleisiau agored y mae hyn yn ymwneud?
+ }
+    .hint = Caiff eich buddiant ei ddatgan ar bob pleidlais a ddewiswch.
+open-votes-none = { $count ->
+    [one] Nac ydy, mae’n ymwneud â rhywbeth arall
+   *[other] Dim un ohonynt
+ }
+open-votes-need-interest = Dewiswch y math o fuddiant sydd gennych yn y bleidlais.
+open-vote-not-covered = Nid yw hyn yn cynnwys y bleidlais agored { $vote }
+open-vote-not-declared = Ni chafodd eich buddiant ei ddatgan ar y bleidlais. { $reason } Os gallai effeithio ar y canlyniad, dywedwch wrth yr ysgrifennydd.
+open-vote-confidential = Ni chafodd eich buddiant ei ychwanegu at y gofrestr, gan fod y bleidlais yn gyfrinachol.
+button-declare-for-vote = Datgan ar y bleidlais
 interest-kind = Pa fath o fuddiant yw hwn?
 interest-kind-nothing = Dim i’w ddatgan
     .gloss = Bydd hyn yn cael ei gofnodi hefyd. Gadewch y gweddill yn wag

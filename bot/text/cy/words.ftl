@@ -85,6 +85,7 @@ channel-urgent = ar frys, gan un person: { $chair }
 
 role-chair = { $chair }
 role-vice-chair = is-gadeirydd
+role-alternate-chair = { $chair } arall
 role-alternate = { $alternate } i’r { $chair }
 role-secretariat = yr ysgrifenyddiaeth
 

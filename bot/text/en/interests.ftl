@@ -9,10 +9,24 @@ submit-interest = Declare
 submit-interest-change = Record the change
 submit-interest-end = Record
 submit-confirm = Record my answers
-interest-intro = Everybody in the body can read what you declare here. If a decision concerns it, please declare it there as well: I remind you where a decision names the organisation.
+interest-intro = The committee can read what you declare here. You’ll be reminded if a later proposal names the organisation.
 interest-change-intro = The register will show what you enter now. What you declared before stays on record.
 interest-end-intro = This interest will leave the register and stay on record:
 interest-body = In which body?
+open-votes = { $count ->
+    [one] Is this about the open vote?
+   *[other] Which open votes is this about?
+ }
+    .hint = Your interest is declared on each vote that you choose.
+open-votes-none = { $count ->
+    [one] No, it’s about something else
+   *[other] None of them
+ }
+open-votes-need-interest = Choose the type of interest that you have in the vote.
+open-vote-not-covered = This doesn’t cover the open vote { $vote }
+open-vote-not-declared = Your interest was not declared on the vote. { $reason } If it could affect the result, tell the secretary.
+open-vote-confidential = Your interest was not added to the register, because the vote is confidential.
+button-declare-for-vote = Declare for this vote
 interest-kind = What kind of interest is it?
 interest-kind-nothing = Nothing to declare
     .gloss = This is recorded too. Leave the rest empty

@@ -82,6 +82,7 @@ channel-urgent = urgently, by the { $chair } alone
 
 role-chair = { $chair }
 role-vice-chair = vice-chair
+role-alternate-chair = alternate { $chair }
 role-alternate = the { $alternate } of the { $chair }
 role-secretariat = the secretariat
 

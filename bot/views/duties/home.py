@@ -26,7 +26,7 @@ from bot.views.duties.buttons import duty_buttons
 from bot.views.duties.naming import CALLED, duty_line
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
     from bot.services.duties.duty import Duty
     from bot.services.duties.home import HomeBrief, HomePlace, Instructed
@@ -39,6 +39,7 @@ ENDED = frozenset(
     {"sign", "settle-signature", "casting", "confirm", "ratify", "ratify-later", "rule-after-close", "were-you-there"}
 )
 """What is asked for once a decision is closed."""
+VOTING = frozenset({"vote", "consent", "consent-or-block", "vote-proxy"})
 
 MAX_BODIES = 6
 """Bodies that the page tells of."""
@@ -50,7 +51,8 @@ def home(brief: HomeBrief, words: Words) -> Block:
     """The home tab of one reader."""
     blocks = _waits(brief, words)
     asked = {line.owed.decision for line in brief.duties}
-    blocks += _section("home-open", tuple(line for line in brief.open if line.id not in asked), words)
+    voting_in = {place.body.id for place in brief.places if place.seats or place.acting_for}
+    blocks += _section("home-open", tuple(line for line in brief.open if line.id not in asked), words, voting_in)
     blocks += places(brief.places, words)
     blocks += _section("home-recent", brief.recent[:RECENT], words)
     blocks.append(divider())
@@ -82,6 +84,8 @@ def _listed(name: str, lines: Sequence[DutyLine], words: Words, *, several: bool
     blocks: list[Block] = []
     for at, line in enumerate(lines):
         made = duty_buttons(line.owed, words)
+        if line.owed.act in VOTING:
+            made.append(_render_declare_button(line.owed.decision, line.owed.ref, words))
         if line.owed.decision:
             made.append(_needed(line.owed, words))
         blocks += [rich(bullets([_said(line, words, several=several)])), actions(f"{name}.{at}", *made)]
@@ -118,12 +122,21 @@ def _needed(one: Duty, words: Words) -> Block:
     return button("decision.needed", label, one.decision, words.say("button-about", label=label, ref=one.ref))
 
 
-def _section(key: str, lines: tuple[RegisterLine, ...], words: Words) -> list[Block]:
+def _render_declare_button(decision: str, ref: str, words: Words) -> Block:
+    label = words.say("button-declare")
+    return button("conflict.declare", label, decision, words.say("button-about", label=label, ref=ref))
+
+
+def _section(key: str, lines: tuple[RegisterLine, ...], words: Words, voting_in: Collection[str] = ()) -> list[Block]:
+    """List decisions under a heading. Those of the bodies in `voting_in` also offer to declare an interest."""
     if not lines:
         return []
     blocks: list[Block] = [header(words.say(key))]
     for at, line in enumerate(lines[:MAX_REQUESTS]):
-        blocks += [rich(bullets([entry(line, words)])), explain(line, words, f"{key}.{at}")]
+        row = explain(line, words, f"{key}.{at}")
+        if line.body.id in voting_in:
+            row["elements"].append(_render_declare_button(line.id, line.ref, words))
+        blocks += [rich(bullets([entry(line, words)])), row]
     return blocks
 
 

@@ -12,11 +12,13 @@ from bot.views.components.blocks import Block, Message, message, note, paragraph
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
+from bot.views.decisions.open_votes import add_offers, render_own_ruling, render_question
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from bot.services.conflicts.items_ahead import ItemToDeclareOn
+    from bot.services.interests.open_votes import OpenVote
 
 Data = Mapping[str, object]
 KINDS = ("financial", "professional", "personal", "indirect")
@@ -29,10 +31,11 @@ RULINGS = (
 SEND_ALTERNATE = ("item.rule.send-alternate", "button-send-alternate")
 
 
-def declaring(items: Sequence[ItemToDeclareOn], words: Words) -> Block:
-    """Which item, what kind of interest, and what it is."""
+def declaring(items: Sequence[ItemToDeclareOn], words: Words, votes: Sequence[OpenVote] = ()) -> Block:
+    """Render the form for an interest in an agenda item. It also asks about open `votes` between meetings."""
     if not items:
-        return pages.page(words, "item-none", [words.say("item-none")])
+        return add_offers(pages.page(words, "item-none", [words.say("item-none")]), votes, words)
+    remote_votes = [vote for vote in votes if not vote.at_meeting]
     bodies = dict.fromkeys(one.body for one in items)
     choices = [(one.item, _option(one, words, body=one.body if len(bodies) > 1 else "")) for one in items]
     taken = next((one.item for one in items if one.now), "")
@@ -47,9 +50,10 @@ def declaring(items: Sequence[ItemToDeclareOn], words: Words) -> Block:
             *([rich(paragraph(own(items[0].body, TITLE), bold=True))] if len(bodies) == 1 and items[0].body else []),
             rich(paragraph(words.say(intro))),
             form.chosen(Field(name="item", label=words.say("item-which")), choices, entered=taken),
+            *render_question(remote_votes, words),
             form.picked(Field(name="kind", label=words.say("conflict-kind")), kinds),
             form.typed(nature, lines=True, most=NATURE),
-            *([fields.own_ruling(words)] if own_ruling else []),
+            *([fields.own_ruling(words)] if own_ruling else render_own_ruling(remote_votes, words)),
         ],
         words,
     )

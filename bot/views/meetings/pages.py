@@ -30,6 +30,7 @@ from bot.views.decisions.buttons import each_about
 from bot.views.meetings.agenda import agenda_line, details
 from bot.views.meetings.apologies import views_on
 from bot.views.meetings.attendance import invite, room
+from bot.views.meetings.awaited_rulings import render_awaited_rulings
 from bot.views.meetings.before_vote import dispute_line, recused_line
 from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.confidences import mark
@@ -77,7 +78,7 @@ def run(brief: MeetingBrief, words: Words, said: str = "") -> Block:
         )
         must_hand_over = brief.current is not None and brief.current.needs_hand_over
         closes = (brief.reader is None or brief.reader.presides) and not must_hand_over
-        blocks.append(rich(paragraph(vote_line(brief, put, words))))
+        blocks += [rich(paragraph(vote_line(brief, put, words))), *render_awaited_rulings(put, brief, words)]
         blocks.append(actions(f"vote.{at}", asked) if closes else context(words.say("whose-vote-to-close")))
     if brief.current is not None:
         blocks += current_item(brief.current, brief, words)

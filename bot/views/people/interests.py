@@ -23,11 +23,13 @@ from bot.views.components.earlier import marked
 from bot.views.components.files import as_a_file
 from bot.views.components.form import Field, question
 from bot.views.decisions.conflicts import on_matters
+from bot.views.decisions.open_votes import render_own_ruling, render_question
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
+    from bot.services.interests.open_votes import OpenVote
     from bot.services.interests.register import DeclaredBy, DeclareIn, InterestsBrief, Outstanding
     from storage.facts import Body, Interest
 
@@ -38,8 +40,8 @@ MAX_PEOPLE, ROOM = 80, 60_000
 """People, and characters about them, that one page shows."""
 
 
-def declaring(places: Sequence[DeclareIn], words: Words, *, chosen: str = "") -> Block:
-    """What kind of interest, what it is, which organisation, since when; several bodies are a choice."""
+def declaring(places: Sequence[DeclareIn], words: Words, *, chosen: str = "", votes: Sequence[OpenVote] = ()) -> Block:
+    """Render the form for a new interest. It asks first about the person's open `votes`, if there are any."""
     about = chosen or places[0].body.id
     kinds = [*_kinds(words), (NOTHING, words.say("interest-kind-nothing"), words.say("interest-kind-nothing.gloss"))]
     which: list[Block] = []
@@ -50,11 +52,17 @@ def declaring(places: Sequence[DeclareIn], words: Words, *, chosen: str = "") ->
     within = [place.within for place in places if place.within is not None]
     when = [words.say("interest-within", days=min(within))] if within else []
     intro = rich(*map(paragraph, spaced([words.say("interest-intro"), *when])))
-    return form.sheet("interest.declare", "interest", [intro, *fields], words, about=about)
+    return form.sheet(
+        "interest.declare", "interest", [intro, *_ask_about_votes(fields, votes, words)], words, about=about
+    )
 
 
-def changing(interest: Interest, words: Words) -> Block:
-    """The form on one interest, filled with what was declared before."""
+def _ask_about_votes(fields: Sequence[Block], votes: Sequence[OpenVote], words: Words) -> list[Block]:
+    return [*render_question(votes, words), *fields, *render_own_ruling(votes, words)]
+
+
+def changing(interest: Interest, words: Words, votes: Sequence[OpenVote] = ()) -> Block:
+    """Render the form for changing an interest, filled in with what was declared. It asks about open `votes` too."""
     entered = {
         "kind": interest.kind,
         "nature": interest.nature,
@@ -65,7 +73,7 @@ def changing(interest: Interest, words: Words) -> Block:
     kind = Field(name="kind", label=words.say("interest-kind"))
     changed = question("changed_on", "interest-changed_on", words, optional=True)
     asked = [form.picked(kind, _kinds(words), entered=entered["kind"]), *_fields(words, entered, needed=True)]
-    fields = [*asked, form.day(changed)]
+    fields = _ask_about_votes([*asked, form.day(changed)], votes, words)
     intro = rich(paragraph(words.say("interest-change-intro")))
     return form.sheet("interest.change", "interest-change", [intro, *fields], words, about=interest.id)
 

@@ -46,7 +46,7 @@ def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message |
 
 
 def _as_what(conflict: ConflictBrief, brief: DecisionBrief, words: Words) -> str:
-    if conflict.asked_as in ("", "chair"):
+    if conflict.asked_as in ("", "chair", "alternate-chair"):
         return ""
     own_words = body_words(brief.terms)
     return words.say("ruling-asked-as", role=words.say(f"role-{conflict.asked_as}", **own_words), **own_words)

@@ -20,7 +20,12 @@ THERE = (GP, "Anita Desai", "Huw Bevan", OPTICIAN, "Margaret Osei", "Tomos Vaugh
 def before_it(day: str) -> tuple[Step, ...]:
     """Called, its agenda set by two; an item comes late, one is invited, one declares a conflict."""
     call = {"kind": "Additional", "date": day, "time": "14:00", "place": "Town hall", "matters": MATTERS}
-    conflict = {"item": "Flu clinics", "kind": "Financial", "nature": "My practice would hold them."}
+    conflict = {
+        "item": "Flu clinics",
+        "kind": "Financial",
+        "nature": "My practice would hold them.",
+        "open_votes": "No, it’s about something else",
+    }
     return (
         Step(who=OPTICIAN, types="/quorate alternate", fills={"person": STAND_IN}, shows=("Sent.",)),
         Step(

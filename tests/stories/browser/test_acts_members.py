@@ -22,7 +22,8 @@ LEAD, PHARMACIST, OPTICIAN, STAND_IN, CARRIER, SECRETARY = (
 CARD = (f"cluster-{YEAR}-1", "must vote for it")
 GENERAL = "C0GENERAL"
 OWN = Path(__file__).parents[2] / "rules" / "example" / "allotments.yaml"
-SHOP = {"kind": "Financial", "nature": "My shop", "organisation": "Desai Chemists", "starts_on": "2026-10-01"}
+NO_VOTE = {"open_votes": "No, it’s about something else"}
+SHOP = NO_VOTE | {"kind": "Financial", "nature": "My shop", "organisation": "Desai Chemists", "starts_on": "2026-10-01"}
 
 OUTSIDER = {
     "contact": "Somebody new",
@@ -57,7 +58,9 @@ INTERESTS = (
     Step(who=PHARMACIST, types="/quorate members", sees=("Members of", "Read the terms")),
     Step(who=PHARMACIST, on=("Members of", "Read the terms"), taps="terms.read", shows=("Clause 3.2.4",)),
     Step(who=PHARMACIST, types="/quorate interests", keeps=True, shows=("Desai Chemists",)),
-    Step(who=PHARMACIST, at=OPEN, taps="interest.change", fills={"nature": "My two shops"}, shows=("Recorded",)),
+    Step(
+        who=PHARMACIST, at=OPEN, taps="interest.change", fills=NO_VOTE | {"nature": "My two shops"}, shows=("Recorded",)
+    ),
     Step(who=PHARMACIST, types="/quorate interests", keeps=True, shows=("My two shops",)),
     Step(who=PHARMACIST, at=OPEN, taps="interest.end", sends=True, shows=("Recorded",)),
     Step(who=LEAD, types="/quorate interests", keeps=True, shows=("Anita Desai",)),

@@ -21,7 +21,13 @@ async def test_an_interest_is_declared_read_and_used_on_a_decision(demo, visit):
     await window.type("/quorate declare")
     await expect(window.dialog).to_contain_text("What kind of interest is it?")
     await window.picture("interests-form")
-    await window.fill(kind="Financial", nature=NATURE, organisation=CENTRE, starts_on="2026-10-01")
+    await window.fill(
+        kind="Financial",
+        nature=NATURE,
+        organisation=CENTRE,
+        starts_on="2026-10-01",
+        open_votes="No, it’s about something else",
+    )
     await window.send()
     await expect(window.dialog).to_contain_text("Your interest is in the register.")
     await window.picture("interests-recorded")
