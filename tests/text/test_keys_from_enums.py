@@ -44,7 +44,7 @@ NEVER_RENDERED = {
 NOT_FROM_AN_ENUM = {
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("button-{}-long", "card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
-    *("duty-became-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
+    *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
 }
 """Patterns that are filled from literals or from the terms, and share some words with an enum by chance."""
 

@@ -173,11 +173,19 @@ def _alternates(
             standing=mandate.meeting is None and mandate.ends_at is None,
         )
         tx.add_nomination(nomination)
-        if not nomination.standing and mandate.authority is not False:
+        if is_asked_to_vote(decision, nomination):
             data = {"nomination": nomination.id, "accepted": True}
             notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         carried.append(mandate)
     return carried
+
+
+def is_asked_to_vote(decision: Decision, nomination: Nomination) -> bool:
+    """Return whether a deputy gets the vote with its buttons when their nomination is applied to a decision.
+
+    A standing deputy is asked at a meeting only once they are marked as present.
+    """
+    return nomination.authority is not False and not (nomination.standing and decision.channel is Channel.MEETING)
 
 
 def _proxies(tx: Transaction, decision: Decision, terms: Terms, lasting: list[Mandate], at: datetime) -> list[Mandate]:

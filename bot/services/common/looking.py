@@ -10,7 +10,7 @@ from bot.services.common.visibility import Shown, can_see
 from storage.facts import OfferState
 
 if TYPE_CHECKING:
-    from storage.facts import Body, Decision
+    from storage.facts import Body, Decision, Mandate
     from storage.transaction import Transaction
 
 LIVE_OFFER_STATES = frozenset({OfferState.OFFERED, OfferState.ACCEPTED})
@@ -21,20 +21,23 @@ def get_viewer_roles(tx: Transaction, body: str, person: str, channel: str = "")
 
     Being asked to act on a single decision gives no role in the body. That person can see only the one decision.
     """
-    now = tx.now()
     stored_body = tx.body(body)
     has_role = {
         Role.HOLDER: any(body_id == body for body_id, _ in tx.seats_of(person)),
         Role.OFFICER: any(body_id == body for body_id, _ in tx.offices_of(person)),
         Role.ALTERNATE: any(
-            (mandate.body, mandate.person, mandate.state) == (body, person, OfferState.ACCEPTED)
-            and (mandate.ends_at is None or now < mandate.ends_at)
+            (mandate.body, mandate.person) == (body, person) and is_current(tx, mandate)
             for mandate in tx.mandates_of(person)
         ),
         Role.ATTENDEE: person in tx.attendees(body).values(),
         Role.IN_CHANNEL: stored_body is not None and bool(channel) and stored_body.channel == channel,
     }
     return frozenset(role for role, held in has_role.items() if held)
+
+
+def is_current(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether a nomination has been accepted and has not expired. Its period may still lie ahead."""
+    return mandate.state is OfferState.ACCEPTED and (mandate.ends_at is None or tx.now() < mandate.ends_at)
 
 
 def can_see_in_body(tx: Transaction, shown: Shown, body: str, person: str, channel: str = "") -> bool:

@@ -9,12 +9,14 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.services.common.roles import Role
+from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
+    from datetime import datetime
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, CastBallotFact, Decision
+    from storage.facts import Body, CastBallotFact, Decision, Mandate
     from storage.transaction import Transaction
 
 
@@ -29,6 +31,29 @@ def get_body(tx: Transaction, decision: Decision) -> Body:
 def list_members(tx: Transaction, body: str) -> tuple[str, ...]:
     """Return everyone who currently holds a seat, without duplicates."""
     return tuple(dict.fromkeys(person for person in tx.holders(body).values() if person is not None))
+
+
+def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
+    """Return the deputies who hear about a decision: those named for it, and those whose nomination is in force."""
+    now = tx.now()
+    named = (
+        nomination.person
+        for nomination in tx.nominations(decision=decision.id)
+        if nomination.state is OfferState.ACCEPTED and nomination.mandate is None
+    )
+    carried = {nomination.mandate for nomination in tx.nominations(decision=decision.id)}
+    in_force = (
+        mandate.person
+        for mandate in tx.mandates(decision.body, MandateKind.ALTERNATE)
+        if mandate.state is OfferState.ACCEPTED and (mandate.id in carried or is_in_force(mandate, now))
+    )
+    return tuple(dict.fromkeys((*named, *in_force)))
+
+
+def is_in_force(mandate: Mandate, at: datetime) -> bool:
+    """Return whether a standing nomination, or one for a period, covers a moment. One for a meeting never does."""
+    started = mandate.begins_at is None or mandate.begins_at <= at
+    return mandate.meeting is None and started and (mandate.ends_at is None or at < mandate.ends_at)
 
 
 def refresh_card(tx: Transaction, decision: Decision) -> None:
@@ -59,10 +84,10 @@ def announce(
 ) -> None:
     """Queue a message to the body's channel, deduplicated by `about` (by default the decision's ID).
 
-    For a confidential decision, every message except the result goes privately to each member instead.
+    For a confidential decision, every message except the result goes privately to each member and deputy instead.
     """
     if decision.confidential is not None and kind != "result":
-        for person in list_members(tx, decision.body):
+        for person in (*list_members(tx, decision.body), *list_deputies(tx, decision)):
             notify(tx, kind, decision, person, about or decision.id, data=data)
         return
     _post_to_channel(tx, kind, decision, about or decision.id, data=data)
@@ -136,7 +161,7 @@ def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
 def refresh_result(tx: Transaction, decision: Decision) -> None:
     """Refresh the result after a later event, both in the channel and in the direct messages that reported it."""
     secretariat = tx.officers(decision.body, Role.SECRETARIAT)
-    for person in {decision.opened_by, *list_members(tx, decision.body), *secretariat}:
+    for person in {decision.opened_by, *list_members(tx, decision.body), *list_deputies(tx, decision), *secretariat}:
         tx.redraw(key=f"result-notice:{decision.id}:{person}")
     if is_decided_alone(tx, decision):
         tx.redraw(key=f"result:{decision.id}")  # earlier versions posted one

@@ -15,6 +15,7 @@ from bot.services.common.messages import (
     announce,
     get_body,
     is_decided_alone,
+    list_deputies,
     notify,
     refresh_card,
     send_confidential_copies,
@@ -217,14 +218,16 @@ def find_result_recipients(tx: Transaction, facts: DecisionFacts, outcome: Outco
     """Return the people who get the result by direct message.
 
     They are the opener, the secretariat, alternates who voted, and anyone whose ballot or proxy was not counted.
-    Between meetings, all voters get it too, unless there are so many that the channel must do. At a meeting, voters
-    hear it in the room. The caller leaves out anyone asked for a ruling, because that request includes the result.
+    Between meetings, deputies get it too, and so do all voters unless there are so many that the channel must do. At a
+    meeting, voters hear it in the room. The caller leaves out anyone asked for a ruling, because that request includes
+    the result.
     """
     people = {facts.decision.opened_by, *tx.officers(facts.decision.body, SECRETARIAT)}
     if facts.decision.channel is Channel.REMOTE:
         terms = tx.terms_on(facts.decision)
         voters = {person for seat, person in facts.holders.items() if person and terms.seat(seat).votes}
         people |= set() if is_crowd(voters) else voters
+        people.update(list_deputies(tx, facts.decision))
     people |= {
         ballot.cast_by
         for ballot in facts.ballots

@@ -21,7 +21,7 @@ from bot.services.people.places import in_charge
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import not_in_the_room
-from bot.services.record.owing_votes import owing
+from bot.services.record.owing_votes import list_asked
 from bot.services.record.ratification_meetings import passed_by
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.statements import speaker
@@ -231,7 +231,7 @@ def _tell(tx: Transaction, decision: Decision, terms: Terms, said: MoneyWord, da
     Where it passes the meeting that was to ratify it, so do those who run the body.
     """
     announce(tx, "money-said", decision, data, about=said.id)
-    besides = {person for _, person in owing(terms, load_facts(tx, decision))} | {decision.opened_by}
+    besides = {person for _, person in list_asked(terms, load_facts(tx, decision))} | {decision.opened_by}
     besides = besides.union(*in_charge(tx, decision.body, terms)) if "passed" in data else besides
     tell_those_who_acted(tx, "rule-changed", decision, data, besides=besides, about=said.id)
     tx.redraw(decision=decision.id)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.services.common.crowds import is_crowd
 from bot.services.common.looking import find_visible_decision
-from bot.services.common.messages import notify, refresh_card, refresh_result
+from bot.services.common.messages import list_deputies, notify, refresh_card, refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.people.on_decision import SECRETARIAT
@@ -96,12 +96,14 @@ def skip_consensus(tx: Transaction, decision: Decision, earlier: Decision) -> No
 
 
 def tell_everybody(tx: Transaction, kind: str, decision: Decision, data: Mapping[str, object] | None = None) -> None:
-    """Every member and the secretariat hear of it in person, at once, but for whoever decided it.
+    """Every member, their deputies and the secretariat hear of it in person, at once, but for whoever decided it.
 
     Very many members read it in the channel.
     """
     members = {e.person for e in tx.electorate(decision.id) if e.person}
-    people = {*tx.officers(decision.body, SECRETARIAT)} | (set() if is_crowd(members) else members)
+    people = {*tx.officers(decision.body, SECRETARIAT), *list_deputies(tx, decision)} | (
+        set() if is_crowd(members) else members
+    )
     for person in sorted(people - {decision.opened_by}):
         notify(tx, kind, decision, person, decision.id, data=data)
 
@@ -122,6 +124,7 @@ def tell_those_who_acted(
     facts = load_facts(tx, decision)
     people = {ballot.cast_by for ballot in facts.ballots} | {one.person for one in facts.statements}
     people |= set(facts.alternates.values())
+    people.update(() if facts.room else list_deputies(tx, decision))
     people |= {person for proxy in facts.proxies_in_force for person in (proxy.lodged_by, proxy.holder_person)}
     for person in sorted(people.union(besides) - {tx.act.person}):
         notify(tx, kind, decision, person, about or decision.id, data=data)

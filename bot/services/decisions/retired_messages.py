@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.alternates.applied_mandates import is_asked_to_vote
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import refresh_notification
 from bot.services.record.awaited_rulings import redraw_rulings
@@ -11,7 +12,7 @@ from storage.facts import OfferState
 
 if TYPE_CHECKING:
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import CastBallotFact, Nomination
+    from storage.facts import CastBallotFact, Decision, Nomination
     from storage.transaction import Transaction
 
 
@@ -29,7 +30,7 @@ def retire(tx: Transaction, facts: DecisionFacts) -> None:
         data = {"nomination": nomination.id}
         if nomination.state is OfferState.OFFERED:
             refresh_notification(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
-        elif nomination.state is OfferState.ACCEPTED and _was_told(nomination):
+        elif nomination.state is OfferState.ACCEPTED and _was_told(decision, nomination):
             said = {**data, "accepted": True}
             refresh_notification(tx, "alternate-answered", decision, nomination.person, nomination.id, data=said)
     for proxy in facts.proxies:
@@ -45,10 +46,10 @@ def retire(tx: Transaction, facts: DecisionFacts) -> None:
                 refresh_notification(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data=data)
 
 
-def _was_told(nomination: Nomination) -> bool:
-    """Whether the alternate got a message with buttons: not one who stands by, nor one noted at a meeting as there."""
+def _was_told(decision: Decision, nomination: Nomination) -> bool:
+    """Return whether the deputy got a message with buttons when the nomination took effect."""
     if nomination.mandate is not None:
-        return not nomination.standing and nomination.authority is not False
+        return is_asked_to_vote(decision, nomination)
     return nomination.answered_at != nomination.nominated_at
 
 

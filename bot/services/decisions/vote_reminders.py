@@ -14,7 +14,7 @@ from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import when_awake
 from bot.services.people.presiding import presiding_over
 from bot.services.record.awaited_rulings import missing_rulings
-from bot.services.record.owing_votes import owing, reminder_key, unused_proxies
+from bot.services.record.owing_votes import list_other_deputies, owing, reminder_key, unused_proxies
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
@@ -172,6 +172,10 @@ def _choose_send_time(tx: Transaction, decision: Decision, person: str) -> datet
 def list_vote_reminders(terms: Terms, facts: DecisionFacts) -> list[Asked]:
     """List a reminder for each seat that has not voted or responded, and for each proxy that has not been used."""
     votes = [Asked("reminder", seat, person, {"seat": seat}) for seat, person in owing(terms, facts)]
+    votes += [
+        Asked("reminder", f"{seat}:{deputy}", deputy, {"seat": seat})
+        for seat, deputy in list_other_deputies(terms, facts)
+    ]
     return votes + [
         Asked("proxy-reminder", proxy.id, proxy.holder_person, {"proxy": proxy.id}) for proxy in unused_proxies(facts)
     ]

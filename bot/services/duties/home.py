@@ -34,7 +34,7 @@ class HomeBrief:
     open: tuple[RegisterLine, ...]
     recent: tuple[RegisterLine, ...]
     bodies: tuple[Body, ...]
-    """In which the reader holds a seat, an office or a place in attendance."""
+    """In which the reader is a member, officer or attendee, or a deputy for more than one decision."""
     places: tuple[HomePlace, ...] = ()
     duties: tuple[DutyLine, ...] = ()
     opens_in: str = ""

@@ -20,8 +20,8 @@ from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, without_rep
 from bot.services.duties.calendar import dated
 from bot.services.duties.duty import NO_DAY
 from bot.services.duties.owners import MEMBERS
-from bot.services.people.at_meeting import days_off
-from storage.facts import ItemKind, MinutesState, SittingState
+from bot.services.people.at_meeting import days_off, lasts
+from storage.facts import ItemKind, MandateKind, MinutesState, OfferState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -112,12 +112,21 @@ def _declarations(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, 
     """Each member declares, or says that there is nothing to declare, before the meeting begins."""
     if not _is_ahead(here, meeting, sitting):
         return None
-    said = {one.person for one in here.tx.nothing_declared(meeting.id)}
+    nil_returns = here.tx.nothing_declared(meeting.id)
+    said = {person for answer in nil_returns for person in (answer.person, here.holders.get(answer.seat))}
     said |= {one.declared_by for one in here.tx.item_conflicts(meeting.id) if not one.raised_by}
     silent = tuple(person for person in here.members if person not in said)
     if not silent:
         return None
-    return _made(here, meeting, due, silent, "meeting-declare", at=meeting.held_at)
+    deputies = tuple(
+        mandate.person
+        for mandate in here.tx.mandates(here.body.id, MandateKind.ALTERNATE)
+        if mandate.state is OfferState.ACCEPTED
+        and mandate.given_by in silent
+        and mandate.person not in said
+        and lasts(mandate, meeting.held_at, meeting.id)
+    )
+    return replace(_made(here, meeting, due, silent, "meeting-declare", at=meeting.held_at), helpers=deputies)
 
 
 def _log(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:

@@ -10,7 +10,7 @@ from bot.services.duties.duty import NO_DAY
 from bot.services.people.presiding import presider, presiding_over
 from bot.services.people.seats import seated_under
 from bot.services.record.awaited_rulings import to_rule
-from bot.services.record.owing_votes import act_owed, owing, unused_proxies
+from bot.services.record.owing_votes import act_owed, list_other_deputies, owing, unused_proxies
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, OfferState
 
@@ -63,8 +63,11 @@ def _votes(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Du
     on, act = here.last_day(closes), act_owed(terms, facts)
     fields: DutyFields = {**on_decision(decision), "since": decision.opened_at, "due": closes, "subject": decision.id}
     fields |= {"clause": clause, "ladder": _ladder(here, terms, facts)}
-    for seat, person in owing(terms, facts):
-        yield here.owed(name, f"{decision.id}:{seat}", on, (person,), act, **fields)
+    deputies = list_other_deputies(terms, facts)
+    owners = dict(reversed(deputies)) | dict(owing(terms, facts))  # A deputy owes it if the member is ruled out.
+    for seat, person in owners.items():
+        helpers = tuple(deputy for deputy_seat, deputy in deputies if deputy_seat == seat and deputy != person)
+        yield replace(here.owed(name, f"{decision.id}:{seat}", on, (person,), act, **fields), helpers=helpers)
     if facts.objecting and (presiding := presider(here.tx, decision, terms)) is not None:
         yield _made(here, facts, "move-to-vote", (presiding.person,), closes, clause=clause, subject=decision.id)
 

@@ -27,7 +27,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import noticed, take_back_notice
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
-from storage.facts import Act, MandateKind, OfferState
+from storage.facts import Act
 from storage.facts.around_meetings import Moving
 from storage.queries.inbox import service_result
 
@@ -193,9 +193,7 @@ def _move(tx: Transaction, house: MeetingFacts, held: datetime, place: str, reas
         take_back_notice(tx, house)
     announce_at(tx, "meeting-moved", house, ident, moving=ident)
     guests = [one.person for one in tx.invitations(house.meeting.id)]
-    named = tx.mandates(house.body.id, MandateKind.ALTERNATE)
-    acting = [one.person for one in named if one.meeting == house.meeting.id and one.state is OfferState.ACCEPTED]
-    for person in dict.fromkeys((*noticed(tx, house), *acting, *guests)):
+    for person in dict.fromkeys((*noticed(tx, house), *guests)):
         tell_at(tx, "meeting-moved", house, person, ident, moving=ident)
     for item in {one.item for one in tx.invitations(house.meeting.id)}:
         retell_invited(tx, house, item)

@@ -24,6 +24,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.items_done import tick
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_notices import list_members_and_deputies
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, ItemKind, MinutesState
 from storage.queries.inbox import service_result
@@ -74,7 +75,7 @@ def send_minutes(tx: Transaction, command: SendMinutes) -> MinutesSent | Refusal
     tx.log(house.body.id, "slack:minutes:sent", {"meeting": house.meeting.id})
     people = members(house)
 
-    for person in told_alone(people):
+    for person in list_members_and_deputies(tx, house):
         tell_at(tx, "minutes-draft", house, person)
     if not told_alone(people):
         announce_at(tx, "minutes-draft", house)
@@ -118,7 +119,7 @@ def approve_minutes(tx: Transaction, command: ApproveMinutes) -> MinutesApproved
     tx.log(house.body.id, "slack:minutes:approved", {"meeting": house.meeting.id, "by_meeting": at})
 
     announce_at(tx, "minutes-approved", house)
-    for person in told_alone(members(house)):
+    for person in list_members_and_deputies(tx, house):
         retell_at(tx, "minutes-draft", house, person)
     tx.redraw(key=f"minutes-draft:{house.meeting.id}")
     tick(tx, at or "", ItemKind.MINUTES, house.meeting.id, now)

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.messages import is_in_force
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
 from bot.services.common.refusals import refuse_in
 from bot.services.common.roles import Phase, Role
@@ -181,14 +182,15 @@ def refresh_notice(tx: Transaction, house: MeetingFacts) -> None:
 
 
 def post_agenda(tx: Transaction, house: MeetingFacts, at: datetime) -> bool:
-    """To the channel; to each member as well where something on it is confidential, which only they read whole.
+    """Post the agenda in the channel, and send it to each deputy, who may not be in the channel.
 
-    Returns whether each member got it, with the question what they have to declare.
+    If an item is confidential, each member gets the full agenda too, with the question about interests. Returns
+    whether they did.
     """
     about = f"{house.meeting.id}:{at.isoformat()}"
     announce_at(tx, "agenda", house, about)
     kept = any(item.confidential is not None for item in tx.items(house.meeting.id))
-    for person in members(house) if kept else ():
+    for person in (*(members(house) if kept else ()), *list_meeting_deputies(tx, house)):
         tell_at(tx, "agenda", house, person, about)
     return kept
 
@@ -197,8 +199,9 @@ def redraw_agenda(tx: Transaction, house: MeetingFacts) -> None:
     """Whatever was posted of it: when it was set, and when its papers were out."""
     for at in filter(None, (house.sitting.agenda_agreed_at, house.sitting.papers_sent_at)):
         key = f"agenda:{house.meeting.id}:{at.isoformat()}"
-        for one in (key, *(f"{key}:{person}" for person in members(house))):
-            tx.redraw(key=one)
+        tx.redraw(key=key)
+        for person in (*members(house), *list_meeting_deputies(tx, house)):
+            tx.redraw(key=f"{key}:{person}")
 
 
 def announce_at(tx: Transaction, kind: str, house: MeetingFacts, about: str = "", **data: object) -> None:
@@ -237,12 +240,21 @@ def members(house: MeetingFacts) -> tuple[str, ...]:
     return tuple(dict.fromkeys(person for person in house.holders.values() if person is not None))
 
 
+def list_meeting_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the deputies who hear about a meeting: those named for it, and those whose nomination is in force."""
+    now, held_at = tx.now(), meeting.meeting.held_at
+    deputies = (
+        mandate.person
+        for mandate in tx.mandates(meeting.body.id, MandateKind.ALTERNATE)
+        if mandate.state is OfferState.ACCEPTED
+        and (lasts(mandate, held_at, meeting.meeting.id) or is_in_force(mandate, now))
+    )
+    return tuple(dict.fromkeys(deputies))
+
+
 def lasts(mandate: Mandate, at: datetime, meeting: str | None) -> bool:
     """Whether a mandate holds for a decision that is opened at a moment; `meeting`: the one to which it is put."""
-    if mandate.meeting is not None:
-        return mandate.meeting == meeting
-    begun = mandate.begins_at is None or mandate.begins_at <= at
-    return begun and (mandate.ends_at is None or at < mandate.ends_at)
+    return is_in_force(mandate, at) if mandate.meeting is None else mandate.meeting == meeting
 
 
 def put_there(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.services.common.looking import is_current
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
@@ -34,12 +35,7 @@ def roles_in(tx: Transaction, body: Body, person: str) -> frozenset[Role]:
 
 def acting_in(tx: Transaction, body: Body) -> dict[str, tuple[str, ...]]:
     """Everybody who acts as an alternate, for some time or on an open decision, with the seats in which they do."""
-    now = tx.now()
-    lasting = (
-        one
-        for one in tx.mandates(body.id, MandateKind.ALTERNATE)
-        if one.state is OfferState.ACCEPTED and (one.ends_at is None or one.ends_at > now)
-    )
+    lasting = (mandate for mandate in tx.mandates(body.id, MandateKind.ALTERNATE) if is_current(tx, mandate))
     asked = (
         one
         for decision in tx.unsettled(body.id)
@@ -96,6 +92,9 @@ def terms_here(tx: Transaction, query: TermsQuery) -> tuple[Terms, ...]:
 
 
 def bodies_of(tx: Transaction, person: str) -> tuple[Body, ...]:
-    """The bodies in which somebody holds a seat, an office or a place in attendance."""
+    """Return the bodies in which a person is a member, officer or attendee, or a deputy for more than one decision."""
     named = {body for body, _ in (*tx.seats_of(person), *tx.offices_of(person))}
+    named |= {
+        mandate.body for mandate in tx.mandates_of(person) if mandate.person == person and is_current(tx, mandate)
+    }
     return tuple(body for body in tx.bodies() if body.id in named or person in tx.attendees(body.id).values())

@@ -5,8 +5,17 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.common.crowds import told_alone
-from bot.services.people.at_meeting import members, redraw_agenda, refresh_notice, retell_at
+from bot.services.people.at_meeting import (
+    list_meeting_deputies,
+    load_meeting,
+    members,
+    redraw_agenda,
+    refresh_notice,
+    retell_at,
+    tell_at,
+)
 from bot.services.people.on_decision import SECRETARIAT
+from storage.facts import SittingState
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
@@ -18,11 +27,27 @@ ASKING = ("meeting-notice", "declare-asked", "invited-to-all")
 
 
 def noticed(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
-    """Who gets the notice of a meeting: its members, and the secretariat, which owes its agenda and its minutes.
+    """Return who gets the notice of a meeting: members, their deputies and the secretariat."""
+    return tuple(dict.fromkeys((*list_members_and_deputies(tx, house), *tx.officers(house.body.id, SECRETARIAT))))
 
-    Very many members read it in the channel.
-    """
-    return tuple(dict.fromkeys((*told_alone(members(house)), *tx.officers(house.body.id, SECRETARIAT))))
+
+def list_members_and_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the members and deputies who get direct messages. A very large committee's members use the channel."""
+    return tuple(dict.fromkeys((*told_alone(members(meeting)), *list_meeting_deputies(tx, meeting))))
+
+
+def send_missed_notices(tx: Transaction, body: str, deputy: str) -> None:
+    """Send a new deputy the notice and agenda of each meeting that has been called and that they hear about."""
+    for upcoming in tx.meetings(body, after=tx.now()):
+        sitting = tx.sitting(upcoming.id)
+        if sitting is None or not sitting.called_by or sitting.state is not SittingState.CALLED:
+            continue
+        meeting = load_meeting(tx, upcoming.id, lock=False)
+        if meeting is None or deputy not in list_meeting_deputies(tx, meeting):
+            continue
+        tell_at(tx, "meeting-notice", meeting, deputy)
+        if (posted_at := sitting.papers_sent_at or sitting.agenda_agreed_at) is not None:
+            tell_at(tx, "agenda", meeting, deputy, f"{upcoming.id}:{posted_at.isoformat()}")
 
 
 def day_before(tx: Transaction, house: MeetingFacts) -> str:

@@ -14,7 +14,7 @@ from bot.services.decisions.reminding import may_remind
 from bot.services.people.at_meeting import roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import offices
-from bot.services.record.owing_votes import owing
+from bot.services.record.owing_votes import list_asked
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
 
 if TYPE_CHECKING:
@@ -92,7 +92,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         is_signatory=Role.SIGNATORY in roles,
         is_secretariat=Role.SECRETARIAT in roles,
         my_ballot=(own.choice, own.id) if own is not None else None,
-        owes=is_open and any(person == reader for _, person in owing(terms, facts)),
+        owes=is_open and any(person == reader for _, person in list_asked(terms, facts)),
         recused=bool(barred),
         proxies_held=tuple(p.grantor for p in facts.proxies_in_force if p.holder_person == reader),
         attendee=next((place for place, person in tx.attendees(decision.body).items() if person == reader), None),

@@ -9,6 +9,7 @@ from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.quorum import resolve_rules
 from bot.rules.forecast.early import still_to_come
 from bot.services.record.rules_input import build_record
+from storage.facts import OfferState
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -76,6 +77,31 @@ def list_outstanding_votes(terms: Terms, facts: DecisionFacts) -> tuple[str, ...
         voted = facts.answered.keys() - build_roll(terms, record).refused.keys()
         able -= {seat.id for seat in terms.seats if terms.leads.get(seat.organisation or "") in voted}
     return tuple(seat for seat in still_to_come(terms, record) if seat in able)
+
+
+def list_other_deputies(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
+    """Return (seat, person) for each deputy who could cast an outstanding vote, but whom `owing` does not name.
+
+    These are mainly standing deputies, who are asked alongside their member. At a meeting only those present vote.
+    """
+    accepted = [nomination for nomination in facts.nominations if nomination.state is OfferState.ACCEPTED]
+    if not accepted or facts.room is not None or facts.discussing:
+        return ()
+    owed = owing(terms, facts)
+    seats = {seat for seat, _ in owed} | (facts.ruled.for_alternates & terms.voters) - facts.responded
+    deputies = dict.fromkeys(
+        (nomination.seat, nomination.person)
+        for nomination in accepted
+        if nomination.seat in seats
+        and nomination.authority is not False
+        and nomination.seat not in facts.ruled.barred({nomination.seat: nomination.person}, acting=True)
+    )
+    return tuple(deputy for deputy in deputies if deputy not in owed)
+
+
+def list_asked(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
+    """Return (seat, person) for everyone who is asked for an outstanding vote, deputies included."""
+    return (*owing(terms, facts), *list_other_deputies(terms, facts))
 
 
 def spoken_for(terms: Terms, facts: DecisionFacts) -> frozenset[str]:

@@ -21,7 +21,7 @@ from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.facts import CONSENSUS_ANSWERS
-from bot.services.record.owing_votes import owing
+from bot.services.record.owing_votes import list_asked
 from bot.services.record.periods import still_discussed
 from bot.services.record.rules_input import load_facts
 from bot.terms.bank_holidays import bank_holidays
@@ -193,7 +193,7 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
     for one in tx.statements(decision.id):
         if one.kind in {Said.CONCERN, Said.BLOCK} and one.person != presiding.person:
             refresh_notification(tx, "concern-raised", decision, presiding.person, one.id, data={"statement": one.id})
-    debtors = owing(terms, load_facts(tx, decision))
+    debtors = list_asked(terms, load_facts(tx, decision))
     for seat, person in debtors:
         notify(tx, "vote-asked", decision, person, f"{decision.id}:{seat}", data={"seat": seat})
     return VoteOpened(decision=decision.id, ref=decision.ref, asked=len(debtors))

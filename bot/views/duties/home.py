@@ -56,7 +56,10 @@ def home(brief: HomeBrief, words: Words) -> Block:
     blocks += places(brief.places, words)
     blocks += _section("home-recent", brief.recent[:RECENT], words)
     blocks.append(divider())
-    blocks += doors(brief, words) if brief.bodies else [rich(paragraph(words.say("home-no-body")))]
+    if brief.bodies:
+        blocks += doors(brief, words)
+    elif not brief.places:  # A deputy for a single vote has a place, but none of the committee's pages.
+        blocks.append(rich(paragraph(words.say("home-no-body"))))
     blocks += urgent(brief.places, words)
     blocks.append(languages.choosing(words))
     return {"type": "home", "blocks": bounded(blocks, BLOCKS_IN_MODAL, words.say("cut-list"))}

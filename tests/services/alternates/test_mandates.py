@@ -38,11 +38,11 @@ async def test_a_standing_alternate_who_accepted_acts_on_what_is_open_and_on_eac
     assert (await either.events()).count("slack:mandates:carried") == 2
 
 
-async def test_with_a_standing_alternate_it_is_still_the_member_who_is_asked_and_either_may_act_first(world):
+async def test_with_a_standing_alternate_both_are_asked_and_either_may_act_first(world):
     await answer(world, await name(world))
     decision, other = await world.opened(), await world.opened()
     assert (await world.brief(decision, PEOPLE["dental"])).reader.owes is True
-    assert (await world.brief(decision, COLLEAGUE)).reader.owes is False
+    assert (await world.brief(decision, COLLEAGUE)).reader.owes is True
     await world.vote(decision, "dental")
     refused(await world.vote(decision, COLLEAGUE), "principal-has-voted", "3.2.2")
     await world.vote(other, COLLEAGUE)
