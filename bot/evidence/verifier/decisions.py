@@ -10,6 +10,7 @@ from bot.evidence.verifier.absences import Absences
 from bot.evidence.verifier.counting import Ended, certain
 from bot.evidence.verifier.doubts import TooManyDoubtsError, decided
 from bot.evidence.verifier.log import sha256
+from bot.evidence.verifier.people import Count
 from bot.evidence.verifier.terms import Terms
 
 CAST = ("slack:ballot:cast", "slack:ballot:recorded")
@@ -141,7 +142,8 @@ class Decisions:
         except UNREADABLE:
             self.uncounted["a meeting's ratification under other terms"] += 1
             return
-        if vote.get("unruled"):
+        details = (*vote.get("alternates", ()), *vote.get("proxies", ()))
+        if vote.get("unruled") or any(entry["unruled"] for entry in details):
             self.uncounted[DOUBTS] += 1
         elif any(one.result != "carried" or not one.quorate for one in ways):
             self.problems.append(f"{known['ref']}: the meeting that is said to have ratified it could not, or did not.")
@@ -153,29 +155,38 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
     """The same decision as if it had been put to the meeting that was asked to ratify it."""
     acting = [*vote.get("acting", ())]
     said = {**dict.fromkeys(vote.get("abstained", ()), "abstain"), **dict.fromkeys(vote.get("against", ()), "against")}
+    details = {alternate["seat"]: alternate for alternate in vote.get("alternates", ())}
+    voteless = {seat for seat, alternate in details.items() if alternate["recused"] or alternate["attends"]}
     ballots = [
         {"seat": seat, "choice": said.get(seat, "for"), "capacity": "alternate" if seat in acting else "self"}
         for seat in vote["present"]
-        if seat in terms.voters and seat not in vote["recused"]
+        if seat in terms.voters and seat not in vote["recused"] and seat not in voteless
     ]
-    agreed = all(one["choice"] == "for" for one in ballots)
     plain = {"notified": True, **dict.fromkeys(("cleared", "unruled", "recused", "unconfirmed", "attends"), False)}
-    return {
+    motion = {
         **record,
-        **dict.fromkeys(("proxies", "lacks_authority", "unsure", "seconds", "vouched", "unruled"), ()),
+        **dict.fromkeys(("lacks_authority", "unsure", "seconds", "vouched", "unruled"), ()),
         **dict.fromkeys(("opened_at", "closes_at", "casting", "signed", "ratified", "decided_by")),
-        **{name: vote.get(name, ()) for name in ("vacant", "doubled", "recused")},
+        **{name: vote.get(name, ()) for name in ("vacant", "doubled", "proxies")},
+        "recused": [*vote["recused"], *(seat for seat, alternate in details.items() if alternate["cleared"])],
         "decision_class": kind,
         "opened_as": "",
         "channel": "meeting",
         "attempt": 1,
         "present": [seat for seat in vote["present"] if seat not in acting],
-        "alternates": [{"seat": seat, **plain} for seat in acting],
+        "alternates": [details.get(seat, {"seat": seat, **plain}) for seat in acting],
         "presiding": vote.get("presiding") or None,
         "stands_in": vote.get("stands_in", False),
-        "ballots": [] if agreed and terms.form.get("consensus") else [{**one, "cast_at": None} for one in ballots],
-        "objections": [] if agreed else None,
+        "ballots": [{**ballot, "cast_at": None} for ballot in ballots],
+        "objections": None,
     }
+    counted = Count(terms, motion).lodged
+    proxy_against = any(
+        proxy["instruction"] == "against" and proxy["grantor"] in counted for proxy in motion["proxies"]
+    )
+    if proxy_against or any(ballot["choice"] != "for" for ballot in ballots):
+        return motion
+    return {**motion, "ballots": [] if terms.form.get("consensus") else motion["ballots"], "objections": []}
 
 
 def said(ended: Ended) -> str:

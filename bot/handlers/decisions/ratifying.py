@@ -8,6 +8,7 @@ from bot.handlers.core.answers import open_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import read_meeting_brief, refresh_parent_modal
+from bot.rules.facts.record import Choice
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
 from bot.services.people import meeting_facts
 from bot.services.read_models import meeting as meetings
@@ -35,6 +36,7 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         against=_seats(tap, "against"),
         abstained=_seats(tap, "abstained"),
         declared=tap.entered("declared"),
+        proxy_votes=_read_proxy_votes(tap),
     )
     result = await desk.run(ratify, command)
     if not isinstance(result, Ratified):
@@ -43,6 +45,12 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     if await _run_from_here(desk, tap, result.meeting, (await desk.words(tap)).say(key, ratified=answer)):
         return None
     return await respond_to_form(desk, tap, result, key, ratified=answer)
+
+
+def _read_proxy_votes(tap: Interaction) -> tuple[tuple[str, Choice], ...]:
+    names = (str(block.get("block_id", "")) for block in tap.view.get("blocks", ()))
+    answered = (name for name in names if name.startswith(decision_forms.PROXY_FIELD) and tap.entered(name))
+    return tuple((name.removeprefix(decision_forms.PROXY_FIELD), Choice(tap.entered(name))) for name in answered)
 
 
 async def _run_from_here(desk: HandlerContext, tap: Interaction, meeting: str, text: str) -> bool:

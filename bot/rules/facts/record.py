@@ -188,7 +188,7 @@ class MeetingVote:
     doubled: tuple[str, ...] = ()
     """The vacant seats whose holder counts in another seat."""
     recused: tuple[str, ...] = ()
-    """Seats recused from the original decision, which stay recused."""
+    """Seats that a ruling on the matter bars, whenever it was given."""
     unruled: tuple[str, ...] = ()
     """Seats with a declared interest that has no ruling yet, and could still bar them."""
     presiding: str = ""
@@ -196,8 +196,28 @@ class MeetingVote:
     """The person presiding was named by the chair to stand in."""
     terms: str = ""
     """The SHA-256 of the terms in force at the meeting, if they differ from the decision's own."""
+    proxies: tuple[Proxy, ...] = ()
+    """The proxies held at the meeting. A free one has its holder's choice as its instruction."""
+    alternates: tuple[Alternate, ...] = ()
+    """Details of those alternates in `acting` who are affected by an interest, or may only attend."""
+
+    @property
+    def barred(self) -> tuple[str, ...]:
+        """The seats that are recused, or whose alternate is."""
+        return (*self.recused, *(alternate.seat for alternate in self.alternates if alternate.recused))
 
     @property
     def counted(self) -> tuple[str, ...]:
-        """The seats that were present and are not recused."""
-        return tuple(seat for seat in self.present if seat not in self.recused)
+        """The seats in which someone was present who is not recused."""
+        return tuple(seat for seat in self.present if seat not in self.barred)
+
+    @property
+    def in_doubt(self) -> tuple[str, ...]:
+        """The seats whose member, alternate or proxy a missing ruling could still bar."""
+        alternates = (alternate.seat for alternate in self.alternates if alternate.unruled)
+        proxies = (proxy.grantor for proxy in self.proxies if proxy.unruled)
+        return tuple(dict.fromkeys((*self.unruled, *alternates, *proxies)))
+
+    def get_choice(self, seat: str) -> Choice:
+        """Return how a present seat voted."""
+        return Choice.AGAINST if seat in self.against else Choice.ABSTAIN if seat in self.abstained else Choice.FOR

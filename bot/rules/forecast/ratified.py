@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.conduct.actors import IN_ORDER, not_met
+from bot.rules.decision.franchise import build_roll, find_proxies_against
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide, enumerate_rulings
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import EDITION, Alternate, Ballot, Capacity, Channel, Choice, MeetingVote, Record
@@ -27,32 +28,39 @@ def ratified_there(
     A meeting without a quorum has not refused either: it decides nothing. Where rulings are missing, the answer is the
     one that holds whichever way they go; where there is none, it waits for them. `opened_as`, `edition`: the record's.
     """
-    put = replace(_put_there(decision_class, vote), opened_as=opened_as, edition=edition)
-    ways = enumerate_rulings(terms, put) if len(vote.unruled) <= MAX_MISSING_ANSWERS else ()
+    put = replace(_build_record(decision_class, vote), opened_as=opened_as, edition=edition)
+    ways = enumerate_rulings(terms, put) if len(vote.in_doubt) <= MAX_MISSING_ANSWERS else ()
     answers = [_answer(terms, _as_agreed(terms, one), vote, ratified=ratified) for one in ways]
     if len({one.met for one in answers}) == 1:
         return answers[0]
-    return not_met(RULING_NEEDED, terms.conflicts, seats=vote.unruled)
+    return not_met(RULING_NEEDED, terms.conflicts, seats=vote.in_doubt)
 
 
-def _put_there(decision_class: str, vote: MeetingVote) -> Record:
-    """The decision as it would be, had it been put to a vote of this meeting."""
-    said = {**dict.fromkeys(vote.abstained, Choice.ABSTAIN), **dict.fromkeys(vote.against, Choice.AGAINST)}
+def count_proxy_votes(terms: Terms, vote: MeetingVote) -> dict[str, Choice | None]:
+    """Return the choice of each seat whose proxy counts in a meeting's vote on a ratification."""
+    counted = build_roll(terms, _build_record("", vote)).proxied
+    return {proxy.grantor: proxy.instruction for proxy in vote.proxies if proxy.grantor in counted}
+
+
+def _build_record(decision_class: str, vote: MeetingVote) -> Record:
+    """Convert a meeting's stored roll and answers back to the input of `decide`."""
+    details = {alternate.seat: alternate for alternate in vote.alternates}
     return Record(
         decision_class=decision_class,
         channel=Channel.MEETING,
         vacant=frozenset(vote.vacant),
         doubled=frozenset(vote.doubled),
         present=frozenset(vote.present).difference(vote.acting),
-        alternates=tuple(Alternate(seat=seat) for seat in vote.acting),
-        recused=frozenset(vote.recused),
+        alternates=tuple(details.get(seat, Alternate(seat=seat)) for seat in vote.acting),
+        recused=frozenset(vote.recused).union(alternate.seat for alternate in vote.alternates if alternate.cleared),
         unruled=frozenset(vote.unruled),
+        proxies=vote.proxies,
         presiding=vote.presiding or None,
         stands_in=vote.stands_in,
         ballots=tuple(
             Ballot(
                 seat=seat,
-                choice=said.get(seat, Choice.FOR),
+                choice=vote.get_choice(seat),
                 capacity=Capacity.ALTERNATE if seat in vote.acting else Capacity.SELF,
             )
             for seat in vote.present
@@ -61,9 +69,12 @@ def _put_there(decision_class: str, vote: MeetingVote) -> Record:
 
 
 def _as_agreed(terms: Terms, put: Record) -> Record:
-    """The record without a vote, where all who may vote agreed and the terms know consensus."""
-    ballots = tuple(one for one in put.ballots if one.seat in terms.voters and one.seat not in put.recused)
-    agreed = all(one.choice is Choice.FOR for one in ballots)
+    """Return the record as a consensus if all who may vote agreed, no proxy is against, and the terms allow one."""
+    cleared = {alternate.seat for alternate in put.alternates if alternate.cleared}
+    voteless = {alternate.seat for alternate in put.alternates if alternate.recused or alternate.attends}
+    voters = terms.voters - (put.recused - cleared) - voteless
+    ballots = tuple(ballot for ballot in put.ballots if ballot.seat in voters)
+    agreed = all(ballot.choice is Choice.FOR for ballot in ballots) and not find_proxies_against(terms, put)
     voted = not agreed or terms.consensus is None
     return replace(put, ballots=ballots if voted else (), objections=frozenset() if agreed else None)
 

@@ -11,7 +11,7 @@ from bot.rules.facts.findings import Waiting
 from bot.services.common.messages import notify
 from bot.services.people.unconfirmed_alternates import unsent
 from bot.services.record.disputes import matters
-from bot.services.record.ratification_votes import asked_at
+from bot.services.record.ratification_roll import asked_at
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
 from storage.facts.around_meetings import Denial, Denies

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_ratify
 from bot.rules.facts.findings import Refusal, Waiting
-from bot.rules.facts.record import MeetingVote
+from bot.rules.facts.record import Choice, MeetingVote
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.agenda.declarations import declarations_first
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
@@ -22,7 +22,15 @@ from bot.services.record.disputes import disputed
 from bot.services.record.outcomes import opened_again, outcome_now, overtaken
 from bot.services.record.presence_denials import denials, fallen, ratified_since
 from bot.services.record.ratification_meetings import as_asked, days, may_be_asked, meeting_since, no_meeting
-from bot.services.record.ratification_votes import asked_at, hangs, judged_there, said_present, too_few, unruled_there
+from bot.services.record.ratification_roll import asked_at, cast_free_proxies
+from bot.services.record.ratification_votes import (
+    find_ratification_item,
+    hangs,
+    judged_there,
+    said_present,
+    too_few,
+    unruled_there,
+)
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, Ratification
 from storage.queries.inbox import service_result
@@ -60,6 +68,8 @@ class Ratify:
     abstained: tuple[str, ...] = ()
     declared: str = ""
     """How declarations of interest were invited, if that agenda item has not been dealt with."""
+    proxy_votes: tuple[tuple[str, Choice], ...] = ()
+    """How each free proxy was cast, by the seat that gave it. One that is not listed follows its holder's own vote."""
 
 
 @service_result
@@ -206,7 +216,7 @@ def _check_may_record(
     decision, person = facts.decision, command.act.person
     terms = tx.terms_on(decision)
     chair = in_the_chair(tx, meeting.id) if meeting is not None else None
-    presides = chair is not None and chair[1] == person
+    presides = (chair is not None and chair[1] == person) or _chairs_item(tx, decision, meeting, person)
     roles = offices(tx, decision, terms, person) | ({Role.PRESIDING} if presides else set())
     finding = check_permission("ratification", roles, decision=decision, terms=terms, now=now)
     if finding is not None:
@@ -232,6 +242,13 @@ def _check_may_record(
     return None if any(finding.met for finding in findings) else next(late, findings[0])
 
 
+def _chairs_item(tx: Transaction, decision: Decision, meeting: Meeting | None, person: str) -> bool:
+    """Whether the chair was handed to this person for the item under which the decision is ratified."""
+    item = find_ratification_item(tx, decision, meeting) if meeting is not None else None
+    hand_over = tx.item_chairs(item.meeting).get(item.id) if item is not None else None
+    return hand_over is not None and tx.present_seats(hand_over.meeting).get(hand_over.seat) == person
+
+
 def build_meeting_vote(
     tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify
 ) -> MeetingVote | FieldErrors:
@@ -246,6 +263,8 @@ def build_meeting_vote(
     if unclear:
         finding = not_met(asked.terms, "vote-unclear", "ratification", seats=tuple(sorted(unclear)))
         return FieldErrors(errors={"against": finding})
+    if said.ratified:
+        vote = cast_free_proxies(vote, dict(said.proxy_votes))
     for field, ratified in (("present", False), ("against", said.ratified)):
         finding = judged_there(tx, facts.decision, vote, ratified=ratified)
         if not finding.met and finding.code != RULING_NEEDED:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import product
 from typing import TYPE_CHECKING
 
@@ -14,7 +14,8 @@ from bot.services.people.presiding import presiding_over
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.owing_votes import reminder_key
 from bot.services.record.ratification_meetings import may_be_asked
-from bot.services.record.ratification_votes import asked_at, judged_there
+from bot.services.record.ratification_roll import apply_later_rulings, asked_at
+from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import find_unruled_seats
 from storage.facts import DecisionState
 
@@ -67,10 +68,8 @@ def answered(tx: Transaction, facts: DecisionFacts) -> Answered | None:
     meeting = tx.meeting(given[-1].meeting) if given and given[-1].waits else None
     if meeting is None or given[-1].vote is None:
         return None
-    asked, then = asked_at(tx, facts, meeting), given[-1].vote
-    barred = (seat for seat in then.unruled if seat in asked.vote.recused)
-    left = tuple(seat for seat in then.unruled if seat in asked.vote.unruled)
-    vote = replace(then, recused=(*then.recused, *barred), unruled=left)
+    asked = asked_at(tx, facts, meeting)
+    vote = apply_later_rulings(given[-1].vote, asked.vote)
     finding = judged_there(tx, facts.decision, vote, ratified=given[-1].ratified)
     return Answered(answer=given[-1], meeting=meeting, vote=vote, finding=finding, people=asked.people)
 
@@ -92,7 +91,8 @@ def awaited(tx: Transaction, facts: DecisionFacts) -> tuple[Conflict, ...]:
     answer = answered(tx, facts) if Waiting.RATIFICATION in outcome.waiting_for else None
     if answer is None or not answer.waits:
         return ()
-    people = {answer.people.get(seat) for seat in answer.vote.unruled}
+    holders = (proxy.holder for proxy in answer.vote.proxies if proxy.unruled)
+    people = {answer.people.get(seat) for seat in (*answer.vote.in_doubt, *holders)}
     return tuple(
         one
         for one in facts.conflicts

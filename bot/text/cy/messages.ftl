@@ -184,6 +184,7 @@ ratified-vote = Roedd { $there } o’r { $members } aelod yn bresennol; { $again
    *[other] , ac ymataliodd { $abstained }
  }.
 refused-vote = Roedd { $there } o’r { $members } aelod yn bresennol.
+ratified-proxies = Cyfrifwyd drwy brocsi: { $for } o blaid, { $against } yn erbyn, { $abstain } yn ymatal.
 ratified-seats = Yn y cyfarfod hwnnw: { $seats }.
 ratified-note = Nodyn: { $note }
 ratified-by = Mae { $who } wedi cofnodi hyn. Dyddiad: { $date }.

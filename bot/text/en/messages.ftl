@@ -186,6 +186,7 @@ ratified-vote = { $there } of { $members } members were there; { $against ->
    *[other] , and { $abstained } abstained
  }.
 refused-vote = { $there } of { $members } members were there.
+ratified-proxies = Counted by proxy: { $for } for, { $against } against, { $abstain } abstaining.
 ratified-seats = At that meeting: { $seats }.
 ratified-note = Note: { $note }
 ratified-by = Recorded by { $who } on { $date }.

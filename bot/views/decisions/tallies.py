@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
+from bot.rules.facts.record import Choice
+from bot.rules.forecast.ratified import count_proxy_votes
 from bot.text import holder_of
 
 if TYPE_CHECKING:
@@ -74,11 +76,21 @@ def ratified_how(answer: Ratification, terms: Terms, words: Words) -> str:
     """9 of 12 members were there; nobody voted against. Nothing where the record does not say."""
     if answer.vote is None:
         return ""
-    return words.say("ratified-vote" if answer.ratified else "refused-vote", **heads(answer.vote, terms))
+    summary = words.say("ratified-vote" if answer.ratified else "refused-vote", **heads(answer.vote, terms))
+    choices = list(count_proxy_votes(terms, answer.vote).values())
+    if not choices:
+        return summary
+    counts = {choice.value: choices.count(choice) for choice in Choice}
+    return f"{summary} {words.say('ratified-proxies', **counts)}"
 
 
 def heads(vote: MeetingVote, terms: Terms) -> dict[str, int]:
-    """How many of those who count were at a meeting that was asked to ratify, and how many did not agree."""
-    counted = terms.seat_ids.difference(vote.vacant, vote.recused)
-    votes = {"against": len(vote.against), "abstained": len(vote.abstained)}
-    return {"there": len(vote.counted), "members": len(counted), **votes}
+    """Count the members present for a ratification, and those who did not agree, in person or by proxy."""
+    members = terms.seat_ids.difference(vote.vacant, vote.recused)
+    by_proxy = list(count_proxy_votes(terms, vote).values())
+    return {
+        "there": len(vote.counted),
+        "members": len(members),
+        "against": len(vote.against) + by_proxy.count(Choice.AGAINST),
+        "abstained": len(vote.abstained) + by_proxy.count(Choice.ABSTAIN),
+    }

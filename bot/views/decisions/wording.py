@@ -201,7 +201,7 @@ def _hanging(brief: DecisionBrief, answered: Answered, words: Words) -> str:
 
 def on_whom(brief: DecisionBrief, answered: Answered, words: Words) -> str:
     """The seats on whose conflict nobody has ruled, and on which a meeting's answer hangs."""
-    return words.listing(holder_of(brief.terms, seat, words) for seat in answered.vote.unruled)
+    return words.listing(holder_of(brief.terms, seat, words) for seat in answered.vote.in_doubt)
 
 
 def headings(brief: DecisionBrief, words: Words) -> str:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Choice
+from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.record.ratification_votes import EVERYBODY
 from bot.text import Words, body_words, holder_of, own, person, plainly, title_of
 from bot.views.components import fields, form, pages
@@ -31,6 +33,8 @@ ORGANISATION = 150
 KINDS = ("financial", "professional", "personal", "indirect")
 ALIVE = ("offered", "accepted")
 NOT_AGREED = ("against", "abstained")
+PROXY_FIELD = "proxy."
+"""Followed by a seat, this names the field for that seat's free proxy."""
 
 
 def conflict(brief: DecisionBrief, words: Words, *, entered: Mapping[str, str] | None = None) -> Block:
@@ -133,6 +137,9 @@ def ratify(
     if asked is not None and asked.vote.recused:
         seats = words.listing(holder_of(asked.terms, seat, words) for seat in asked.vote.recused)
         intro.append(words.say("ratify-recused", seats=seats))
+    if asked is not None and ratified:
+        intro += _describe_proxies_against(asked, words)
+        questions += _ask_free_proxies(asked, words)
     field = question("note", "ratify-note", words, optional=True)
     questions.append(form.typed(field, lines=True, most=REASON))
     questions += asked_how(at, words) if at is not None else []
@@ -152,6 +159,29 @@ def _meeting(brief: DecisionBrief, words: Words, asked: MeetingAsked, *, ratifie
     if ratified:
         said += [form.several(question(name, f"ratify-{name}", words, optional=True), members) for name in NOT_AGREED]
     return said if members else []
+
+
+def _describe_proxies_against(asked: MeetingAsked, words: Words) -> list[str]:
+    choices = count_proxy_votes(asked.terms, asked.vote) if asked.noted else {}
+    against = [holder_of(asked.terms, seat, words) for seat, choice in choices.items() if choice is Choice.AGAINST]
+    return [words.say("ratify-proxy-against", seats=words.listing(against))] if against else []
+
+
+def _ask_free_proxies(asked: MeetingAsked, words: Words) -> list[Block]:
+    """Ask how each free proxy was cast. The answer is optional if attendance is not known yet."""
+    vote, choices = asked.vote, [(choice.value, words.say(f"choice-{choice.value}")) for choice in Choice]
+    absent = asked.people.keys() - (vote.present if asked.noted else ())
+    holders = {*vote.counted} - {*vote.acting} if asked.noted else asked.people.keys()
+    blocks = []
+    for proxy in vote.proxies:
+        if proxy.instruction is None and proxy.grantor in absent and proxy.holder in holders:
+            member, holder = (
+                own(asked.names.get(asked.people[seat], ""), 60) for seat in (proxy.grantor, proxy.holder)
+            )
+            label = plainly(words.say("ratify-free-proxy", member=member, holder=holder))
+            field = Field(name=f"{PROXY_FIELD}{proxy.grantor}", label=label, optional=not asked.noted)
+            blocks.append(form.chosen(field, choices))
+    return blocks
 
 
 def withdraw(brief: DecisionBrief, words: Words) -> Block:

@@ -1,0 +1,121 @@
+"""Build a meeting's vote on a ratification from its roll, and from the answers of those present."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.rules.decision.franchise import build_roll
+from bot.rules.decision.missed import NO_LAPSES
+from bot.rules.facts.record import Alternate, Choice, MeetingVote
+from bot.services.matters.interests import list_interests
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.missed import lapsed_by
+from bot.services.people.seats import held_on, judged_as_of, terms_on
+from bot.services.people.unconfirmed_alternates import only_attends, unsent
+from bot.services.record.ratification_votes import MeetingAsked, find_ratification_item
+from bot.services.record.roll import take_roll
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.facts import DecisionFacts
+    from bot.services.record.roll import MeetingRoll
+    from storage.facts import Meeting
+    from storage.transaction import Transaction
+
+
+def asked_at(tx: Transaction, facts: DecisionFacts, meeting: Meeting) -> MeetingAsked:
+    """Return the meeting that is asked to ratify, as it is now or was when it closed, before anyone has answered."""
+    decision, held = facts.decision, _load_as_held(tx, meeting)
+    item = find_ratification_item(tx, decision, meeting)
+    roll = take_roll(tx, held, item, list_interests(tx, decision.matter))
+    vote = replace(_convert_roll(tx, roll), terms="" if held.body.terms == decision.terms else held.body.terms)
+    excluded = {*vote.vacant, *vote.barred}
+    people = {seat.id: held.there.get(seat.id) or held.holders.get(seat.id) for seat in held.terms.seats}
+    counted = {seat: person for seat, person in people.items() if person and seat not in excluded}
+    names = {ident: person.name for ident, person in tx.people(list(counted.values())).items()}
+    noted = held.sitting.began_at is not None
+    return MeetingAsked(meeting=meeting, noted=noted, people=counted, vote=vote, names=names, terms=held.terms)
+
+
+def _load_as_held(tx: Transaction, meeting: Meeting) -> MeetingFacts:
+    """Load a meeting with the terms and members of its day, leaving out alternates whom no member has confirmed."""
+    facts = load_meeting(tx, meeting.id, lock=False)
+    if facts is None:
+        raise LookupError(meeting.id)
+    sitting, begun = facts.sitting, facts.sitting.began_at is not None
+    at = judged_as_of(meeting, (sitting.closed_at if begun else meeting.held_at) or tx.now())
+    body = replace(facts.body, terms=terms_on(tx, meeting.body, at))
+    terms, unconfirmed = tx.terms(body.terms), unsent(tx, meeting.id)
+    present = tx.present_seats(meeting.id, until=sitting.closed_at) if begun else {}
+    return replace(
+        facts,
+        body=body,
+        terms=terms,
+        holders=held_on(tx, meeting.body, terms, at),
+        there={seat: person for seat, person in present.items() if (seat, person) not in unconfirmed},
+        lapses=lapsed_by(tx, meeting.body, terms, at) if begun else NO_LAPSES,
+    )
+
+
+def _convert_roll(tx: Transaction, roll: MeetingRoll) -> MeetingVote:
+    """Convert a roll to the form in which a ratification stores it."""
+    meeting, record = roll.meeting, roll.to_record()
+    voteless = {
+        nomination.seat
+        for nomination in roll.facts.nominations
+        if nomination.authority is False or only_attends(tx, meeting.meeting.id, nomination.seat, nomination.person)
+    }
+    alternates = [replace(alternate, attends=alternate.seat in voteless) for alternate in record.alternates]
+
+    def in_order(seats: frozenset[str]) -> tuple[str, ...]:
+        return tuple(seat.id for seat in meeting.terms.seats if seat.id in seats)
+
+    acting = frozenset(alternate.seat for alternate in alternates)
+    return MeetingVote(
+        present=in_order(record.present | acting),
+        acting=in_order(acting),
+        vacant=in_order(record.vacant),
+        doubled=in_order(record.doubled),
+        recused=in_order(build_roll(meeting.terms, record).recused),
+        unruled=in_order(record.unruled),
+        presiding=record.presiding or "",
+        stands_in=record.stands_in,
+        proxies=record.proxies,
+        alternates=tuple(alternate for alternate in alternates if alternate != Alternate(seat=alternate.seat)),
+    )
+
+
+def cast_free_proxies(vote: MeetingVote, choices: Mapping[str, Choice]) -> MeetingVote:
+    """Cast each free proxy whose holder is present: as `choices` says, or else as its holder voted."""
+    own = {seat: vote.get_choice(seat) for seat in vote.counted if seat not in vote.acting}
+    proxies = (
+        replace(proxy, instruction=choices.get(proxy.grantor, own[proxy.holder]))
+        if proxy.instruction is None and proxy.holder in own
+        else proxy
+        for proxy in vote.proxies
+    )
+    return replace(vote, proxies=tuple(proxies))
+
+
+def apply_later_rulings(recorded: MeetingVote, current: MeetingVote) -> MeetingVote:
+    """Return a recorded vote with the rulings it was waiting for, taken from the current roll. Nothing else changes."""
+    alternates = {alternate.seat: alternate for alternate in current.alternates}
+    proxies = {proxy.grantor: proxy for proxy in current.proxies}
+    return replace(
+        recorded,
+        recused=(*recorded.recused, *(seat for seat in recorded.unruled if seat in current.recused)),
+        unruled=tuple(seat for seat in recorded.unruled if seat in current.unruled),
+        alternates=tuple(
+            alternates.get(alternate.seat, Alternate(seat=alternate.seat)) if alternate.unruled else alternate
+            for alternate in recorded.alternates
+        ),
+        proxies=tuple(
+            replace(proxy, unruled=now.unruled, recused=now.recused)
+            if proxy.unruled and (now := proxies.get(proxy.grantor, replace(proxy, unruled=False)))
+            else proxy
+            for proxy in recorded.proxies
+        ),
+    )

@@ -1,0 +1,214 @@
+"""A ratification counts proxies, deputies and rulings as any other vote at the meeting does (3.2.2, 3.2.4, 3.2.7)."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict, replace
+
+import pytest
+
+from bot.compat.roll import ruled_out_there
+from bot.evidence.verifier.counting import certain
+from bot.evidence.verifier.decisions import at_meeting
+from bot.evidence.verifier.terms import Terms
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Choice, MeetingVote, Proxy, Record, Ruling
+from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.common.fields import FieldErrors
+from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
+from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
+from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
+from bot.services.record.ratification_roll import apply_later_rulings, cast_free_proxies
+from bot.services.record.ratification_votes import judged_there, on_record
+from bot.text import plainly
+from bot.views.decisions.tallies import ratified_how
+from bot.views.votes import decision_forms
+from storage.facts import ItemState
+from tests.services.alternates.naming import answer, lodge
+from tests.services.alternates.naming import meeting as next_meeting
+from tests.services.meeting_world import LEAD
+from tests.services.meetings.test_everybody_heard import sits
+from tests.services.meetings.test_ratification_interests import item_of, records
+from tests.services.meetings.test_roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
+from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS
+
+
+async def carry(world, ruling=None):
+    """Carry spending between meetings, with `ruling` on Dental's interest. Return the decision and the next meeting."""
+    decision = await world.opened()
+    if ruling is not None:
+        interest = {"decision": decision, "kind": "financial", "nature": "I own the van"}
+        declared = await world.do(declare_conflict, DeclareConflict, PEOPLE["dental"], **interest)
+        await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=ruling)
+    await world.votes(decision, [seat for seat in SEATS if seat != "dental"])
+    await world.close(decision)
+    return decision, await next_meeting(world)
+
+
+async def give_proxies(world, meeting, *instructions):
+    """The last members give a proxy each to GP, Pharmacy and so on."""
+    for grantor, holder, instruction in zip(reversed(SEATS), SEATS[1:], instructions, strict=False):
+        await answer(world, await lodge(world, holder, grantor, instruction, scope="meeting", meeting=meeting), holder)
+
+
+async def convene(world, meeting, present):
+    await sits(world, meeting, seats=SEATS[1:present], at=MEETING)
+
+
+async def exported_terms(world):
+    return json.loads(await world.look(lambda tx: tx.terms_as_written(tx.body(world.body).terms)))
+
+
+def audit(terms, vote):
+    """Return the result that the auditor's verifier gives for a vote, as the log holds it."""
+    read, record = Terms(terms), asdict(Record(decision_class="financial"))
+    return certain(read, at_meeting(read, record, "financial", json.loads(json.dumps(on_record(vote))))).result
+
+
+@pytest.mark.parametrize(
+    ("present", "instructions", "ratified"),
+    [
+        (6, (Choice.AGAINST, Choice.AGAINST), False),
+        (6, (Choice.FOR, Choice.ABSTAIN), True),
+        (7, (Choice.AGAINST, Choice.FOR), False),
+        (8, (Choice.AGAINST, Choice.FOR), True),
+        (9, (Choice.AGAINST, Choice.FOR), True),
+        (5, (Choice.FOR,) * 4, False),
+    ],
+    ids=["6 of 12", "consensus", "8 of 12", "9 of 12", "10 of 12", "proxies make no quorum"],
+)
+async def test_proxies_count(either, present, instructions, ratified):
+    decision, meeting = await carry(either)
+    await give_proxies(either, meeting, *instructions)
+    await convene(either, meeting, present)
+    asked = await either.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
+    assert (audit(await exported_terms(either), asked.vote) == "carried") is ratified
+    assert isinstance(await records(either, decision), Ratified if ratified else FieldErrors)
+    await assert_verifies(either)
+
+
+async def test_proxies_count_when_a_decision_from_before_the_upgrade_is_ratified(world):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, Choice.AGAINST)
+    await convene(world, meeting, 6)
+    vote = (await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)).vote
+
+    def is_ratified(tx, vote):
+        return judged_there(tx, replace(tx.decision(decision), edition=THIRD_EDITION), vote, ratified=True).met
+
+    assert not await world.look(lambda tx: is_ratified(tx, vote))
+    as_released = replace(vote, proxies=())
+    assert await world.look(lambda tx: is_ratified(tx, as_released))
+    assert on_record(as_released).keys().isdisjoint({"proxies", "alternates"})
+
+
+@pytest.mark.parametrize("barred", [True, False])
+def test_a_late_ruling_settles_an_alternate_and_a_proxy_and_nothing_else(barred):
+    def build_vote(**flags):
+        proxy = Proxy(grantor="ahp", holder="gp", instruction=None, **flags)
+        return MeetingVote(present=SEATS[:6], proxies=(proxy,), alternates=(Alternate(seat="dental", **flags),))
+
+    recorded = cast_free_proxies(build_vote(unruled=True), {"ahp": Choice.AGAINST})
+    assert recorded.in_doubt == ("dental", "ahp")
+    settled = apply_later_rulings(recorded, replace(build_vote(recused=barred), recused=("gp",)))
+    assert settled == cast_free_proxies(build_vote(recused=barred), {"ahp": Choice.AGAINST})
+
+
+async def test_the_announcement_gives_the_proxies(world):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, Choice.AGAINST, Choice.FOR)
+    await convene(world, meeting, 8)
+    await records(world, decision)
+    brief = await world.brief(decision)
+    assert plainly(ratified_how(brief.ratification, brief.terms, EN)) == (
+        "8 of 12 members were there; one voted against. Counted by proxy: 1 for, 1 against, 0 abstaining."
+    )
+
+
+async def test_a_proxy_counts_if_the_answer_is_recorded_after_the_meeting(world):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, Choice.AGAINST)
+    await convene(world, meeting, 6)
+    await world.do(settle_item, SettleItem, LEAD, item=(await item_of(world, meeting)).id, outcome=ItemState.DONE)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    world.now = MEETING.replace(day=14)
+    assert isinstance(await records(world, decision), FieldErrors)
+
+
+@pytest.mark.parametrize(("also_present", "ratified"), [((), False), (SEATS[-1:], True)])
+async def test_a_proxy_counts_at_a_meeting_that_was_not_run_here_unless_its_member_came(world, also_present, ratified):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, Choice.AGAINST)
+    world.now = MEETING.replace(day=14)
+    response = await records(world, decision, present=(*SEATS[:6], *also_present))
+    assert isinstance(response, Ratified if ratified else FieldErrors)
+
+
+@pytest.mark.parametrize(
+    ("against", "choice", "ratified"),
+    [("gp", Choice.FOR, True), ("gp", None, False), ("ahp", None, True), ("ahp", Choice.AGAINST, False)],
+)
+async def test_a_free_proxy_has_its_own_answer_or_follows_its_holder(world, against, choice, ratified):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, None)
+    await convene(world, meeting, 9)
+    asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
+    form = decision_forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
+    assert f"proxy.{SEATS[-1]}" in [block.get("block_id") for block in form["blocks"]]
+    response = await records(world, decision, against=(against,), proxy_votes=((SEATS[-1], choice),) if choice else ())
+    assert isinstance(response, Ratified if ratified else FieldErrors)
+
+
+@pytest.mark.parametrize(("ruling", "ratified"), [(Ruling.SEND_ALTERNATE, True), (Ruling.WITHDRAW, False)])
+async def test_a_ruling_from_the_vote_says_whether_the_deputy_is_the_sixth(world, ruling, ratified):
+    decision, meeting = await carry(world, ruling)
+    await name_deputy(world, meeting, "dental")
+    await sits(world, meeting, seats={*SEATS[1:6]} - {"dental"}, at=MEETING)
+    await seat_deputy(world, meeting, "dental")
+    assert isinstance(await records(world, decision), Ratified if ratified else FieldErrors)
+    await assert_verifies(world)
+
+
+async def test_a_deputys_own_interest_leaves_the_seat_in_the_base(world):
+    decision, meeting = await carry(world)
+    await name_deputy(world, meeting, "dental")
+    await sits(world, meeting, seats={*SEATS[1:]} - {"dental"}, at=MEETING)
+    await seat_deputy(world, meeting, "dental")
+    await rule_out(world, (await item_of(world, meeting)).id, COLLEAGUE)
+    short = await records(world, decision, against=SEATS[-3:])
+    assert (short.errors["against"].facts["for"], short.errors["against"].facts["base"]) == (8, 12)
+    await records(world, decision, against=SEATS[-2:])
+    vote = (await world.brief(decision)).ratification.vote
+    assert (vote.recused, "dental" in vote.counted) == ((), False)
+    terms = await exported_terms(world)
+    assert (audit(terms, vote), audit(terms, replace(vote, against=SEATS[-3:]))) == ("carried", "lost")
+    await assert_verifies(world)
+
+
+@pytest.mark.parametrize("change", ["none", "successor", "lifted"])
+async def test_a_member_who_was_ruled_out_is_the_sixth_only_once_replaced_or_cleared(world, change):
+    decision, meeting = await carry(world, Ruling.WITHDRAW)
+    if change == "successor":
+        await world.do(appoint, Appoint, LEAD, body=world.body, place="seat:dental", person=OTHER, agreed="The PCPG")
+    await convene(world, meeting, 6)
+    if change == "lifted":
+        (conflict,) = await world.look(lambda tx: tx.conflicts(decision))
+        await world.do(change_ruling, ChangeRuling, LEAD, conflict=conflict.id, ruling=Ruling.TAKE_PART, reason="Sold.")
+    assert isinstance(await records(world, decision), FieldErrors if change == "none" else Ratified)
+    released = await world.look(
+        lambda tx: ruled_out_there(tx, tx.decision(decision), tx.meeting(meeting), MeetingVote(present=()), PEOPLE)
+    )
+    assert released.recused == (("dental",) if change == "none" else ())
+
+
+async def test_the_member_who_takes_over_from_a_ruled_out_lead_records_the_ratification(world):
+    decision, meeting = await carry(world)
+    await convene(world, meeting, 7)
+    item = (await item_of(world, meeting)).id
+    await world.do(take_item, TakeItem, LEAD, item=item)
+    await rule_out(world, item, "lead")
+    assert isinstance(await records(world, decision), FieldErrors)
+    await hand_over(world, meeting, "gp")
+    response = await world.do(ratify, Ratify, PEOPLE["gp"], decision=decision, ratified=True, declared="Asked.")
+    assert isinstance(response, Ratified)
+    await assert_verifies(world)
