@@ -57,11 +57,12 @@ def check_outstanding_votes(tx: Transaction, meeting: MeetingFacts, decision: De
     """Return a finding for those present who have not voted, and one for the free proxies that have not been cast."""
     terms = tx.terms_on(decision)
     outstanding = list_outstanding_votes(terms, load_facts(tx, decision))
-    seats_by_code = {
-        "not-all-voted": tuple(seat for seat in outstanding if seat in meeting.there),
-        "proxy-not-cast": tuple(seat for seat in outstanding if seat not in meeting.there),
-    }
-    return tuple(not_met(terms, code, "meeting", seats=seats) for code, seats in seats_by_code.items() if seats)
+    findings = []
+    if present := tuple(seat for seat in outstanding if seat in meeting.there):
+        findings.append(not_met(terms, "not-all-voted", "meeting", seats=present))
+    if by_proxy := tuple(seat for seat in outstanding if seat not in meeting.there):
+        findings.append(not_met(terms, "proxy-not-cast", "meeting", seats=by_proxy))
+    return tuple(findings)
 
 
 def not_all_voted(tx: Transaction, house: MeetingFacts, decision: Decision) -> Finding | None:
