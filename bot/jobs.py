@@ -14,6 +14,7 @@ from typing import TypeVar
 
 import structlog
 
+from bot.services.agenda.coming import CheckAgendas, check_agendas
 from bot.services.agenda.guests import SettleGuests, settle_guests
 from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
 from bot.services.bodies.appointments import settle
@@ -119,6 +120,8 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
     done += [await _run_step(store, end_veto, EndVeto(act=act, decision=vote)) for vote in work.unopposed]
     done += [await _run_step(store, remind, Remind(act=act, decision=vote)) for vote in work.remind]
     done += [await _run_step(store, ask_again, AskAgain(act=act, decision=vote)) for vote in work.unsigned]
+    if work.agendas:
+        done.append(await _run_step(store, check_agendas, CheckAgendas(act=act, body=body)))
     if work.ratify:
         done.append(await _run_step(store, prompt_ratification, PromptRatification(act=act, body=body)))
     if work.places:

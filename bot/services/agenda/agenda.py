@@ -9,7 +9,7 @@ from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.services.agenda.agreement import anything_on, ask_setters, asked_about, proposed, redraw_questions, setters
-from bot.services.agenda.coming import prepared
+from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.declarations import ask_to_declare
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import is_late
@@ -120,6 +120,7 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
     why = confidential or None
     item = bring(tx, house, now, title=title, words=words, papers=papers, late=late, confidential=why)
     tx.log(house.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(title)})
+    update_agendas(tx, house.body.id, revived=house.meeting.id)
     if late:
         ask_setters(tx, house, item.id)
 
@@ -192,6 +193,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
 def _set(tx: Transaction, house: MeetingFacts, now: datetime) -> None:
     for item in proposed(tx, house):
         tx.update_item(item.id, state=ItemState.ACCEPTED)
+    update_agendas(tx, house.body.id, revived=house.meeting.id)
     for item in tx.items(house.meeting.id):
         if item.notified_at is None and item.state is ItemState.ACCEPTED:
             tx.update_item(item.id, notified_at=now)

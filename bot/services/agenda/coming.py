@@ -1,25 +1,34 @@
-"""What comes on an agenda by itself: declarations, minutes, ratifications, what was decided alone or put off."""
+"""Put on each agenda what comes automatically: declarations, minutes, ratifications, notings and unfinished business.
+
+Where business goes next is derived from its current state. Call `update_agendas` after anything that can change it.
+"""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.services.agenda.from_below import take_from_below
-from bot.services.agenda.items import enter_item, names_matters
-from bot.services.agenda.leftovers import enter_disputed, take_leftovers
-from bot.services.people.at_meeting import change
+from bot.rules.facts.record import Channel
+from bot.services.agenda.from_below import answer_below, take_from_below
+from bot.services.agenda.invitations import carry_invitations, retell_invited
+from bot.services.agenda.items import enter_item, is_automatic, is_withdrawn, lies_ahead, names_matters
+from bot.services.agenda.leftovers import CARRIED, take_off
+from bot.services.agenda.reporting import awaits_ratification, plan_noting, plan_ratification
+from bot.services.agenda.schedule import Schedule
+from bot.services.agenda.unfinished import plan_matter
+from bot.services.people.at_meeting import change, load_meeting, redraw_agenda, refresh_panel, unsettled
 from bot.services.people.meeting_hours import TOGETHER
-from bot.services.record.outcomes import ended, opened_again
-from bot.services.record.presence_denials import ratified_since
-from storage.facts import DecisionState, ItemKind, ItemState, MinutesState, SittingState
+from bot.services.record.outcomes import A_WORD
+from storage.facts import Act, DecisionState, ItemKind, ItemState, MinutesState, SittingState
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Iterator, Sequence
     from datetime import datetime
 
+    from bot.services.agenda.unfinished import Move
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Body, Decision, Meeting
+    from storage.facts import AgendaItem, Body, Decision, Meeting
     from storage.transaction import Transaction
 
 LOOKED_THROUGH = 100
@@ -27,51 +36,156 @@ MAX_MINUTES = 12
 """Of so many meetings the minutes can wait on one agenda."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckAgendas:
+    act: Act
+    body: str
+
+
 def prepared(tx: Transaction, house: MeetingFacts, now: datetime) -> MeetingFacts:
-    """The meeting with what comes on its agenda by itself; where the notice names the matters, declarations alone."""
-    if not house.stored:
-        house = change(tx, house, called_at=now)
-    there = tx.items(house.meeting.id)
-    known = {(item.kind, item.decision) for item in there}
-    if (ItemKind.DECLARATIONS, "") not in known:
-        enter_item(tx, house, now, title="", kind=ItemKind.DECLARATIONS)
-    if names_matters(house):
-        return house
-    before = _before(tx, house)
-    for meeting in _unapproved(tx, house):
-        if (ItemKind.MINUTES, meeting.id) not in known:
-            papers = _where_kept(tx, meeting)
-            enter_item(tx, house, now, title="", papers=papers, kind=ItemKind.MINUTES, decision=meeting.id)
-    for decision in tx.decisions(body=house.body.id, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
-        outcome = ended(tx, decision)
-        waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
-        waits = waits and (ItemKind.RATIFICATION, decision.id) not in known and not opened_again(tx, decision)
-        if waits and _to_answer(tx, house, decision):
-            enter_item(tx, house, now, title=decision.title, kind=ItemKind.RATIFICATION, decision=decision.id)
-    _enter_noting(tx, house, before, now)
-    take_leftovers(tx, house, now, first=not there)
-    enter_disputed(tx, house, now)
-    take_from_below(tx, house, now)
+    """Complete a meeting's agenda and return the meeting. One that is limited to its notice gets only declarations."""
+    house = _enter_standing_items(tx, house, now)
+    if not names_matters(house):
+        update_agendas(tx, house.body.id, revived=house.meeting.id)
+        take_from_below(tx, house, now)
     return house
 
 
-def _to_answer(tx: Transaction, house: MeetingFacts, decision: Decision) -> bool:
-    """Whether a meeting is asked about a decision: none has answered, or somebody did for this one, ahead of it.
+def check_agendas(tx: Transaction, command: CheckAgendas) -> bool:
+    """Periodic job: move business on from a meeting that no one started, and correct agendas after an upgrade."""
+    return update_agendas(tx, command.body)
 
-    Never one whose time had come before the decision was taken: the next is asked.
+
+def has_outdated_agendas(tx: Transaction, body: Body) -> bool:
+    """Return whether `update_agendas` would change anything. Read-only."""
+    return any(_plan_moves(tx, Schedule(tx, body)))
+
+
+def update_agendas(tx: Transaction, body_id: str, *, revived: str = "") -> bool:
+    """Put each piece of outstanding business on the next agenda, and take off what no longer belongs on one.
+
+    Return whether anything changed. `revived` is passed to `Schedule`.
     """
-    if decision.closed_at is not None and decision.closed_at >= house.meeting.held_at:
+    body = tx.body(body_id)
+    if body is None or not any(_plan_moves(tx, schedule := Schedule(tx, body, revived))):
         return False
-    answer = ratified_since(tx, decision)
-    return answer is None or (answer.meeting == house.meeting.id and house.sitting.state is SittingState.CALLED)
+    for entry in schedule.list_open():
+        tx.lock_meeting(entry.meeting.id)
+    # Another transaction may have made the same changes before this one got the locks.
+    for move in list(_plan_moves(tx, Schedule(tx, body, revived))):
+        _apply_move(tx, move)
+    answer_below(tx, body)
+    return True
 
 
-def _enter_noting(tx: Transaction, house: MeetingFacts, before: tuple[Meeting, ...], now: datetime) -> None:
-    """What was decided by one person alone since the last meeting is told to this one."""
-    known = {item.decision for item in tx.items(house.meeting.id) if item.kind is ItemKind.NOTING}
-    for decision in urgent_to_note(tx, house.body, before, now):
-        if decision.id not in known:
-            enter_item(tx, house, now, title=decision.title, kind=ItemKind.NOTING, decision=decision.id)
+def _plan_moves(tx: Transaction, schedule: Schedule) -> Iterator[Move]:
+    if not schedule.list_open():
+        return
+    items = [item for entry in schedule.list_recent() for item in tx.items(entry.meeting.id) if not is_withdrawn(item)]
+    moves = (
+        *(plan_ratification(tx, schedule, decision) for decision in _list_ratifications(tx, schedule, items)),
+        *(plan_noting(tx, schedule, decision) for decision in _list_notings(tx, schedule, items)),
+        *(plan_matter(tx, schedule, matter) for matter in _list_matters(tx, schedule, items)),
+    )
+    yield from (move for move in moves if move.remove or move.to)
+
+
+def _list_ratifications(tx: Transaction, schedule: Schedule, items: Sequence[AgendaItem]) -> list[Decision]:
+    """Return the decisions that may need a ratification item, or have one that is no longer needed."""
+    waiting = (decision for decision in tx.unsettled(schedule.body.id) if awaits_ratification(tx, decision))
+    listed = (item for item in items if item.kind is ItemKind.RATIFICATION and lies_ahead(item))
+    return _merge_decisions(tx, waiting, listed)
+
+
+def _list_notings(tx: Transaction, schedule: Schedule, items: Sequence[AgendaItem]) -> list[Decision]:
+    """Return the chair's actions that may not have been noted."""
+    ordinary = (entry for entry in schedule.by_id.values() if not entry.is_limited)
+    closed = [entry.meeting for entry in ordinary if entry.state is SittingState.CLOSED]
+    listed = (item for item in items if item.kind is ItemKind.NOTING and item.state is not ItemState.DONE)
+    return _merge_decisions(tx, urgent_to_note(tx, schedule.body, closed, tx.now()), listed)
+
+
+def _merge_decisions(tx: Transaction, decisions: Iterable[Decision], items: Iterable[AgendaItem]) -> list[Decision]:
+    """Return these decisions and those that the items are about, each once, oldest first."""
+    by_id = {decision.id: decision for decision in decisions}
+    about = [by_id.get(item.decision) or tx.decision(item.decision) for item in items]
+    by_id |= {decision.id: decision for decision in about if decision is not None}
+    return sorted(by_id.values(), key=lambda decision: (decision.opened_at, len(decision.ref), decision.ref))
+
+
+def _list_matters(tx: Transaction, schedule: Schedule, items: Sequence[AgendaItem]) -> list[str]:
+    """Return the matters that may be unfinished, or may be on an agenda although they are finished."""
+
+    def is_new(item: AgendaItem) -> bool:
+        is_ahead = lies_ahead(item) and schedule.by_id[item.meeting].ended_at is None
+        return is_ahead and not (is_automatic(item) or item.decision or tx.tabled_at(item.meeting))
+
+    carried = [item for item in items if item.kind is ItemKind.MATTER and item.state in CARRIED and not is_new(item)]
+    closed = tx.decisions(body=schedule.body.id, state=DecisionState.CLOSED, limit=LOOKED_THROUGH)
+    late = (decision for decision in closed if decision.outcome and not decision.outcome.waiting_for.isdisjoint(A_WORD))
+    motions = (decision for decision in (*late, *tx.unsettled(schedule.body.id)) if decision.channel is Channel.MEETING)
+    return list(dict.fromkeys((*(item.matter for item in carried), *(motion.matter for motion in motions))))
+
+
+def _apply_move(tx: Transaction, move: Move) -> None:
+    successor = move.replaced_by
+    if move.to and (meeting := load_meeting(tx, move.to)) is not None:
+        successor = _add_item(tx, _enter_standing_items(tx, meeting, tx.now()), move)
+        _refresh_screens(tx, meeting)
+    if successor is not None and (meeting := load_meeting(tx, successor.meeting)) is not None:
+        for earlier in move.remove or filter(None, [move.source]):
+            carry_invitations(tx, earlier, meeting, successor)
+    for item in move.remove:
+        if (meeting := load_meeting(tx, item.meeting)) is not None:
+            _remove_item(tx, meeting, item)
+
+
+def _add_item(tx: Transaction, meeting: MeetingFacts, move: Move) -> AgendaItem | None:
+    if (source := move.source) is not None:
+        return enter_item(
+            tx,
+            meeting,
+            tx.now(),
+            title=source.title,
+            words=source.words,
+            papers=source.papers,
+            decision=source.decision,
+            confidential=source.confidential,
+            matter=source.matter,
+            automatic=True,
+        )
+    if (about := move.about) is None:
+        return None
+    return enter_item(tx, meeting, tx.now(), title=about.title, kind=move.kind, decision=about.id, automatic=True)
+
+
+def _remove_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> None:
+    take_off(tx, meeting, item)
+    if meeting.sitting.item == item.id:
+        remaining = unsettled(tx.items(meeting.meeting.id))
+        change(tx, meeting, item=remaining[0].id if remaining else "")
+    retell_invited(tx, meeting, item.id)
+    _refresh_screens(tx, meeting)
+
+
+def _refresh_screens(tx: Transaction, meeting: MeetingFacts) -> None:
+    redraw_agenda(tx, meeting)
+    if meeting.sitting.state is SittingState.SITTING:
+        refresh_panel(tx, meeting)
+
+
+def _enter_standing_items(tx: Transaction, meeting: MeetingFacts, now: datetime) -> MeetingFacts:
+    """Start the agenda with declarations of interest and, unless the notice limits it, the minutes to approve."""
+    if not meeting.stored:
+        meeting = change(tx, meeting, called_at=now)
+    known = {(item.kind, item.decision) for item in tx.items(meeting.meeting.id)}
+    if (ItemKind.DECLARATIONS, "") not in known:
+        enter_item(tx, meeting, now, title="", kind=ItemKind.DECLARATIONS, automatic=True)
+    for earlier in () if names_matters(meeting) else _unapproved(tx, meeting):
+        if (ItemKind.MINUTES, earlier.id) not in known:
+            papers, kind = _where_kept(tx, earlier), ItemKind.MINUTES
+            enter_item(tx, meeting, now, title="", papers=papers, kind=kind, decision=earlier.id, automatic=True)
+    return meeting
 
 
 def _unapproved(tx: Transaction, house: MeetingFacts) -> list[Meeting]:
@@ -98,12 +212,6 @@ def _where_kept(tx: Transaction, meeting: Meeting) -> str:
     """Where minutes are that were written before the body had Quorate."""
     sitting = tx.sitting(meeting.id) if meeting.earlier else None
     return sitting.place if sitting is not None else ""
-
-
-def _before(tx: Transaction, house: MeetingFacts) -> tuple[Meeting, ...]:
-    """The body's last few meetings before this one."""
-    held = [one for one in tx.meetings(house.body.id) if one.held_at < house.meeting.held_at]
-    return tuple(held[-3:])
 
 
 def urgent_to_note(tx: Transaction, body: Body, before: Sequence[Meeting], now: datetime) -> tuple[Decision, ...]:
@@ -134,7 +242,7 @@ def _last(
     waiting: set[str] = set()
     for meeting in reversed(before):
         sitting = tx.sitting(meeting.id)
-        items = [item for item in tx.items(meeting.id) if item.kind is ItemKind.NOTING]
+        items = [item for item in tx.items(meeting.id) if item.kind is ItemKind.NOTING and not is_withdrawn(item)]
         if sitting is not None and sitting.state is SittingState.CLOSED:
             left = frozenset(item.decision for item in items if item.state is not ItemState.DONE)
             return sitting.closed_at, left, frozenset(waiting)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.items import is_automatic, lies_ahead
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import refresh_card, refresh_result, send_confidential_copies
 from bot.services.common.permissions import check_role
@@ -68,6 +69,7 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     data = {"item": item.id, "reason": tx.text(reason) if reason else None}
     tx.log(house.body.id, "slack:agenda:item-confidential" if reason else "slack:agenda:item-open", data)
     _decisions(tx, item, reason or None)
+    _mark_later_items(tx, item, reason or None)
 
     _redraw(tx, house)
     return Kept(item=item.id, meeting=house.meeting.id, title=item.title, confidential=bool(reason))
@@ -85,6 +87,16 @@ def _decisions(tx: Transaction, item: AgendaItem, reason: str | None) -> None:
         if decision.state is DecisionState.CLOSED:
             refresh_result(tx, decision)
         send_confidential_copies(tx, decision)
+
+
+def _mark_later_items(tx: Transaction, item: AgendaItem, reason: str | None) -> None:
+    """Give the same confidentiality to the items that Quorate has already put on later agendas for this one."""
+    for later in tx.matter_items(item.matter):
+        follows = is_automatic(later) and lies_ahead(later) and later.proposed_at >= item.proposed_at
+        meeting = load_meeting(tx, later.meeting) if follows and later.meeting != item.meeting else None
+        if meeting is not None and later.confidential == item.confidential:
+            tx.update_item(later.id, confidential=reason)
+            _redraw(tx, meeting)
 
 
 def _redraw(tx: Transaction, house: MeetingFacts) -> None:

@@ -13,9 +13,9 @@ from bot.services.common.crowds import told_alone
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.conflicts.items_ahead import seat_at
 from bot.services.people.absent_partners import CAME
 from bot.services.people.at_meeting import load_meeting, members, refresh_panel, refuse_at, tell_at, unfit_at
+from bot.services.people.in_body import acting_in
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_notices import redraw_invited
 from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
@@ -179,3 +179,10 @@ def declarations_first(
         return FieldErrors(errors={"declared": missing})
     note_asked(tx, house, said)
     return vote
+
+
+def seat_at(tx: Transaction, house: MeetingFacts, person: str) -> str | None:
+    """The seat that somebody holds, or in which they act."""
+    there = (seat for seat, who in house.there.items() if who == person and seat in house.holders)
+    seats = (*house.seats_of(person), *there, *acting_in(tx, house.body).get(person, ()))
+    return seats[0] if seats else None

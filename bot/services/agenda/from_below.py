@@ -10,7 +10,8 @@ from bot.rules.calendar.duties import REVIEW
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Result
 from bot.rules.parsing.letters import beginning
-from bot.services.agenda.items import enter_item, is_late
+from bot.services.agenda.items import enter_item, is_late, is_withdrawn
+from bot.services.agenda.unfinished import is_unfinished
 from bot.services.common.fields import TITLE_LIMIT
 from bot.services.common.messages import notify_about_body
 from bot.services.people.parents import children, goes_up
@@ -37,28 +38,35 @@ def take_from_below(tx: Transaction, house: MeetingFacts, now: datetime) -> None
     """Put on the agenda what came from bodies below and no meeting has dealt with."""
     answer_below(tx, house.body)
     ask_for_reviews(tx, house, now)
-    there = {(item.title, item.words): item for item in tx.items(house.meeting.id)}
-    for one in tx.sent_here(house.body.id):
-        if one.became is not None or one.asks is Asks.NOTHING or _waits_elsewhere(tx, one, house):
+    there = {(item.title, item.words): item for item in tx.items(house.meeting.id) if not is_withdrawn(item)}
+    for sent in tx.sent_here(house.body.id):
+        earlier = tx.item(sent.item) if sent.item and sent.became is None else None
+        if sent.became is not None or sent.asks is Asks.NOTHING or (earlier and not _was_dropped(tx, earlier, house)):
             continue
-        title, words = _titled(tx, one), one.words
+        title, words, matter = _titled(tx, sent), sent.words, earlier.matter if earlier else ""
         item = there.get((title, words))
-        if item is None:
-            item = enter_item(tx, house, now, title=title, words=words, late=is_late(house, now))
-        if item.id != one.item:
-            tx.update_sent_up(one.id, item=item.id)
+        item = item or enter_item(tx, house, now, title=title, words=words, late=is_late(house, now), matter=matter)
+        tx.update_sent_up(sent.id, item=item.id)
 
 
 def answer_below(tx: Transaction, body: Body) -> None:
-    """Tell those below what meetings that are over made of what they had sent.
+    """Follow what each sub-committee sent to its current item, and report the outcome once a meeting has finished it.
 
-    Where a decision on it still waits for somebody's word, they are told once that is given.
+    If the result still waits for someone's answer, the report waits too.
     """
-    for one in tx.sent_here(body.id):
-        item = tx.item(one.item) if one.item and one.became is None else None
-        sitting = tx.sitting(item.meeting) if item is not None and item.state is ItemState.DONE else None
-        if item is not None and sitting is not None and sitting.state is SittingState.CLOSED:
-            _answer(tx, body, one, item)
+    for sent in tx.sent_here(body.id):
+        linked = tx.item(sent.item) if sent.item and sent.became is None else None
+        if linked is None:
+            continue
+        items = [item for item in tx.matter_items(linked.matter) if item.kind is linked.kind and not is_withdrawn(item)]
+        item = max(reversed(items), key=lambda item: (not item.left_off_by, item.proposed_at), default=linked)
+        item = linked if linked.left_off_by and item.proposed_at <= linked.proposed_at else item
+        if item.id != linked.id:
+            tx.update_sent_up(sent.id, item=item.id)
+        sitting = tx.sitting(item.meeting)
+        is_closed = sitting is not None and sitting.state is SittingState.CLOSED
+        if is_closed and item.state is not ItemState.NOT_TAKEN and not is_unfinished(tx, item, is_over=True):
+            _answer(tx, body, sent, item)
 
 
 def _answer(tx: Transaction, parent: Body, one: SentUp, item: AgendaItem) -> None:
@@ -105,13 +113,10 @@ def _made_of_it(one: SentUp, result: Result | None) -> Became:
     return Became.DISCUSSED if one.asks is Asks.APPROVE else Became.NOTED
 
 
-def _waits_elsewhere(tx: Transaction, one: SentUp, house: MeetingFacts) -> bool:
-    """Whether another meeting that is still to be held has it on its agenda, or one has dealt with it."""
-    item = tx.item(one.item) if one.item else None
-    if item is None or item.meeting == house.meeting.id:
-        return False
-    meeting = tx.meeting(item.meeting)
-    return item.state is ItemState.DONE or (meeting is not None and meeting.held_at > tx.now())
+def _was_dropped(tx: Transaction, item: AgendaItem, house: MeetingFacts) -> bool:
+    """Return whether an item was left off the agenda of an earlier meeting. Any other goes forward by itself."""
+    meeting = tx.meeting(item.meeting) if item.left_off_by and item.meeting != house.meeting.id else None
+    return meeting is not None and meeting.held_at <= tx.now()
 
 
 def _titled(tx: Transaction, one: SentUp) -> str:

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.items import too_late
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.conflicts.items_ahead import too_late
 from bot.services.people.at_meeting import (
     load_meeting,
     refresh_panel,
@@ -140,8 +140,9 @@ def take_back(tx: Transaction, command: TakeBack) -> TakenBack | Refusal:
 
 def carry_invitations(tx: Transaction, earlier: AgendaItem, house: MeetingFacts, item: AgendaItem) -> None:
     """An item goes on the agenda of another meeting: whoever was invited for it is invited there, and told."""
+    invited = {invitation.person for invitation in tx.invitations(item.meeting) if invitation.item == item.id}
     for one in tx.invitations(earlier.meeting):
-        if one.item == earlier.id:
+        if one.item == earlier.id and one.person not in invited:
             enter_invitation(tx, house, item, one.person, one.invited_by, access=one.access)
 
 

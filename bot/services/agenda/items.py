@@ -8,14 +8,18 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.parsing.lists import lines_typed
-from bot.services.decisions.matter_interests import apply_to_item
-from bot.services.people.at_meeting import days_off
+from bot.services.agenda.item_interests import apply_to_item
+from bot.services.common.permissions import not_met
+from bot.services.common.roles import Phase
+from bot.services.people.at_meeting import days_off, out_of_phase
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import AgendaItem, ItemKind, ItemState
 
 if TYPE_CHECKING:
     from datetime import datetime
 
+    from bot.rules.terms.parts import Terms
+    from storage.facts import Meeting, Sitting
     from storage.transaction import Transaction
 
 
@@ -50,15 +54,37 @@ def lies_ahead(item: AgendaItem) -> bool:
     return item.state in (ItemState.PROPOSED, ItemState.ACCEPTED)
 
 
+def too_late(house: MeetingFacts, item: AgendaItem) -> Finding | None:
+    """Why nothing can be declared on an item any more, or None."""
+    if item.state not in (ItemState.PROPOSED, ItemState.ACCEPTED):
+        return not_met(house.terms, "item-settled", "meeting", title=item.title)
+    return out_of_phase(house, Phase.OPEN)
+
+
 def matters_of(notice: str) -> list[str]:
     """What a notice says is to be discussed: one matter a line, each an item of the agenda, which numbers them."""
     return lines_typed(notice)
 
 
+def is_automatic(item: AgendaItem) -> bool:
+    """Return whether Quorate put an item on the agenda without anyone proposing it."""
+    return not item.proposed_by
+
+
+def is_withdrawn(item: AgendaItem) -> bool:
+    """Return whether Quorate took an item off the agenda, because it moved to another meeting or no longer applies."""
+    return item.state is ItemState.NOT_TAKEN and not item.left_off_by
+
+
 def names_matters(house: MeetingFacts) -> bool:
     """Whether notice was given of this meeting that had to name its matters."""
-    kind = house.terms.meetings.kinds.get(house.meeting.kind)
-    return kind is not None and kind.names_matters and bool(house.sitting.called_by)
+    return is_limited_to_notice(house.terms, house.meeting, house.sitting)
+
+
+def is_limited_to_notice(terms: Terms, meeting: Meeting, sitting: Sitting) -> bool:
+    """Return whether a meeting can decide only the business that its notice named."""
+    kind = terms.meetings.kinds.get(meeting.kind)
+    return kind is not None and kind.names_matters and bool(sitting.called_by)
 
 
 def not_in_notice(house: MeetingFacts, item: AgendaItem) -> Finding | None:
@@ -82,11 +108,12 @@ def enter_item(
     decision: str = "",
     confidential: str | None = None,
     matter: str = "",
+    automatic: bool = False,
 ) -> AgendaItem:
     """Store an item at the end of the agenda; one that comes late is proposed only.
 
     An item about a decision is confidential if that is, and belongs to its matter. Otherwise it continues `matter`, or
-    starts a matter of its own.
+    starts a matter of its own. An `automatic` item has no proposer.
     """
     about = tx.decision(decision) if decision else None
     there, item_id = tx.items(house.meeting.id), tx.new_id()
@@ -100,7 +127,7 @@ def enter_item(
         title=title,
         words=words,
         papers=papers,
-        proposed_by=tx.act.person,
+        proposed_by="" if automatic else tx.act.person,
         proposed_at=now,
         late=late,
         state=ItemState.PROPOSED if late else ItemState.ACCEPTED,

@@ -1,28 +1,27 @@
-"""What a meeting left over, and which agenda it goes on: none of a meeting whose notice names its matters."""
+"""Find the next agenda, and link a newly typed item to the unfinished matter that has the same title."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.invitations import carry_invitations
-from bot.services.agenda.items import enter_item, names_matters
+from bot.rules.facts.findings import Result
+from bot.services.agenda.items import enter_item, is_withdrawn, lies_ahead, names_matters
+from bot.services.agenda.schedule import Schedule
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_hours import TOGETHER
-from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
-from storage.facts import Consent, ItemKind, ItemState, SittingState
+from bot.services.record.dispute_stage import goes_to_dispute
+from bot.services.record.outcomes import led_to
+from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem, Decision, Meeting, Sitting
+    from storage.facts import AgendaItem, Decision, Meeting
     from storage.transaction import Transaction
 
 CARRIED = frozenset({ItemState.DEFERRED, ItemState.REFERRED, ItemState.ACCEPTED, ItemState.PROPOSED})
 """What becomes of an item that a meeting has not settled: it goes on the next agenda."""
-
-LOOKED_BACK = 12
-"""Meetings: what so many running have not come to, nobody waits for."""
+_COMES_BACK = (Result.REFERRED, Result.DEFERRED, Result.DISPUTED)
 
 
 def next_agenda(tx: Transaction, house: MeetingFacts) -> MeetingFacts | None:
@@ -39,111 +38,6 @@ def next_after(tx: Transaction, body: str, at: datetime) -> MeetingFacts | None:
     return None
 
 
-def take_leftovers(tx: Transaction, house: MeetingFacts, now: datetime, *, first: bool) -> None:
-    """Put on this agenda what earlier meetings left over, back to the last that took leftovers itself.
-
-    `first`: nothing stands on it yet. Later it only gets back what a meeting was to take that was never held.
-    """
-    for meeting, sitting in _back_to_the_last(tx, house, now):
-        if sitting.state is SittingState.CALLED:
-            _give_back(tx, house, meeting, now)
-        elif first:
-            carry_over(tx, house, meeting, now)
-
-
-def _back_to_the_last(tx: Transaction, house: MeetingFacts, now: datetime) -> list[tuple[Meeting, Sitting]]:
-    """The meetings before this one that may have left something over, the earliest first.
-
-    What came before one that is still to be held is for that one.
-    """
-    found: list[tuple[Meeting, Sitting]] = []
-    for meeting in reversed(_earlier(tx, house)):
-        before = load_meeting(tx, meeting.id, lock=False)
-        if before is None:
-            continue
-        state = before.sitting.state
-        missed = state is SittingState.CALLED and now > meeting.held_at + TOGETHER
-        stood_down = state is SittingState.STOOD_DOWN
-        if missed or stood_down or state is SittingState.CLOSED:
-            found.append((meeting, before.sitting))
-        if not (missed or stood_down or names_matters(before)):
-            break
-    return found[::-1]
-
-
-def _earlier(tx: Transaction, house: MeetingFacts) -> list[Meeting]:
-    """The last meetings before this one, with those that were stood down."""
-    gone = (one.meeting for one in tx.sittings(house.body.id) if one.state is SittingState.STOOD_DOWN)
-    known = [*tx.meetings(house.body.id), *(one for ident in gone if (one := tx.meeting(ident)) is not None)]
-    earlier = [one for one in known if one.held_at < house.meeting.held_at]
-    return sorted(earlier, key=lambda one: one.held_at)[-LOOKED_BACK:]
-
-
-def carry_over(tx: Transaction, house: MeetingFacts, earlier: Meeting, now: datetime) -> None:
-    """Put on this agenda what an earlier meeting put off or did not come to, or was to take and was stood down.
-
-    Not what came back from it already, because nobody had begun it here in time.
-    """
-    sitting = tx.sitting(earlier.id)
-    if sitting is None or sitting.state not in (SittingState.CLOSED, SittingState.STOOD_DOWN):
-        return
-    over = earlier.held_at + TOGETHER
-    for item in _left(tx, earlier):
-        if not any(_same(tx, item, one) and one.proposed_at > over for one in tx.items(house.meeting.id)):
-            _enter_again(tx, house, item, now, since=sitting.closed_at or _stood_down_at(tx, earlier))
-
-
-def _stood_down_at(tx: Transaction, meeting: Meeting) -> datetime | None:
-    """When the last of those who had to agree did."""
-    return max((one.at for one in tx.agreements(meeting.id) if one.about is Consent.STAND_DOWN), default=None)
-
-
-def _give_back(tx: Transaction, house: MeetingFacts, missed: Meeting, now: datetime) -> None:
-    """A meeting was called, took items from this agenda, and was never held: they are for this one again."""
-    for item in _left(tx, missed):
-        twin = next((one for one in tx.items(house.meeting.id) if _same(tx, item, one)), None)
-        if twin is None:
-            _enter_again(tx, house, item, now, since=None)
-        elif twin.state is ItemState.NOT_TAKEN and not twin.left_off_by:
-            tx.update_item(twin.id, state=ItemState.ACCEPTED, settled_at=None)
-            tx.log(house.body.id, "slack:agenda:item-given-back", {"item": twin.id})
-
-
-def _left(tx: Transaction, earlier: Meeting) -> list[AgendaItem]:
-    return [one for one in tx.items(earlier.id) if one.kind is ItemKind.MATTER and one.state in CARRIED]
-
-
-def _enter_again(
-    tx: Transaction, house: MeetingFacts, item: AgendaItem, now: datetime, *, since: datetime | None
-) -> None:
-    twin = _taken_from(tx, house, item, since)
-    tried = last_tried(tx, item)
-    later = enter_item(
-        tx,
-        house,
-        now,
-        title=item.title,
-        words=item.words,
-        papers=item.papers,
-        decision=tried,
-        confidential=item.confidential,
-        matter=item.matter,
-    )
-    carry_invitations(tx, twin or item, house, later)
-
-
-def _taken_from(tx: Transaction, house: MeetingFacts, item: AgendaItem, since: datetime | None) -> AgendaItem | None:
-    """An item that was put off stands on one agenda only: a meeting called before the next takes it from there."""
-    if since is None:
-        return None
-    for meeting in tx.meetings(house.body.id, after=house.meeting.held_at):
-        for one in tx.items(meeting.id):
-            if one.state is ItemState.ACCEPTED and one.proposed_at >= since and _same(tx, item, one):
-                take_off(tx, house, one)
-                return one
-    return None
-
-
 def bring(
     tx: Transaction,
     house: MeetingFacts,
@@ -155,9 +49,8 @@ def bring(
     late: bool = False,
     confidential: str | None = None,
 ) -> AgendaItem:
-    """Enter a matter that somebody brings. One under whose name a vote came to nothing is that matter again."""
-    waiting = _tried_before(tx, house, title)
-    tried = "" if waiting is None else last_tried(tx, waiting)
+    """Enter an item that someone proposes. If an unfinished item has the same title, this one continues its matter."""
+    namesake = _find_namesake(tx, house, title)
     return enter_item(
         tx,
         house,
@@ -166,28 +59,28 @@ def bring(
         words=words,
         papers=papers,
         late=late,
-        decision=tried,
+        decision="" if namesake is None else last_tried(tx, namesake),
         confidential=confidential,
+        matter="" if namesake is None else namesake.matter,
     )
 
 
-def _tried_before(tx: Transaction, house: MeetingFacts, title: str) -> AgendaItem | None:
-    """The item of this name that waits to be put again: on a later agenda, which loses it to this one, or left over."""
-    called = title.casefold()
-    for meeting in tx.meetings(house.body.id, after=house.meeting.held_at):
-        for one in tx.items(meeting.id):
-            if one.state is ItemState.ACCEPTED and one.decision and one.title.casefold() == called:
-                take_off(tx, house, one)
-                return one
-    for decision in disputed(tx, house.body.id):
-        item = _put_under(tx, decision)
-        if item is not None and item.title.casefold() == called:
+def _find_namesake(tx: Transaction, house: MeetingFacts, title: str) -> AgendaItem | None:
+    """Return the item with this title that is in dispute, on this agenda, or waiting for a meeting."""
+    schedule = Schedule(tx, house.body)
+    in_dispute = filter(None, (_put_under(tx, decision) for decision in disputed(tx, house.body.id)))
+    recent = [item for entry in schedule.list_recent() for item in tx.items(entry.meeting.id)]
+    namesakes = [
+        item
+        for item in (*recent, *in_dispute)
+        if item.kind is ItemKind.MATTER and item.title.casefold() == title.casefold() and not is_withdrawn(item)
+    ]
+    # An older item that was deferred is no longer waiting if a later one has dealt with its matter.
+    for item in reversed({item.matter: item for item in namesakes}.values()):
+        is_ahead = schedule.by_id[item.meeting].ended_at is None
+        is_waiting = item.state in CARRIED and (not is_ahead or item.matter != item.id or not lies_ahead(item))
+        if is_waiting or item.meeting == house.meeting.id or led_to(tx, item) in _COMES_BACK:
             return item
-    earlier = [meeting for meeting, _ in _back_to_the_last(tx, house, now=tx.now())]
-    for meeting in (house.meeting, *reversed(earlier)):
-        for one in _left(tx, meeting):
-            if one.title.casefold() == called and last_tried(tx, one):
-                return one
     return None
 
 
@@ -201,37 +94,19 @@ def _put_under(tx: Transaction, decision: Decision) -> AgendaItem | None:
     return None if tabled is None else tx.item(tabled.item)
 
 
-def enter_disputed(tx: Transaction, house: MeetingFacts, now: datetime) -> None:
-    """Once the dispute procedure has ended, the matter comes on the next agenda, so that its end can be voted on."""
-    for decision in disputed(tx, house.body.id):
-        over, item = ended_dispute(tx, decision), _put_under(tx, decision)
-        if over is None or item is None:
-            continue
-        meetings = tx.meetings(house.body.id, after=decision.closed_at)
-        there = [one for meeting in meetings for one in tx.items(meeting.id) if one.decision == decision.id]
-        if not any(one.state in CARRIED or one.proposed_at > over.at for one in there):
-            enter_item(tx, house, now, title=item.title, words=item.words, papers=item.papers, decision=decision.id)
-
-
 def take_off(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> None:
-    """An item went to an earlier meeting, so it stands on this agenda no more; nobody left it off."""
+    """Take an item off an agenda because it has moved or no longer applies. No one is recorded as leaving it off."""
     tx.update_item(item.id, state=ItemState.NOT_TAKEN, settled_at=tx.now())
     tx.log(house.body.id, "slack:agenda:item-left-out", {"item": item.id})
 
 
 def stood_there(tx: Transaction, meeting: Meeting, item: AgendaItem) -> bool:
     """Whether an item was on the agenda of an earlier meeting already."""
-    return any(_same(tx, one, item) for one in tx.items(meeting.id) if one.kind is ItemKind.MATTER)
-
-
-def _same(tx: Transaction, item: AgendaItem, other: AgendaItem) -> bool:
-    """Whether an item of a later agenda is the one that an earlier meeting left over. Papers may have come since."""
-    tried = last_tried(tx, item)
-    said = (ItemKind.MATTER, item.title, item.words)
-    return (other.kind, other.title, other.words) == said and other.decision in (tried, item.decision)
+    earlier = (other for other in tx.matter_items(item.matter) if other.meeting == meeting.id)
+    return any(other.kind is ItemKind.MATTER and not is_withdrawn(other) for other in earlier)
 
 
 def last_tried(tx: Transaction, item: AgendaItem) -> str:
-    """The decision that was put under an item and not settled, so that the next one counts as another attempt."""
+    """Return the ID of the last motion under an item, or else of the decision that the item is about."""
     tried = [one.decision for one in tx.tabled_at(item.meeting) if one.item == item.id]
     return tried[-1] if tried else item.decision

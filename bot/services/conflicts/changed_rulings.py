@@ -11,8 +11,8 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
 from bot.services.conflicts.standing_rulings import find_pending_entry, get_occasion, is_reason_needed
-from bot.services.decisions.ruling_notices import find_ruler
 from bot.services.people.confidence import decision_told, item_told
+from bot.services.record.ruling_notices import find_ruler
 from storage.facts import Act, Conflict, Decision
 
 if TYPE_CHECKING:

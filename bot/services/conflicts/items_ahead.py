@@ -6,20 +6,20 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from bot.services.common.permissions import not_met
+from bot.services.agenda.declarations import seat_at
+from bot.services.agenda.items import too_late
 from bot.services.common.roles import Phase
 from bot.services.common.visibility import Shown, can_see
 from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.confidence import item_told
-from bot.services.people.in_body import acting_in, bodies_for
+from bot.services.people.in_body import bodies_for
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import MeetingFacts
-from storage.facts import Act, ItemKind, ItemState, SittingState
+from storage.facts import Act, ItemKind, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
-    from bot.rules.facts.findings import Finding
     from storage.facts import AgendaItem, Body
     from storage.transaction import Transaction
 
@@ -102,17 +102,3 @@ def _lies_ahead(house: MeetingFacts, now: datetime) -> bool:
     if out_of_phase(house, Phase.OPEN) is not None:
         return False
     return house.sitting.state is SittingState.SITTING or house.meeting.held_at > now - A_DAY
-
-
-def too_late(house: MeetingFacts, item: AgendaItem) -> Finding | None:
-    """Why nothing can be declared on an item any more, or None."""
-    if item.state not in (ItemState.PROPOSED, ItemState.ACCEPTED):
-        return not_met(house.terms, "item-settled", "meeting", title=item.title)
-    return out_of_phase(house, Phase.OPEN)
-
-
-def seat_at(tx: Transaction, house: MeetingFacts, person: str) -> str | None:
-    """The seat that somebody holds, or in which they act."""
-    there = (seat for seat, who in house.there.items() if who == person and seat in house.holders)
-    seats = (*house.seats_of(person), *there, *acting_in(tx, house.body).get(person, ()))
-    return seats[0] if seats else None

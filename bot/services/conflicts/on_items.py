@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import KINDS
+from bot.services.agenda.declarations import seat_at
+from bot.services.agenda.items import too_late
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
@@ -15,7 +17,6 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.common.visibility import WITHHELD
 from bot.services.conflicts.abstention_told import called_item, tell_abstention
-from bot.services.conflicts.items_ahead import seat_at, too_late
 from bot.services.conflicts.own_rulings import rule_for_oneself
 from bot.services.conflicts.standing_rulings import check_reason
 from bot.services.decisions.matter_interests import apply_interests, record_ruling

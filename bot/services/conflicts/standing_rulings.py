@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.item_interests import is_item_pending
 from bot.services.common.permissions import not_met
-from bot.services.decisions.matter_interests import is_item_pending
 from bot.services.matters.interests import get_interest_id
 from storage.facts import Conflict, Decision, DecisionState
 

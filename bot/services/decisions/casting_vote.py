@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_give_casting_vote
 from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.rules.facts.record import Choice
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, check_timing, not_met
@@ -130,6 +131,7 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     refresh_result(tx, decision)
     ask_signatories(tx, after)
     ask_to_rule(tx, after)
+    update_agendas(tx, decision.body)
     result = outcome.result if outcome else Result.TIED
     return CastingGiven(
         decision=decision.id, ref=decision.ref, seat=presiding.seat, choice=command.choice, result=result

@@ -10,6 +10,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.rules.facts.record import Capacity, Channel
 from bot.rules.forecast.early import may_close_early
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import (
     announce,
@@ -160,6 +161,7 @@ def close_and_announce(
     tx.log(decision.body, "clock:decision:closed", log_entry, decision=decision.id)
     tx.checkpoint(decision.body, closes=decision.id)
     _announce_result(tx, decision, facts, outcome, closed_at)
+    update_agendas(tx, decision.body)
     return Closed(
         decision=decision.id,
         ref=decision.ref,

@@ -7,19 +7,18 @@ so that a closed vote can be recounted after a ruling has been changed.
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.services.agenda.item_interests import apply_to_item
 from bot.services.common.messages import notify, refresh_card
-from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.ruling_effects import carry_out_ruling, redraw_receipts, rule_after_close, too_late_to_rule
-from bot.services.decisions.ruling_notices import announce_earlier_ruling, announce_predecessors_ruling
+from bot.services.matters.entries import choose_seat, copy_fields
 from bot.services.matters.interests import get_interest_id, list_interests
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.on_decision import get_seat_holders, seats_of
 from bot.services.people.presiding import Presiding, presiding_over
-from storage.facts import Conflict, DecisionState, ItemConflict, ItemKind, ItemState, MatterRuling, SittingState
+from bot.services.record.ruling_notices import announce_earlier_ruling, announce_predecessors_ruling
+from storage.facts import Conflict, DecisionState, ItemConflict, MatterRuling
 
 if TYPE_CHECKING:
     from bot.rules.facts.record import Ruling
@@ -103,13 +102,13 @@ def apply_to_decision(tx: Transaction, decision: Decision) -> None:
 
 def _add_to_decision(tx: Transaction, decision: Decision, interest: MatterInterest) -> Conflict | None:
     terms, held = tx.terms_on(decision), seats_of(tx, decision, interest.declared_by)
-    seat = _choose_seat(interest.seat, held)
+    seat = choose_seat(interest.seat, held)
     is_alone = terms.channels[decision.channel].alone
     # No one else votes on a chair's action, so it waits for no ruling on anyone else.
     is_irrelevant = is_alone and interest.ruling is None and interest.declared_by != decision.opened_by
     if seat not in terms.seat_ids or is_irrelevant:
         return None
-    fields = _copy_fields(tx, interest, is_confidential=decision.confidential is not None)
+    fields = copy_fields(tx, interest, is_confidential=decision.confidential is not None)
     conflict = Conflict(**fields, decision=decision.id, seat=seat, bars_seat=bool(held))
     if interest.ruling is None and not is_alone:
         ask_for_ruling(tx, decision, conflict)
@@ -137,76 +136,6 @@ def ask_for_ruling(tx: Transaction, decision: Decision, conflict: Conflict) -> P
     return presiding
 
 
-def is_item_pending(tx: Transaction, item: AgendaItem) -> bool:
-    """Whether a meeting that is not over has yet to decide or ratify this item."""
-    if item.kind not in (ItemKind.MATTER, ItemKind.RATIFICATION):
-        return False
-    sitting = tx.sitting(item.meeting)
-    is_over = sitting is not None and sitting.state in (SittingState.CLOSED, SittingState.STOOD_DOWN)
-    return item.state in (ItemState.PROPOSED, ItemState.ACCEPTED) and not is_over
-
-
-def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -> None:
-    """Give a pending agenda item an entry for each interest in its matter, with the ruling that applies now.
-
-    With `announce`, the people concerned are told of each earlier ruling that it takes on.
-    """
-    interests = list_interests(tx, item.matter)
-    meeting = load_meeting(tx, item.meeting, lock=False) if interests and is_item_pending(tx, item) else None
-    if meeting is None:
-        return
-    entries = {get_interest_id(entry): entry for entry in tx.item_conflicts(item.meeting, item.id)}
-    for interest in sorted(interests, key=lambda interest: interest.ruling is None):
-        entry = entries.get(interest.id)
-        seat = _choose_seat(interest.seat, meeting.seats_of(interest.declared_by))
-        # A ratification asks for a missing ruling only if its answer depends on it.
-        is_wanted = interest.ruling is not None or item.kind is ItemKind.MATTER
-        if entry is None and is_wanted and seat in meeting.terms.seat_ids:
-            fields = _copy_fields(tx, interest, is_confidential=item.confidential is not None)
-            entry = ItemConflict(**fields, body=item.body, meeting=item.meeting, item=item.id, seat=seat)
-            entry = replace(entry, ruling=interest.ruling, ruled_by=interest.ruled_by, ruled_at=interest.ruled_at)
-            entry = replace(entry, asked=asked_to_rule(tx, meeting, entry))
-            tx.add_item_conflict(entry)
-            data = {"conflict": entry.id, "item": item.id, "of_seat": seat, "interest": interest.id}
-            tx.log(item.body, "slack:item-conflict:brought", data)
-            if announce and item.kind is ItemKind.MATTER:
-                announce_earlier_ruling(tx, item, entry)
-        elif (
-            entry
-            and interest.ruling
-            and interest.ruled_by
-            and interest.ruled_at
-            and entry.ruling is not interest.ruling
-        ):
-            tx.rule_item_conflict(entry.id, interest.ruling, interest.ruled_by, interest.ruled_at)
-            data = {"conflict": entry.id, "item": item.id, "of_seat": entry.seat, "ruling": interest.ruling.value}
-            tx.log(item.body, "slack:item-conflict:ruled", data)
-
-
-def _choose_seat(declared_in: str, held: tuple[str, ...]) -> str:
-    return held[0] if held and declared_in not in held else declared_in
-
-
-def _copy_fields(tx: Transaction, interest: MatterInterest, *, is_confidential: bool) -> dict[str, Any]:
-    """Return the fields of a new entry. Words that were declared in confidence stay out of a public occasion."""
-    return {
-        "team": tx.team,
-        "id": tx.new_id(),
-        "interest": interest.id,
-        "declared_by": interest.declared_by,
-        "declared_at": interest.declared_at,
-        "kind": interest.kind,
-        "nature": interest.nature if is_confidential or not _is_declared_in_confidence(tx, interest) else WITHHELD,
-        "raised_by": interest.raised_by,
-    }
-
-
-def _is_declared_in_confidence(tx: Transaction, interest: MatterInterest) -> bool:
-    on_decision, on_item = tx.conflict(interest.id), tx.item_conflict(interest.id)
-    occasion = tx.decision(on_decision.decision) if on_decision else tx.item(on_item.item) if on_item else None
-    return occasion is not None and occasion.confidential is not None
-
-
 def follow_new_holder(tx: Transaction, decision: Decision) -> None:
     """Keep each interest in an open decision with its person after a seat has changed hands.
 
@@ -216,7 +145,7 @@ def follow_new_holder(tx: Transaction, decision: Decision) -> None:
     holders = get_seat_holders(tx, decision, tx.electorate(decision.id)) if conflicts else {}
     for conflict in conflicts:
         held = seats_of(tx, decision, conflict.declared_by)
-        seat = _choose_seat(conflict.seat, held)
+        seat = choose_seat(conflict.seat, held)
         bars_seat = bool(held) or (conflict.bars_seat and holders.get(seat) is None)
         if (seat, bars_seat) == (conflict.seat, conflict.bars_seat):
             continue

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
+from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, refresh_card, send_confidential_copies
@@ -164,6 +165,7 @@ def enter(
     if earlier is not None:
         skip_consensus(tx, decision, earlier)
         redraw_earlier(tx, decision)
+        update_agendas(tx, decision.body)
     if decision.channel is not Channel.MEETING:
         apply_to_decision(tx, decision)
         refresh_card(tx, decision)
@@ -239,6 +241,7 @@ def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str) -> N
     data = {"ref": decision.ref, "reason": tx.text(reason)}
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
     redraw_earlier(tx, decision)
+    update_agendas(tx, decision.body)
     announce(tx, "withdrawn", decision, {"by": by, "reason": reason})
     tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason})
     refresh_card(tx, decision)

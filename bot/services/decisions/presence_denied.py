@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Waiting
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
@@ -128,6 +129,7 @@ def _goes_on(tx: Transaction, facts: DecisionFacts, denial: Denial, counted: Cou
     redraw_requests(tx, decision)
     ask_signatories(tx, facts)
     settle_answer(tx, facts)
+    update_agendas(tx, decision.body)
 
 
 def _follows(tx: Transaction, facts: DecisionFacts, before: Outcome | None) -> None:

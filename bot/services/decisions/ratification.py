@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, notify, refresh_card, refresh_result
 from bot.services.decisions.presence_counted import tell_ratified
 from bot.services.people.items_done import tick
@@ -45,6 +46,7 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     refresh_result(tx, decision)
     if (held := tx.sitting_now(decision.body)) is not None:
         tick(tx, held, ItemKind.RATIFICATION, decision.id, answer.at)
+    update_agendas(tx, decision.body)
 
 
 def settle_answer(tx: Transaction, facts: DecisionFacts) -> None:

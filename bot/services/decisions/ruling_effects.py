@@ -6,6 +6,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
+from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import announce, notify, refresh_card, refresh_receipt, refresh_result
@@ -145,6 +146,7 @@ def rule_after_close(tx: Transaction, decision: Decision, conflict: Conflict, ru
     ask_signatories(tx, facts)
     ask_presider(tx, decision, tx.terms_on(decision), outcome)
     settle_answer(tx, facts)
+    update_agendas(tx, decision.body)
 
 
 def ruled_since(decision: Decision, now: datetime) -> datetime:

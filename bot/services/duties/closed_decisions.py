@@ -16,7 +16,7 @@ from bot.services.record.approvals import APPROVAL, approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
 from bot.services.record.dispute_stage import END, NOTICE, goes_to_dispute
 from bot.services.record.disputes import waits_for
-from bot.services.record.ratification_meetings import recorders
+from bot.services.record.ratification_meetings import passed_over, recorders
 from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_of
 from storage.facts import DecisionState
@@ -137,17 +137,20 @@ def _ratification(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Duty
 
 
 def _no_meeting(here: BodyThatDay, terms: Terms, decision: Decision) -> Duty | None:
-    """Whoever presides calls the meeting that is to ratify; None where one was held since, or is called."""
-    if decision.closed_at is None or any(one.held_at > decision.closed_at for one in here.meetings):
+    """Return the task of calling a meeting to ratify. None if one is called, or one that was held can still answer."""
+    since = [meeting for meeting in here.meetings if decision.closed_at and meeting.held_at > decision.closed_at]
+    if decision.closed_at is None or not all(passed_over(here.tx, decision, meeting) for meeting in since):
         return None
     clause = "" if terms.ratification is None else terms.ratification.clause
-    return replace(_since(here, decision, "call-meeting", here.presiding, clause), title=here.body.name)
+    asked = since[-1].held_at if since else None
+    return replace(_since(here, decision, "call-meeting", here.presiding, clause, asked=asked), title=here.body.name)
 
 
 def _asked(here: BodyThatDay, facts: DecisionFacts) -> Meeting | None:
     """The meeting that is to ratify; None where none is called, or none may any more."""
     decision = facts.decision
     since = [one for one in here.meetings if decision.closed_at is not None and one.held_at > decision.closed_at]
+    since = [meeting for meeting in since if not passed_over(here.tx, decision, meeting)]
     if any(one.held_at <= here.now for one in since):
         return unanswered(here.tx, facts, here.now)
     return since[0] if since else None

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.record import Channel
+from bot.services.agenda.items import too_late
 from bot.services.bodies.handovers import seconders
 from bot.services.common.visibility import WITHHELD
-from bot.services.conflicts.items_ahead import too_late
 from bot.services.decisions.proposals import openers
 from bot.services.duties.meetings import LAST
 from bot.services.people.at_meeting import load_meeting

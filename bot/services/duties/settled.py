@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import notify_about_body, refresh_card, refresh_result
 from bot.services.common.permissions import check_role, not_met
@@ -115,6 +116,8 @@ def settle_duty(
     if one.name not in PERSONAL:
         tell_of(tx, body, done, count)
     _redraw(tx, one.name, one.decision)
+    if one.name == END:
+        update_agendas(tx, body.id)
     return done
 
 
@@ -167,6 +170,8 @@ def take_back_duty(tx: Transaction, command: TakeBackDuty) -> DutyTakenBack | Re
         tx.undo_duty(one.id, person, now)
         tx.log(body.id, "slack:duty:undone", {"done": one.id, "duty": one.key})
     _redraw(tx, done.name, done.key.split(":")[1])
+    if done.name == END:
+        update_agendas(tx, body.id)
     for chair in those_presiding(tx, body):
         if chair != done.person:
             told = told_of(tx, body, done, len(together)) | {"undone": True}

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal, Waiting
+from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.at_meetings import only_to_attend, put_out
 from bot.services.common.messages import notify, refresh_card, refresh_result
 from bot.services.common.permissions import check_role, not_met
@@ -92,6 +93,7 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     decided = _decided(tx, house)
     heard = {one.ref: _who_heard(tx, one) for one in decided}
     settled = [one.ref for one in decided if _follows(tx, one)]
+    update_agendas(tx, house.body.id)
     if answer.sent:
         _ask_again(tx, house)
 

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.items import too_late
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
-from bot.services.conflicts.items_ahead import too_late
 from bot.services.people.at_meeting import (
     lasts,
     load_meeting,

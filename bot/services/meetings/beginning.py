@@ -9,9 +9,9 @@ from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.coming import prepared
 from bot.services.agenda.invitations import retell_invited
+from bot.services.agenda.item_interests import apply_to_item
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.decisions.matter_interests import apply_to_item
 from bot.services.meetings.attendance import Noted, note, noted, own_place
 from bot.services.meetings.hand_over import check_hand_over
 from bot.services.people.at_meeting import (

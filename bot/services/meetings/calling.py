@@ -9,7 +9,7 @@ from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
-from bot.services.agenda.coming import prepared
+from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import matters_of
 from bot.services.agenda.leftovers import bring
 from bot.services.common.fields import (
@@ -242,6 +242,7 @@ def _notify(tx: Transaction, meeting: Meeting, now: datetime, *, matters: str, p
     house = prepared(tx, house, now)
     for line in matters_of(matters):
         bring(tx, house, now, title=line)
+    update_agendas(tx, house.body.id)
     data = {"meeting": meeting.id, "kind": meeting.kind, "held_at": meeting.held_at.isoformat(), "lasts": lasts}
     tx.log(house.body.id, "slack:meeting:called", {**data, "matters": tx.text(matters) if matters else None})
     announce_at(tx, "meeting-notice", house)

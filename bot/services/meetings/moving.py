@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
+from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.invitations import retell_invited
 from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
@@ -197,4 +198,5 @@ def _move(tx: Transaction, house: MeetingFacts, held: datetime, place: str, reas
         tell_at(tx, "meeting-moved", house, person, ident, moving=ident)
     for item in {one.item for one in tx.invitations(house.meeting.id)}:
         retell_invited(tx, house, item)
+    update_agendas(tx, house.body.id)
     name_next_meeting(tx, house.body.id)

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_close_meeting
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.coming import prepared
+from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.from_below import answer_below
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import AFTER_A_VOTE, note_outcome
-from bot.services.agenda.leftovers import carry_over, next_agenda
+from bot.services.agenda.leftovers import next_agenda
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.files import Wanted, send_file
 from bot.services.common.permissions import not_met
@@ -38,6 +38,7 @@ from bot.services.people.meeting_notices import show_as_over
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import decided_under, led_to
+from bot.services.record.ratification_meetings import name_next_meeting
 from storage.facts import Act, ItemState, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
@@ -129,6 +130,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     left = unsettled(tx.items(house.meeting.id))
     following = next((one.id for one in left if one.place > item.place), left[0].id if left else "")
     house = change(tx, house, item=following)
+    update_agendas(tx, house.body.id)
 
     refresh_panel(tx, house)
     retell_invited(tx, house, item.id)
@@ -238,9 +240,7 @@ def _note_absent(tx: Transaction, house: MeetingFacts, now: datetime) -> None:
 
 def _put_off(tx: Transaction, house: MeetingFacts, now: datetime) -> None:
     """Put on the next agenda what was not settled; where no meeting is called yet, the next one takes it."""
-    following = next_agenda(tx, house)
-    if following is None:
-        return
-    if tx.items(following.meeting.id):
-        carry_over(tx, following, house.meeting, now)
-    prepared(tx, following, now)
+    if (following := next_agenda(tx, house)) is not None:
+        prepared(tx, following, now)
+    update_agendas(tx, house.body.id)
+    name_next_meeting(tx, house.body.id)

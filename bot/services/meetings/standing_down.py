@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_stand_down, stands_down
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.leftovers import carry_over, next_agenda
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
@@ -91,15 +91,8 @@ def _end(tx: Transaction, house: MeetingFacts, asked: tuple[str, ...]) -> None:
     for seat in asked if len(asked) > 1 else ():
         if (holder := house.holders.get(seat)) is not None:
             retell_at(tx, "stand-down-asked", house, holder)
-    _hand_on(tx, house)
+    update_agendas(tx, house.body.id)
     name_next_meeting(tx, house.body.id)
-
-
-def _hand_on(tx: Transaction, house: MeetingFacts) -> None:
-    """What this meeting was to take goes on the agenda of the next that is called."""
-    following = next_agenda(tx, house)
-    if following is not None:
-        carry_over(tx, following, house.meeting, tx.now())
 
 
 def agreed_to_stand_down(tx: Transaction, house: MeetingFacts) -> frozenset[str]:

@@ -144,7 +144,8 @@ def _unheard(tx: Transaction, roll: MeetingRoll, declared: str, *, agreed: bool)
 def _not_now(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> Finding | None:
     """Why nothing can be put under this item now."""
     if item.state is not ItemState.ACCEPTED or item.kind is not ItemKind.MATTER:
-        return not_met(house.terms, "item-settled", "meeting", title=item.title)
+        in_dispute = still_in_dispute(tx, put_before(tx, item)) if item.state is ItemState.NOT_TAKEN else None
+        return in_dispute or not_met(house.terms, "item-settled", "meeting", title=item.title)
     if house.presider is None:
         return not_met(house.terms, "presider-not-there", "meeting", seat=house.chair_seat)
     if (running := open_at(tx, house.meeting.id)) != ():

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from bot.services.agenda.items import not_in_notice
+from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.conflicts.items_ahead import DECIDED
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.quorum import out_of_reach_now, quorum_on, quorum_on_item
@@ -151,6 +151,8 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
         put.setdefault(tabled.item, []).append(brief)
     asked = {one.item: one.asks.value for one in tx.sent_here(house.body.id) if one.item}
     guests, declared = tx.invitations(house.meeting.id), tx.item_conflicts(house.meeting.id)
+    # An item that moved or no longer applies is kept only for the messages that were sent about it.
+    referred_to = {guest.item for guest in guests} | {entry.item for entry in declared if entry.ruling is None}
     return tuple(
         replace(
             _item(tx, item, put.get(item.id, [])),
@@ -161,6 +163,7 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             **_recusals(tx, house, item),
         )
         for item in tx.items(house.meeting.id)
+        if not is_withdrawn(item) or item.id in referred_to
     )
 
 

@@ -91,29 +91,49 @@ def led_to(tx: Transaction, item: AgendaItem) -> Result | None:
 
 
 def _ended_under(tx: Transaction, item: AgendaItem) -> list[Outcome | None]:
-    found = (tx.decision(one.decision) for one in tx.tabled_at(item.meeting) if one.item == item.id)
-    put = sorted((one for one in found if one is not None), key=lambda one: (one.opened_at, one.ref))
-    return [ended(tx, one) for one in put]
+    return [ended(tx, motion) for motion in list_motions(tx, item)]
+
+
+def list_motions(tx: Transaction, item: AgendaItem) -> list[Decision]:
+    """Return the motions that were put under an agenda item, oldest first."""
+    motions = (tx.decision(tabled.decision) for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id)
+    return sorted(filter(None, motions), key=lambda motion: (motion.opened_at, len(motion.ref), motion.ref))
 
 
 def put_before(tx: Transaction, item: AgendaItem) -> str:
-    """The last decision (its id) on the same matter, here or at a meeting before; "" where this is the first."""
-    tried = [one.decision for one in tx.tabled_at(item.meeting) if one.item == item.id] or [item.decision]
-    return tried[-1] or ""
+    """Return the ID of the last motion on an item's matter, or of the vote that the item repeats. Empty if none."""
+    decisions = reversed(tx.matter_decisions(item.matter))
+    earlier = (
+        decision for decision in decisions if decision.channel is Channel.MEETING or decision.id == item.decision
+    )
+    return next((decision.id for decision in earlier), "")
 
 
 def attempt_at(tx: Transaction, item: AgendaItem) -> int:
-    """Which occasion it is: one more where an earlier one was referred, here or at a meeting before.
+    """Return which attempt a motion under this item is: one more than the other meetings at which its matter failed.
 
-    One that was withdrawn was none, and is made again.
+    The count starts again once another meeting or vote has carried the matter or refused it unanimously.
     """
-    last = put_before(tx, item)
-    before = tx.decision(last) if last else None
-    if before is None:
-        return 1
-    outcome = ended(tx, before)
-    failed = outcome is not None and outcome.result in (Result.REFERRED, Result.DISPUTED, Result.LOST)
-    return before.attempt + 1 if failed else before.attempt
+    failed_at: set[str] = set()
+    attempt = 1
+    for decision in tx.matter_decisions(item.matter):
+        tabled = tx.tabled(decision.id) if decision.channel is Channel.MEETING else None
+        occasion = tabled.meeting if tabled else decision.id
+        outcome = None if occasion == item.meeting else ended(tx, decision)
+        if outcome is not None and _is_agreed(outcome):
+            failed_at, attempt = set(), 1
+            continue
+        has_failed = outcome is not None and outcome.result in (Result.REFERRED, Result.DISPUTED, Result.LOST)
+        failed_at |= {occasion} if has_failed else set()
+        # A decision's own number can be higher, because some terms also count a missed quorum as an attempt.
+        attempt = max(attempt, len(failed_at) + 1, decision.attempt + has_failed)
+    return attempt
+
+
+def _is_agreed(outcome: Outcome) -> bool:
+    return outcome.result is Result.CARRIED or any(
+        finding.code == "refused-unanimously" for finding in outcome.findings
+    )
 
 
 def outcome_at_close(tx: Transaction, facts: DecisionFacts) -> Outcome:

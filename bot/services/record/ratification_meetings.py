@@ -15,6 +15,8 @@ from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
 from bot.services.record.outcomes import ended
 from bot.services.record.presence_denials import fallen, ratified_since
+from bot.services.record.ratification_votes import asked_at, too_few
+from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
@@ -47,6 +49,12 @@ def may_be_asked(tx: Transaction, decision: Decision, now: datetime) -> Meeting 
     """The meeting that is asked to ratify now; None where none was held, or none that may."""
     meeting = meeting_since(tx, decision, now)
     return meeting if meeting is not None and _in_time(tx.terms_on(decision), decision, meeting) else None
+
+
+def can_ratify_at(tx: Transaction, decision: Decision, meeting: Meeting) -> bool:
+    """Return whether a meeting starts after a decision closed, and within any period that the terms set to ratify."""
+    is_later = decision.closed_at is not None and decision.closed_at < meeting.held_at
+    return is_later and _in_time(tx.terms_on(decision), decision, meeting)
 
 
 def _in_time(terms: Terms, decision: Decision, meeting: Meeting) -> bool:
@@ -108,15 +116,20 @@ def _first_after(tx: Transaction, terms: Terms, decision: Decision) -> Meeting |
 
 
 def passed_over(tx: Transaction, decision: Decision, meeting: Meeting) -> bool:
-    """Whether a meeting had the ratification of a decision on its agenda, and was closed before it was dealt with.
+    """Return whether a meeting closed without reaching a decision's ratification, or without the quorum to answer.
 
-    So it was with one that had begun before the decision was taken. One not begun here has no such record.
+    A meeting that was never started in Quorate has no such record.
     """
     sitting = tx.sitting(meeting.id)
     if sitting is None or sitting.state is not SittingState.CLOSED:
         return False
     items = [one for one in tx.items(meeting.id) if (one.kind, one.decision) == (ItemKind.RATIFICATION, decision.id)]
-    return all(one.state is not ItemState.DONE for one in items)
+    if all(item.state is not ItemState.DONE for item in items):
+        return True
+    if any(answer.meeting == meeting.id for answer in tx.meeting_answers(decision.id)):
+        return False
+    facts = load_facts(tx, decision)
+    return too_few(tx, facts, asked_at(tx, facts, meeting)) is not None
 
 
 def as_asked(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
@@ -145,7 +158,7 @@ def has_answered(tx: Transaction, terms: Terms, meeting: Meeting) -> Finding | N
 
 
 def name_next_meeting(tx: Transaction, body: str) -> None:
-    """After a meeting was called, moved or stood down: what is still to be ratified says which one is asked."""
+    """Refresh each result that awaits ratification, after a meeting was called, moved, cancelled or closed."""
     for decision in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
         outcome = ended(tx, decision)
         waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for

@@ -98,5 +98,5 @@ def unruled_there(tx: Transaction, decision: Decision, meeting: Meeting) -> Find
 
 def find_ratification_item(tx: Transaction, decision: Decision, meeting: Meeting) -> AgendaItem | None:
     """Return the item on a meeting's agenda under which this decision is to be ratified."""
-    items = tx.items(meeting.id)
+    items = reversed(tx.items(meeting.id))  # If it left this agenda and came back, the last item is the current one.
     return next((item for item in items if item.kind is ItemKind.RATIFICATION and item.decision == decision.id), None)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import later
+from bot.services.agenda.coming import has_outdated_agendas
 from bot.services.agenda.guests import SettleGuests, guests_due
 from bot.services.alternates.applied_mandates import beginnings, begun_since
 from bot.services.bodies.holders import SettlePlaces, next_change
@@ -24,6 +25,8 @@ from bot.services.duties.reading_ahead import read_ahead
 from bot.services.duties.settled_decisions import is_settled
 from bot.services.interests.confirmation_rounds import AskYearly, next_yearly, yearly_due
 from bot.services.meetings.ratification import PromptRatification, ratification_due
+from bot.services.people.at_meeting import JUST_AFTER
+from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.checkpoints import check_daily, next_check
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming
@@ -95,6 +98,8 @@ class Look:
     """Decisions whose discussion period has ended, so that voting starts."""
     unopposed: tuple[str, ...] = ()
     """Decisions whose veto period has ended."""
+    agendas: bool = False
+    """Move business to the agenda that it now belongs on."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -130,6 +135,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         since=since,
         discussed=tuple(decision.id for decision in open_decisions if voting_due(decision, now)),
         unopposed=tuple(decision.id for decision in tx.unsettled(body.id) if veto_over(decision, now)),
+        agendas=has_outdated_agendas(tx, body),
         early=early,
         remind=tuple(
             decision.id
@@ -179,6 +185,7 @@ def _list_check_times(
     yield from (step.at for decision in tx.unsettled(body.id) for step in steps_of(tx, decision))
     yield from (decision.veto_until for decision in tx.unsettled(body.id))
     yield from (meeting.held_at for meeting in tx.meetings(body.id, after=now)[:1])
+    yield from (meeting.held_at + TOGETHER + JUST_AFTER for meeting in tx.meetings(body.id, after=now - TOGETHER)[:1])
     yield from (at for at, _ in mornings_before(tx, body, now))
     yield from (version.holds_from for version in tx.versions(body.id))
     yield from beginnings(tx, body.id)

@@ -1,0 +1,63 @@
+"""Apply a matter's interests and rulings to its agenda items that are not over."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.matters.entries import choose_seat, copy_fields
+from bot.services.matters.interests import get_interest_id, list_interests
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.item_rulings import asked_to_rule
+from bot.services.record.ruling_notices import announce_earlier_ruling
+from storage.facts import ItemConflict, ItemKind, ItemState, SittingState
+
+if TYPE_CHECKING:
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+
+def is_item_pending(tx: Transaction, item: AgendaItem) -> bool:
+    """Whether a meeting that is not over has yet to decide or ratify this item."""
+    if item.kind not in (ItemKind.MATTER, ItemKind.RATIFICATION):
+        return False
+    sitting = tx.sitting(item.meeting)
+    is_over = sitting is not None and sitting.state in (SittingState.CLOSED, SittingState.STOOD_DOWN)
+    return item.state in (ItemState.PROPOSED, ItemState.ACCEPTED) and not is_over
+
+
+def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -> None:
+    """Give a pending agenda item an entry for each interest in its matter, with the ruling that applies now.
+
+    With `announce`, the people concerned are told of each earlier ruling that it takes on.
+    """
+    interests = list_interests(tx, item.matter)
+    meeting = load_meeting(tx, item.meeting, lock=False) if interests and is_item_pending(tx, item) else None
+    if meeting is None:
+        return
+    entries = {get_interest_id(entry): entry for entry in tx.item_conflicts(item.meeting, item.id)}
+    for interest in sorted(interests, key=lambda interest: interest.ruling is None):
+        entry = entries.get(interest.id)
+        seat = choose_seat(interest.seat, meeting.seats_of(interest.declared_by))
+        # A ratification asks for a missing ruling only if its answer depends on it.
+        is_wanted = interest.ruling is not None or item.kind is ItemKind.MATTER
+        if entry is None and is_wanted and seat in meeting.terms.seat_ids:
+            fields = copy_fields(tx, interest, is_confidential=item.confidential is not None)
+            entry = ItemConflict(**fields, body=item.body, meeting=item.meeting, item=item.id, seat=seat)
+            entry = replace(entry, ruling=interest.ruling, ruled_by=interest.ruled_by, ruled_at=interest.ruled_at)
+            entry = replace(entry, asked=asked_to_rule(tx, meeting, entry))
+            tx.add_item_conflict(entry)
+            data = {"conflict": entry.id, "item": item.id, "of_seat": seat, "interest": interest.id}
+            tx.log(item.body, "slack:item-conflict:brought", data)
+            if announce and item.kind is ItemKind.MATTER:
+                announce_earlier_ruling(tx, item, entry)
+        elif (
+            entry
+            and interest.ruling
+            and interest.ruled_by
+            and interest.ruled_at
+            and entry.ruling is not interest.ruling
+        ):
+            tx.rule_item_conflict(entry.id, interest.ruling, interest.ruled_by, interest.ruled_at)
+            data = {"conflict": entry.id, "item": item.id, "of_seat": entry.seat, "ruling": interest.ruling.value}
+            tx.log(item.body, "slack:item-conflict:ruled", data)

@@ -1,0 +1,70 @@
+"""Work out which agenda must ratify a decision or note a chair's action. Read-only."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Waiting
+from bot.services.agenda.items import is_withdrawn, lies_ahead
+from bot.services.agenda.unfinished import Move
+from bot.services.people.meeting_hours import TOGETHER
+from bot.services.record.outcomes import ended, opened_again
+from bot.services.record.presence_denials import ratified_since
+from bot.services.record.ratification_meetings import can_ratify_at
+from storage.facts import ItemKind, ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.services.agenda.schedule import Schedule, ScheduledMeeting
+    from storage.facts import AgendaItem, Decision
+    from storage.transaction import Transaction
+
+
+def awaits_ratification(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision needed ratification when its result became known, and has not been replaced."""
+    outcome = ended(tx, decision)
+    return outcome is not None and Waiting.RATIFICATION in outcome.waiting_for and not opened_again(tx, decision)
+
+
+def plan_ratification(tx: Transaction, schedule: Schedule, decision: Decision) -> Move:
+    """Return what must change so that only the meeting that is to ratify a decision has it on its agenda."""
+    meetings = [entry for entry in schedule.list_receiving() if can_ratify_at(tx, decision, entry.meeting)]
+    if (answer := ratified_since(tx, decision)) is not None:
+        # An answer that was entered ahead of a meeting is put to that meeting when it begins.
+        meetings = [entry for entry in meetings if entry.meeting.id == answer.meeting]
+    is_due = awaits_ratification(tx, decision)
+    items = _list_items(tx, decision, ItemKind.RATIFICATION)
+    return _plan(schedule, decision, ItemKind.RATIFICATION, items, meetings if is_due else [])
+
+
+def plan_noting(tx: Transaction, schedule: Schedule, decision: Decision) -> Move:
+    """Return what must change so that a chair's action is on the next agenda until a meeting has noted it."""
+    items, taken_at = _list_items(tx, decision, ItemKind.NOTING), decision.closed_at or decision.opened_at
+    meetings = [entry for entry in schedule.list_receiving() if taken_at <= entry.meeting.held_at + TOGETHER]
+    is_noted = any(item.state is ItemState.DONE for item in items)
+    return _plan(schedule, decision, ItemKind.NOTING, items, [] if is_noted else meetings)
+
+
+def _list_items(tx: Transaction, decision: Decision, kind: ItemKind) -> list[AgendaItem]:
+    items = tx.matter_items(decision.matter)
+    return [item for item in items if (item.kind, item.decision) == (kind, decision.id) and not is_withdrawn(item)]
+
+
+def _plan(
+    schedule: Schedule,
+    decision: Decision,
+    kind: ItemKind,
+    items: Sequence[AgendaItem],
+    meetings: Sequence[ScheduledMeeting],
+) -> Move:
+    """Place the item at the first of `meetings` that has not deferred it, and take it off every other open agenda."""
+    deferred = {item.meeting for item in items if item.state in (ItemState.DEFERRED, ItemState.REFERRED)}
+    target = next((entry.meeting.id for entry in meetings if entry.meeting.id not in deferred), "")
+    pending = (item for item in items if lies_ahead(item) and schedule.by_id[item.meeting].ended_at is None)
+    return Move(
+        remove=tuple(item for item in pending if item.meeting != target),
+        to="" if any(item.meeting == target for item in items) else target,
+        kind=kind,
+        about=decision,
+    )

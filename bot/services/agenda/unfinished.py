@@ -1,0 +1,189 @@
+"""Work out whether a matter is unfinished after a meeting, and which agenda it belongs on now. Read-only."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.decision.outcome import is_referred_to_parent
+from bot.rules.facts.findings import Result
+from bot.services.agenda.items import is_automatic, is_withdrawn, lies_ahead
+from bot.services.agenda.leftovers import CARRIED, last_tried
+from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
+from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_motions, opened_again
+from bot.services.record.rules_input import load_facts
+from storage.facts import ItemKind, ItemState, SittingState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+    from datetime import datetime
+
+    from bot.services.agenda.schedule import Schedule, ScheduledMeeting
+    from storage.facts import AgendaItem, Decision
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Move:
+    """A change to the agendas for one piece of business."""
+
+    remove: tuple[AgendaItem, ...] = ()
+    to: str = ""
+    """The ID of the meeting that needs an item for it. Empty if none does."""
+    source: AgendaItem | None = None
+    """The unfinished item to copy there."""
+    kind: ItemKind = ItemKind.MATTER
+    about: Decision | None = None
+    """The decision to ratify or note there."""
+    replaced_by: AgendaItem | None = None
+    """The item that already stands for the removed ones."""
+
+
+def plan_matter(tx: Transaction, schedule: Schedule, matter: str) -> Move:
+    """Return what must change so that an unfinished matter is on the next agenda once, and a finished one on none."""
+    items = [item for item in tx.matter_items(matter) if item.kind is ItemKind.MATTER and not is_withdrawn(item)]
+    pending = [item for item in items if _is_pending(tx, schedule, item)]
+    history = [item for item in items if item not in pending and _is_history(schedule, item, items)]
+    latest = _select_latest(tx, schedule, history)
+    sources = [item for item in latest if _awaits_meeting(tx, schedule, item)] or _find_ended_dispute(tx, history)
+    if not sources:
+        is_finished = any(not item.left_off_by for item in latest)
+        obsolete = (item for item in pending if (is_finished and is_automatic(item)) or _is_overtaken(tx, item))
+        return Move(remove=tuple(obsolete))
+
+    source, target = _combine(tx, sources), _find_next_meeting(schedule, schedule.by_id[sources[-1].meeting])
+    copies = [item for item in pending if is_automatic(item) or _is_copy_of(item, source)]
+    in_time = [item for item in pending if item.state is ItemState.ACCEPTED and _is_no_later(schedule, item, target)]
+    if in_time:
+        kept = min(in_time, key=lambda item: (schedule.by_id[item.meeting].meeting.held_at, item in copies))
+        return Move(remove=tuple(item for item in copies if item != kept and is_automatic(item)), replaced_by=kept)
+    if target is None or any(item.meeting == target.meeting.id and item.left_off_by for item in items):
+        return Move()
+    # Papers and guests may have been added to a copy since the matter was last discussed.
+    newest = max(
+        (item for item in items if _is_copy_of(item, source)), key=lambda item: item.proposed_at, default=source
+    )
+    return Move(remove=tuple(copies), to=target.meeting.id, source=replace(newest, decision=last_tried(tx, source)))
+
+
+def is_unfinished(tx: Transaction, item: AgendaItem, *, is_over: bool) -> bool:
+    """Return whether an item goes to another meeting, by its result as it is now and by what the meeting said.
+
+    `is_over` says whether its own meeting is over. Until then, an item that has not been dealt with stays there.
+    """
+    motions = [motion for motion in list_motions(tx, item) if motion.outcome is not None]
+    outcome = ended(tx, motions[-1]) if motions else None
+    if outcome is not None and (is_referred_to_parent(outcome) or outcome.result is Result.DISPUTED):
+        return False
+    if outcome is not None and outcome.result in (Result.REFERRED, Result.DEFERRED):
+        return True
+    if lies_ahead(item) and not is_over:
+        return False
+    if outcome is not None and outcome.waiting_for.isdisjoint(A_WORD) and _came_late(tx, motions[-1], item):
+        return outcome.result in UNDECIDED
+    return item.state in CARRIED
+
+
+def _came_late(tx: Transaction, motion: Decision, item: AgendaItem) -> bool:
+    """Return whether the meeting said what became of an item before it knew the motion's result."""
+    if motion.outcome is None or motion.outcome.waiting_for.isdisjoint(A_WORD):
+        return False
+    facts = load_facts(tx, motion)
+    answered_at = [
+        *(answer.at for answers in (facts.sendings, facts.denials, facts.steps) for answer in answers),
+        *(conflict.ruled_at for conflict in facts.conflicts if conflict.ruled_at),
+    ]
+    return item.settled_at is None or any(at >= item.settled_at for at in answered_at)
+
+
+def _is_pending(tx: Transaction, schedule: Schedule, item: AgendaItem) -> bool:
+    return schedule.by_id[item.meeting].ended_at is None and lies_ahead(item) and not list_motions(tx, item)
+
+
+def _is_history(schedule: Schedule, item: AgendaItem, items: Sequence[AgendaItem]) -> bool:
+    """Leaving an item off ends its matter once the meeting has begun, unless another item there stands for it."""
+    if not item.left_off_by:
+        return True
+    entry = schedule.by_id[item.meeting]
+    is_ahead = entry.ended_at is None and entry.state is SittingState.CALLED
+    return not is_ahead and all(other.left_off_by for other in items if other.meeting == item.meeting)
+
+
+def _select_latest(tx: Transaction, schedule: Schedule, history: Sequence[AgendaItem]) -> list[AgendaItem]:
+    """Return the items of the last meeting that dealt with the matter. A copy that was only passed on says nothing."""
+    passed_on = [
+        item for item in history if is_automatic(item) and item.state in CARRIED and not list_motions(tx, item)
+    ]
+    telling = [item for item in history if item not in passed_on] or history
+    entries = (schedule.by_id[item.meeting] for item in telling)
+    last = max(entries, key=lambda entry: (entry.ended_at or tx.now(), entry.meeting.held_at), default=None)
+    return [item for item in telling if last is not None and item.meeting == last.meeting.id]
+
+
+def _awaits_meeting(tx: Transaction, schedule: Schedule, item: AgendaItem) -> bool:
+    """Return whether an item is unfinished, and no later decision has settled its matter."""
+    ended_at = schedule.by_id[item.meeting].ended_at
+    if not is_unfinished(tx, item, is_over=ended_at is not None):
+        return False
+    decisions = tx.matter_decisions(item.matter)
+    if motions := list_motions(tx, item):
+        later = decisions[[decision.id for decision in decisions].index(motions[-1].id) + 1 :]
+        return not _has_settled(tx, later)
+    return not _has_settled(tx, _opened_since(decisions, item.settled_at or ended_at or tx.now()))
+
+
+def _is_overtaken(tx: Transaction, item: AgendaItem) -> bool:
+    """Return whether the vote that an item was to repeat has been repeated elsewhere since, with a result."""
+    earlier = tx.decision(item.decision) if item.decision else None
+    return earlier is not None and _has_settled(tx, _opened_since(opened_again(tx, earlier), item.proposed_at))
+
+
+def _opened_since(decisions: Iterable[Decision], since: datetime) -> list[Decision]:
+    return [decision for decision in decisions if decision.opened_at >= since]
+
+
+def _has_settled(tx: Transaction, decisions: Iterable[Decision]) -> bool:
+    outcomes = (ended(tx, decision) for decision in decisions)
+    return any(outcome and outcome.result in SETTLED and outcome.result is not Result.TIED for outcome in outcomes)
+
+
+def _find_ended_dispute(tx: Transaction, history: Sequence[AgendaItem]) -> list[AgendaItem]:
+    """Return the disputed item if the dispute procedure has ended and no meeting has dealt with the matter since."""
+    for item in history:
+        for motion in list_motions(tx, item):
+            end = ended_dispute(tx, motion) if goes_to_dispute(tx, motion) else None
+            others = (other for other in history if other != item and other.state not in CARRIED)
+            if end is not None and all((other.settled_at or other.proposed_at) < end.at for other in others):
+                return [item]
+    return []
+
+
+def _combine(tx: Transaction, items: Sequence[AgendaItem]) -> AgendaItem:
+    """Return one item for all of a matter's unfinished items at a meeting, losing none of their text or papers."""
+    last_voted = next((item for item in reversed(items) if list_motions(tx, item)), items[-1])
+    return replace(
+        last_voted,
+        words="\n".join(dict.fromkeys(item.words for item in items if item.words)),
+        papers="\n".join(dict.fromkeys(line for item in items for line in item.papers.splitlines())),
+        confidential=next((item.confidential for item in items if item.confidential is not None), None),
+    )
+
+
+def _is_copy_of(item: AgendaItem, source: AgendaItem) -> bool:
+    """Earlier releases named whoever closed the meeting as the proposer of a copy, so compare the text."""
+    is_same = (item.title, item.words) == (source.title, source.words)
+    return is_same and item.meeting != source.meeting and item.proposed_at >= source.proposed_at
+
+
+def _is_no_later(schedule: Schedule, item: AgendaItem, target: ScheduledMeeting | None) -> bool:
+    return target is None or schedule.by_id[item.meeting].meeting.held_at <= target.meeting.held_at
+
+
+def _find_next_meeting(schedule: Schedule, origin: ScheduledMeeting) -> ScheduledMeeting | None:
+    """Return the first meeting after `origin`, or one on an earlier day that was called after it was cancelled."""
+    cancelled_at = origin.ended_at if origin.state is SittingState.STOOD_DOWN else None
+    for entry in schedule.list_receiving():
+        called_at = entry.sitting.called_at if entry.sitting and entry.sitting.called_by else None
+        if entry.meeting.held_at > origin.meeting.held_at or (cancelled_at and called_at and called_at >= cancelled_at):
+            return entry
+    return None
