@@ -107,7 +107,10 @@ def hindered(count: Count, channel: Any, enough: Any) -> str:
         return "inquorate"
     if enough is None:
         return "undetermined"
-    lacking = {*count.record["lacks_authority"]} & count.in_post & (count.terms.voters - count.recused)
+    lacking = {*count.record["lacks_authority"]}
+    if count.record.get("edition", 1) not in (1, 2, 3):
+        lacking |= {seat for seat, alternate in count.acting.items() if alternate["attends"]} & count.present
+    lacking &= count.in_post & (count.terms.voters - count.recused)
     return "deferred" if lacking and count.terms.form.get("deferral") else ""
 
 

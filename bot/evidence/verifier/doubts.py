@@ -72,7 +72,7 @@ def answered(terms: Terms, record: Any, question: str, doubts: list[tuple[str, i
                 yield one
                 sent = {record["alternates"][at]["seat"] for _, at in doubts if ("alternates", at) not in noes}
                 if (terms.form.get("alternates") or {}).get("authority"):
-                    yield from attending(one, sent)
+                    yield from attending(one, sent, defers=bool(terms.form.get("deferral")))
 
 
 def barred(record: Any, noes: tuple[tuple[str, int], ...]) -> Any:
@@ -98,9 +98,11 @@ def unsent(record: Any, noes: set[int]) -> Any:
     }
 
 
-def attending(record: Any, sent: set[str]) -> Iterator[Any]:
+def attending(record: Any, sent: set[str], *, defers: bool = False) -> Iterator[Any]:
     """The record as it is if some who were sent, and voted, were only to attend."""
     voted = sorted(one["seat"] for one in record["ballots"] if one["seat"] in sent)
+    if defers and record.get("edition", 1) not in (1, 2, 3):
+        voted = sorted(sent)  # Attending without authority defers the item, with or without a vote.
     for count in range(1, len(voted) + 1):
         for seats in combinations(voted, count):
             told = [{**one, "attends": one["attends"] or one["seat"] in seats} for one in record["alternates"]]

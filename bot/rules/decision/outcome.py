@@ -13,6 +13,7 @@ from bot.rules.decision.majority import Majority, evaluate_majority
 from bot.rules.decision.money import combine_outcomes
 from bot.rules.decision.people import check_recusal_limit, explain_participation
 from bot.rules.decision.quorum import InForce, resolve_rules
+from bot.rules.decision.rights import find_attending_only
 from bot.rules.decision.tie import evaluate_tie, explain_unused_casting_vote
 from bot.rules.decision.without_a_vote import decide_by_one_person, decide_planned, is_agreed_in_plan
 from bot.rules.facts.findings import Fact, Finding, Outcome, Result
@@ -153,7 +154,8 @@ def _find_obstacle(case: _Case) -> _Verdict | None:
         return Result.INQUORATE, (too_many,)
     if quorum.met is None:
         return Result.UNDETERMINED, ()
-    lacking = record.lacks_authority & case.roll.in_post & terms.voters - case.roll.recused
+    without_authority = record.lacks_authority | find_attending_only(record).intersection(case.roll.acting)
+    lacking = without_authority & case.roll.in_post & terms.voters - case.roll.recused
     if not lacking or terms.deferral is None:
         return None
     seats: dict[str, Fact] = {"seats": tuple(sorted(lacking))}

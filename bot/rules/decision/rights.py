@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
 
-from bot.rules.facts.record import Alternate, Ballot, Capacity, Choice, Record
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Choice, Record
 from bot.rules.terms.parts import Terms
 
 NOT_ENTITLED = "not-entitled"
@@ -87,6 +87,13 @@ def is_recognised(terms: Terms, alternate: Alternate) -> bool:
     """Return whether the terms allow alternates, and any notice they require was given for this one."""
     rule = terms.alternates
     return rule is not None and (alternate.notified or not rule.must_be_notified)
+
+
+def find_attending_only(record: Record) -> frozenset[str]:
+    """Return the seats that lack authority because their alternate only attends. Earlier editions ignored this."""
+    if record.edition <= THIRD_EDITION:
+        return frozenset()
+    return frozenset(alternate.seat for alternate in record.alternates if alternate.attends)
 
 
 def needs_reason(terms: Terms, what: Literal["against", "block"]) -> bool:

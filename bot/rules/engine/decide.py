@@ -20,7 +20,7 @@ from bot.rules.decision.sufficiency import find_missing_facts
 from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
 from bot.rules.engine.ends import make_cached_decider
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
-from bot.rules.facts.record import Alternate, Proxy, Record, Weighed
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Proxy, Record, Weighed
 from bot.rules.schema.basics import Said
 from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
@@ -170,8 +170,10 @@ def _enumerate_scenarios(terms: Terms, record: Record, question: _Question) -> I
 
 def _enumerate_attend_only(terms: Terms, record: Record, sent: Collection[str]) -> Iterator[Record]:
     """Yield the record for each subset of the voting alternates in `sent` having been sent only to attend."""
-    voted = tuple(ballot.seat for ballot in record.ballots if ballot.seat in sent)
-    for seats in enumerate_distinct_subsets(voted, make_seat_key(terms, record)):
+    affected = tuple(ballot.seat for ballot in record.ballots if ballot.seat in sent)
+    if terms.deferral is not None and record.edition > THIRD_EDITION:
+        affected = tuple(sorted(sent))  # An alternate without authority defers the item even if they did not vote.
+    for seats in enumerate_distinct_subsets(affected, make_seat_key(terms, record)):
         if seats:
             alternates = (
                 replace(alternate, attends=alternate.attends or alternate.seat in seats)

@@ -12,6 +12,7 @@ from bot.rules.conduct.periods import assent, too_early
 from bot.rules.decision.franchise import Roll
 from bot.rules.decision.money import is_at_least_as_strict
 from bot.rules.decision.people import check_recusal_limit
+from bot.rules.decision.rights import find_attending_only
 from bot.rules.decision.stages import escalate, needs_unanimity
 from bot.rules.decision.sufficiency import find_missing_facts
 from bot.rules.decision.tie import CASTING, add_casting_vote, is_tie_broken_by_one_vote, select_tie_comparisons
@@ -115,6 +116,7 @@ def is_plain(terms: Terms, record: Record) -> bool:
     bare = record.casting is None and record.ratified is not False and not record.lacks_authority | record.unsure
     bare = bare and not (record.stands_in and terms.stand_in is not None)
     bare = bare and not (terms.failure is not None and _can_refuse_unanimously(terms, kind, record.channel))
+    bare = bare and not (terms.deferral is not None and find_attending_only(record))
     planned = kind.ratification_only and bool(record.proxies or record.objections is not None)
     own = record.opened_as
     one_class = not own or is_at_least_as_strict(terms, record.decision_class, own, record.channel)

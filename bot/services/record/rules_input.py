@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.stages import find_objectors
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
-from bot.rules.facts.record import Alternate, Ballot, Capacity, Choice, Proxy, Record, Weighed
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Choice, Proxy, Record, Weighed
 from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get_seat_holders
@@ -23,6 +23,7 @@ from storage.facts import OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
@@ -240,10 +241,20 @@ def build_alternates(facts: DecisionFacts, seats: frozenset[str], *, until: date
                 unruled=sent.get(seat) in possibly_barred - barred,
                 recused=sent.get(seat) in barred,
                 unconfirmed=sending is not None and sending.sent is None,
-                attends=sending is not None and sending.attends,
+                attends=(sending is not None and sending.attends) or _is_unauthorised(facts, seat, person_by_seat),
             )
             alternates.append(alternate)
     return tuple(alternates)
+
+
+def _is_unauthorised(facts: DecisionFacts, seat: str, person_by_seat: Mapping[str, str]) -> bool:
+    """Return whether a seat's alternate was named without the authority to vote. Earlier editions ignored this."""
+    if facts.decision.edition <= THIRD_EDITION or any(ballot.seat == seat for ballot in facts.ballots):
+        return False
+    person = person_by_seat.get(seat)
+    named = (nomination for nomination in facts.nominations if (nomination.seat, nomination.person) == (seat, person))
+    current = max(named, key=lambda nomination: nomination.state is OfferState.ACCEPTED, default=None)
+    return current is not None and current.authority is False
 
 
 def find_unruled_seats(facts: DecisionFacts) -> frozenset[str]:

@@ -8,7 +8,7 @@ import pytest
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
-from bot.rules.facts.record import THIRD_EDITION, Ballot, Choice
+from bot.rules.facts.record import EDITION, THIRD_EDITION, Alternate, Ballot, Choice
 from bot.rules.forecast.certainty import same_result
 from bot.rules.terms.reading import canonical, read_terms
 from tests.evidence.random_records import written
@@ -88,3 +88,10 @@ def test_other_committees_stop_escalating_only_if_their_rule_is_unanimity(rule, 
     assert count_both_ways(terms, vote) == result
     last_vote_to_come = replace(vote, ballots=vote.ballots[:-1])
     assert same_result(terms, last_vote_to_come, {vote.ballots[-1].seat: (Choice.AGAINST,)}).result == result
+
+
+@pytest.mark.parametrize(("edition", "result"), [(THIRD_EDITION, "disputed"), (EDITION, "deferred")])
+def test_a_deputy_without_authority_defers_the_item(edition, result):
+    deputy = Alternate(seat=PARTNERS[1], attends=True)
+    vote = build_vote(PARTNERS, "for", alternates=(deputy,), attempt=2, edition=edition)
+    assert count_both_ways(read_pmg(), vote) == result

@@ -7,16 +7,21 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.items import enter_item
+from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
+from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.at_meeting import load_meeting
+from bot.text import words
+from bot.views.decisions.wording import following
 from storage.facts import ItemKind, ItemState
 from tests.services.agenda.test_leftovers import extraordinary, refused_once
 from tests.services.agenda.test_next_agenda import list_items
 from tests.services.alternates.test_acting_here import acts
+from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, add, agree, close, here, put
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
 from tests.services.world import COLLEAGUE, MEETING, Query, refused
@@ -121,7 +126,7 @@ async def test_a_retyped_title_continues_a_deferred_item_on_which_no_vote_was_ta
     await world.do(settle_item, SettleItem, CHIEF, item=item, outcome=ItemState.DEFERRED)
     await finish(world, first)
     extra = await extraordinary(world, "Falls pilot")
-    assert [named.matter for named in await list_business(world, extra)] == [item]
+    assert [noticed.matter for noticed in await list_business(world, extra)] == [item]
     assert await list_titles(world, second) == []
     for person in (CHIEF, COUNCIL):
         await world.do(stand_down, StandDown, person, meeting=extra, reason="Snow")
@@ -184,3 +189,26 @@ async def test_a_meeting_that_replaces_a_cancelled_one_gets_its_items_even_on_an
         await world.do(stand_down, StandDown, person, meeting=second, reason="Snow")
     assert await list_titles(world, first) == []
     assert await list_titles(world, await call_ordinary(world, "2026-12-08")) == ["Risk register"]
+
+
+@pytest.mark.parametrize("is_named", [True, False])
+async def test_a_deputy_without_authority_defers_the_item_and_counts_no_attempt(world, is_named):
+    first, second = await partners(world)
+    item = (await add(world, first, CHIEF, title="Falls pilot")).item
+    if is_named:
+        facts = {"body": world.body, "person": COLLEAGUE, "scope": "meeting", "meeting": first, "authority": False}
+        given = await world.do(name_alternate, NameAlternate, FINANCE, **facts)
+        await world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=given.mandate, accept=True)
+    await start(world, first, HELD, (COUNCIL,))
+    await (here(world, first, COLLEAGUE) if is_named else acts(world, first, "ccg-chief-finance-officer", by=CHIEF))
+    assert await vote_on(world, first, item, FOR, FOR, voter=COLLEAGUE) == ("deferred" if is_named else "undetermined")
+    await finish(world, first)
+    if not is_named:
+        (sending,) = await world.look(lambda tx: tx.sendings(first))
+        await world.do(answer_sending, AnswerSending, FINANCE, sending=sending.id, sent=True, attends=True)
+    (approval,) = named(await owed(world), "approval")
+    assert approval.owners == (FINANCE,)
+    brief = await world.brief(approval.decision, CHIEF)
+    assert "ask their organisations for authority" in following(brief, brief.outcome, words())[0]
+    (deferred,) = await list_business(world, second)
+    assert (await not_agreed(world, second, deferred.id, MEETING)).result == "referred"

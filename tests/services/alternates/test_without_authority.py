@@ -78,7 +78,7 @@ async def says(world, **said):
     return await world.do(answer_sending, AnswerSending, FINANCE, sending=sending, sent=True, **said)
 
 
-@pytest.mark.parametrize(("attends", "result", "votes"), [(False, "carried", 2), (True, "referred", 1)])
+@pytest.mark.parametrize(("attends", "result", "votes"), [(False, "carried", 2), (True, "deferred", 1)])
 async def test_a_result_follows_the_member_who_sent_a_deputy_to_attend_and_not_to_vote(either, attends, result, votes):
     _, decision = await deputised(either)
     assert (await close(either, decision, CHIEF)).waiting_for == ("member",)
