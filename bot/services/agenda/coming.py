@@ -124,7 +124,9 @@ def _list_matters(tx: Transaction, schedule: Schedule, items: Sequence[AgendaIte
     closed = tx.decisions(body=schedule.body.id, state=DecisionState.CLOSED, limit=LOOKED_THROUGH)
     late = (decision for decision in closed if decision.outcome and not decision.outcome.waiting_for.isdisjoint(A_WORD))
     motions = (decision for decision in (*late, *tx.unsettled(schedule.body.id)) if decision.channel is Channel.MEETING)
-    return list(dict.fromkeys((*(item.matter for item in carried), *(motion.matter for motion in motions))))
+    # Each matter keeps the order that it had on its latest agenda.
+    in_order = reversed(dict.fromkeys(item.matter for item in reversed(carried)))
+    return list(dict.fromkeys((*in_order, *(motion.matter for motion in motions))))
 
 
 def _apply_move(tx: Transaction, move: Move) -> None:

@@ -15,7 +15,8 @@ from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
 from bot.services.record.outcomes import ended
 from bot.services.record.presence_denials import fallen, ratified_since
-from bot.services.record.ratification_votes import asked_at, too_few
+from bot.services.record.ratification_roll import asked_at
+from bot.services.record.ratification_votes import too_few
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, ItemKind, ItemState, SittingState
 

@@ -202,11 +202,11 @@ async def test_an_urgent_decision_comes_on_the_next_agenda_to_be_noted_and_needs
     assert await kinds(either, later) == [], "the nearer meeting notes it"
 
 
-async def test_one_taken_after_the_agenda_was_made_is_there_when_the_meeting_begins(world):
+async def test_one_taken_after_the_agenda_was_made_is_there_at_once_and_only_once(world):
     meeting = await called(world)
     decision = await world.opened(**URGENT)
     world.now = HELD
-    assert await kinds(world, meeting) == []
+    assert await kinds(world, meeting) == [decision]
     await begun_now(world, meeting)
     assert await kinds(world, meeting) == [decision]
 
