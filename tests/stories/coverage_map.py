@@ -77,6 +77,7 @@ _STORIES = {
     "test_an_interest_is_declared_read_and_used_on_a_decision": """
         /declare interest.nothing interest.use
     """,
+    "test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it": "ruling.change ruling.change+",
     "test_a_member_seconds_a_decision_and_its_vote_opens": "petition.stop",
     "test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts": "vote.against+",
     "test_members_have_a_meeting_called": "petition.ask petition.ask+ petition.join petition.call",

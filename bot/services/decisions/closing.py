@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Outcome, Result, Waiting
-from bot.rules.facts.record import Capacity, Channel
+from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
 from bot.rules.forecast.early import may_close_early
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.crowds import is_crowd
@@ -22,6 +22,7 @@ from bot.services.common.messages import (
     send_confidential_copies,
 )
 from bot.services.decisions.casting_vote import ask_presider
+from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.retired_messages import retire
 from bot.services.decisions.signature import ask_signatories
@@ -152,6 +153,8 @@ def close_and_announce(
     """
     closed_at = early or decision.closes_at or now
     terms = tx.terms_on(decision)
+    if decision.edition <= THIRD_EDITION:  # it was open during the upgrade, so it may lack its matter's earlier rulings
+        apply_to_decision(tx, decision)
     facts = load_facts(tx, replace(decision, closed_at=closed_at))
     record = build_record(facts, at_close=True)
     outcome = decide(terms, record, at=closed_at)

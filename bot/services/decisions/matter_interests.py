@@ -94,7 +94,7 @@ def apply_to_decision(tx: Transaction, decision: Decision) -> None:
             and conflict.ruling is not interest.ruling
         ):
             carry_out_ruling(tx, decision, conflict, interest.ruling, by=interest.ruled_by, at=interest.ruled_at)
-    if added and decision.channel is Channel.REMOTE:
+    if added and decision.channel is Channel.REMOTE and tx.now() < (decision.closes_at or tx.now()):
         for conflict in tx.conflicts(decision.id):
             if conflict.id in added:
                 announce_earlier_ruling(tx, decision, conflict)

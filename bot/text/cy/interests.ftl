@@ -120,6 +120,7 @@ item-ruled-take-part = Cewch gymryd rhan yn “{ $title }” ({ $date }), a phle
 item-ruled-speak = Cewch siarad am “{ $title }” ({ $date }), ond nid pleidleisio. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
 item-ruled-withdraw = Peidiwch â chymryd rhan yn “{ $title }” ({ $date }): ni chewch bleidleisio. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
 item-ruled-send-alternate = Ni chewch bleidleisio ar “{ $title }” ({ $date }), ond caiff { $alternate } sydd heb wrthdaro buddiannau weithredu drosoch. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
+ruled-still-barred = Ni chewch bleidleisio ar { $decision } o hyd. Mae { $who } wedi clirio un o’ch buddiannau, ond mae’r dyfarniad ar un arall yn dal yn berthnasol.
 earlier-ruling-own = Dyfarnodd { $who } ar eich buddiant ({ $date }). Mae’r dyfarniad hwnnw’n dal yn berthnasol.
     .heading = Ni chewch bleidleisio ar hyn
 earlier-ruling-member = Mae gan { $member } fuddiant ac ni chaiff bleidleisio. { CAP($who) } a ddyfarnodd hyn ({ $date }).

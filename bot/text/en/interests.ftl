@@ -97,6 +97,7 @@ item-ruled-take-part = You may take part in “{ $title }” on { $date }, and v
 item-ruled-speak = You may speak on “{ $title }” on { $date }, but not vote. That is the ruling of { $who }{ $cited }.
 item-ruled-withdraw = Please take no part in “{ $title }” on { $date }: you may not vote. That is the ruling of { $who }{ $cited }.
 item-ruled-send-alternate = You may not vote on “{ $title }” on { $date }, but { A($alternate) } without the conflict may act for you. That is the ruling of { $who }{ $cited }.
+ruled-still-barred = You still can’t vote on { $decision }. { CAP($who) } has cleared one of your interests, but the ruling on another still applies.
 earlier-ruling-own = { CAP($who) } ruled on your interest on { $date }. That ruling still applies.
     .heading = You can’t vote on this
 earlier-ruling-member = { CAP($member) } has an interest and can’t vote. { CAP($who) } ruled this on { $date }.

@@ -78,6 +78,8 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
         "cited": words.cited(clause_of(brief, "conflicts")),
         **body_words(brief.terms),
     }
+    if ruling == "take-part" and _is_barred_by_another(brief, text_of(data, "conflict")):
+        return note([words.say("ruled-still-barred", **facts)])
     raised = any(one.id == text_of(data, "conflict") and one.raised_by for one in brief.conflicts)
     lines = [words.say("ruled-abstains-no-more" if raised and ruling == "take-part" else f"ruled-{ruling}", **facts)]
     if ballot := text_of(data, "ballot"):
@@ -91,6 +93,13 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
         return note(lines)
     lines.append(words.say("ruled-take-part-again", moment=until(brief, words)))
     return note(lines, buttons.voting(brief, words))
+
+
+def _is_barred_by_another(brief: DecisionBrief, conflict_id: str) -> bool:
+    """Whether the person with this interest has been ruled out because of another one."""
+    people = {conflict.declared_by for conflict in brief.conflicts if conflict.id == conflict_id}
+    others = (conflict for conflict in brief.conflicts if conflict.id != conflict_id and conflict.declared_by in people)
+    return any(conflict.ruling is not None and conflict.ruling.recuses for conflict in others)
 
 
 def ruling_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
