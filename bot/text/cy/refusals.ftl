@@ -68,9 +68,12 @@ finding-proxy-is-instructed = Mae { $seat } eisoes wedi dewis sut mae’r procsi
 
 finding-ruled-to-leave = Nid ydych yn cymryd rhan yn y penderfyniad hwn: dyfarnwyd bod gennych wrthdaro buddiannau
     .next = Os ydych yn credu bod y dyfarniad yn anghywir, siaradwch â’r person a’i gwnaeth cyn i’r bleidlais gau.
-finding-ruling-needs-reason = Mae’r dyfarniad hwn eisoes wedi bod yn berthnasol i bleidlais neu gyfarfod. Defnyddiwch Newid y dyfarniad a rhowch reswm
-finding-ruling-unchanged = Dewiswch ddyfarniad gwahanol. Mae hwn eisoes yn berthnasol
-finding-nothing-to-rule-on = Ni newidiwyd y dyfarniad. Nid oes pleidlais nac eitem agenda ar agor ar hyn
+finding-ruling-needs-reason = Mae’r dyfarniad hwn eisoes wedi bod yn berthnasol i bleidlais neu gyfarfod
+    .next = Defnyddiwch Newid y dyfarniad, a rhowch reswm.
+finding-ruling-unchanged = Mae’r dyfarniad hwn eisoes yn berthnasol
+    .next = Dewiswch ddyfarniad gwahanol.
+finding-nothing-to-rule-on = Nid oes pleidlais nac eitem agenda ar agor ar hyn
+    .next = Cewch newid y dyfarniad pan ddaw’r mater yn ôl.
 finding-ruling-own-conflict = Nid oes neb yn dyfarnu ar ei wrthdaro buddiannau ei hun
     .next = Mae rhywun arall wedi cael cais i ddyfarnu.
 

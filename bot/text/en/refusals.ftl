@@ -69,9 +69,12 @@ finding-proxy-is-instructed = { $seat } has already said how this proxy votes, s
 
 finding-ruled-to-leave = You take no part in this decision: it was ruled that you have a conflict
     .next = If you think that the ruling is wrong, speak to the person who made it before voting closes.
-finding-ruling-needs-reason = This ruling has already applied to a vote or meeting. Use Change ruling and give a reason
-finding-ruling-unchanged = Choose a different ruling. This one already applies
-finding-nothing-to-rule-on = The ruling was not changed. No vote or agenda item on this is open
+finding-ruling-needs-reason = This ruling has already applied to a vote or meeting
+    .next = Use Change ruling, and give a reason.
+finding-ruling-unchanged = This ruling already applies
+    .next = Choose a different ruling.
+finding-nothing-to-rule-on = No vote or agenda item on this is open
+    .next = You can change the ruling when it comes back.
 finding-ruling-own-conflict = Nobody rules on a conflict of their own
     .next = Somebody else has been asked to rule.
 
