@@ -139,6 +139,10 @@ class Decision:
     """
     matter: str = field(default="", compare=False)
     """The ID of the matter that it belongs to. If it is stored without one, it starts a matter under its own ID."""
+    committed_pence: int | None = None
+    """How much stays spent although ratification was refused. None means all of it, until someone says otherwise."""
+    committed_at: datetime | None = None
+    """When that amount was recorded, or None if no one has recorded it."""
 
     def discussed_at(self, now: datetime) -> bool:
         """Whether it is still being discussed, so that nobody votes yet."""

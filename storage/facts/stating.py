@@ -91,6 +91,8 @@ class MoneyWord:
     at: datetime
     amount_pence: int | None = None
     """How much at the most; None where nobody knows."""
+    budget: str | None = None
+    """The ID of the budget that the member chose, "-" if they chose none, or None if they were not asked."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

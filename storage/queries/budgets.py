@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import bindparam
+from sqlalchemy import bindparam, select
 
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.money import Budget, Funding
+from storage.queries.decisions import DECISIONS
 from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
@@ -20,6 +21,13 @@ _b = BUDGETS.table.c
 _OF_BODY = Prepared(BUDGETS.select().where(_b.body == bindparam("body")).order_by(_b.number))
 _USING = Prepared(
     FUNDINGS.select().where(FUNDINGS.table.c.budget == bindparam("budget")).order_by(FUNDINGS.table.c.decision)
+)
+_RECLASSIFIED = Prepared(
+    select(DECISIONS.table.c.id).where(
+        DECISIONS.table.c.team == bindparam("team"),
+        DECISIONS.table.c.body == bindparam("body"),
+        DECISIONS.table.c.money_class.is_not(None),
+    )
 )
 
 
@@ -42,6 +50,10 @@ class BudgetQueries(TransactionScope):
     def funding(self, decision: Decision) -> Funding | None:
         """Return how a decision is funded. A decision without an amount needs no query."""
         return self._find(FUNDINGS, decision.id) if decision.amount_pence else None
+
+    def reclassified_decisions(self, body: str) -> tuple[str, ...]:
+        """Return the IDs of a body's decisions of which a member has said that they involve spending."""
+        return tuple(decision for (decision,) in self._link.rows(_RECLASSIFIED, team=self.team, body=body))
 
     def fundings(self, budget: str) -> tuple[Funding, ...]:
         """Return the funding of every decision that names this budget."""

@@ -58,6 +58,8 @@ class Decisions(Row, table=True):
     """Of what opened before there was another edition it is the first."""
     translated: Mapping[str, Mapping[str, str]] | None = column(Document(), nullable=True)
     matter: str | None = None
+    committed_pence: int | None = column(Number, nullable=True)
+    committed_at: datetime | None = column(Instant(), nullable=True)
     unsettled: bool = flag(default=True)
     """Something of it may still be open; False only once somebody has looked, and until something is done about it."""
     __table_args__ = (

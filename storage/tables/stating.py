@@ -68,6 +68,7 @@ class MoneyWords(Row, table=True):
     amount_pence: int | None = column(Number, nullable=True)
     words: str = column(Text())
     at: datetime = column(Instant())
+    budget: str | None = None
     __table_args__ = (
         owned("decisions", "decision"),
         UniqueConstraint("team", "id"),

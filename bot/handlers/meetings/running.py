@@ -110,6 +110,7 @@ async def put(desk: HandlerContext, tap: Interaction) -> Answer:
         consensus=tap.entered("consensus"),
         declared=tap.entered("declared"),
         looked_at=tap.entered("looked_at"),
+        replaces=tap.entered("replaces"),
         supported_by=(tap.entered("proposed_by"), *filter(None, tap.entered("seconded_by").split(","))),
     )
     result = await desk.run(put_decision, command)

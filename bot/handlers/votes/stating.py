@@ -7,6 +7,7 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import confirm_command, make_decision_command
 from bot.rules.facts.record import Choice
+from bot.services.decisions.committed import RecordCommitted, record_committed
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.approvals import NeedApproval, need_approval
 from bot.services.votes.statements import (
@@ -17,7 +18,7 @@ from bot.services.votes.statements import (
     share_views,
     state_position,
 )
-from bot.views.votes import statement_forms
+from bot.views.votes import committed, statement_forms
 
 
 async def lack(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -53,13 +54,24 @@ async def share(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def commits_money(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = SayMoney(act=tap.act, decision=tap.value, reason=tap.entered("reason"), amount=tap.entered("amount"))
+    command = SayMoney(
+        act=tap.act,
+        decision=tap.value,
+        reason=tap.entered("reason"),
+        amount=tap.entered("amount"),
+        budget=tap.entered("budget"),
+    )
     return await respond_to_form(desk, tap, await desk.run(say_money, command), "money-done")
 
 
 async def commits_none(desk: HandlerContext, tap: Interaction) -> Answer:
     command = TakeMoneyBack(act=tap.act, decision=tap.value, reason=tap.entered("reason"))
     return await respond_to_form(desk, tap, await desk.run(take_money_back, command), "money-done")
+
+
+async def save_committed(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = RecordCommitted(act=tap.act, decision=tap.value, amount=tap.entered("amount"))
+    return await respond_to_form(desk, tap, await desk.run(record_committed, command), "committed-done")
 
 
 ask_position = make_modal_handler(statement_forms.position)
@@ -70,13 +82,20 @@ ask_back = make_modal_handler(statement_forms.money_back)
 ACTIONS = {
     "money.say": ask_money,
     "money.back": ask_back,
+    "money.committed": make_modal_handler(committed.render_form),
     "authority.lack": lack,
     "authority.given": given,
     "approval.need": must_agree,
     "position.state": ask_position,
     "view.share": ask_views,
 }
-VIEWS = {"money.say": commits_money, "money.back": commits_none, "position.state": state, "view.share": share}
+VIEWS = {
+    "money.say": commits_money,
+    "money.back": commits_none,
+    "money.committed": save_committed,
+    "position.state": state,
+    "view.share": share,
+}
 VERBS = {
     "money": make_decision_command(ask_money),
     "authority": make_decision_command(lack),

@@ -61,6 +61,9 @@ AROUND_MATTERS: Mapping[str, str] = {
     "money-by-members": "Only those who vote on it say that it commits money.",
     "money-stands": "Whoever presides cannot rule that it commits none: see `may_rule`.",
     "money-unsaid": "Whether it commits money must be said. Facts: named (a sum, or '' where one person decides).",
+    "committed-above-cost": "More is said to be committed than the decision allowed. Facts: named.",
+    "spending-not-refused": "The decision is not spending whose ratification was refused.",
+    "replaced-not-in-force": "A motion is put in place of a decision that is not in force on this matter.",
     "budget-ends-first": "A budget ends before it begins.",
     # --- an organisation must still agree ---------------------------------------------------------------
     "no-approval-wanted": "The terms do not say that an organisation has to agree to what its member agreed to.",

@@ -76,7 +76,7 @@ _PUBLIC_FIELDS = {
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
         counted reminds corrects
     """,
-    "Replaced": "ref halted disputed",
+    "Replaced": "ref halted disputed in_force",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item",
     "SeatBrief": """
         seat title person alternate answered recused voted via cast_by since doubled not_counted organisations

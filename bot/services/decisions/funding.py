@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.services.record.budgets import budgets_now
+from bot.services.record.budgets import find_available, list_running_budgets
+from bot.services.record.spending import NO_BUDGET
 from storage.facts import Funding
 
 if TYPE_CHECKING:
@@ -13,15 +14,12 @@ if TYPE_CHECKING:
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
-NO_BUDGET = "-"
-"""What a form says where the money comes out of none of the body's budgets."""
-
 
 def budget_named(tx: Transaction, body: Body, form: OpenDecision, amount: int | None) -> str | Finding:
     """The budget out of which a sum is paid; "" where there is no sum, or no budget; or that one must be named."""
     if not amount or form.budget == NO_BUDGET:
         return ""
-    running = [one.budget.id for one in budgets_now(tx, body)]
+    running = [budget.id for budget in list_running_budgets(tx, body)]
     if form.budget in running or not running:
         return form.budget if running else ""
     if len(running) == 1 and not form.budget:
@@ -33,7 +31,8 @@ def keep_funding(tx: Transaction, body: Body, decision: Decision, draft: Draft) 
     """Keep what was said of the money, with what was left of the budget then."""
     if not decision.amount_pence or not (draft.budget or draft.project):
         return
-    left = next((one.left for one in budgets_now(tx, body) if one.budget.id == draft.budget), None)
+    budget = tx.budget(draft.budget) if draft.budget else None
+    left = find_available(tx, budget, decision, tx.now()) if budget else None
     said = Funding(
         team=decision.team,
         decision=decision.id,

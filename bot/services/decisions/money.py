@@ -6,9 +6,9 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import open_for, put_off
-from bot.rules.decision.money import reclassify_as_money
+from bot.rules.decision.money import find_money_class, reclassify_as_money
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Capacity
+from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, parse_amount
 from bot.services.common.messages import announce, refresh_card
 from bot.services.common.permissions import check_permission, not_met
@@ -22,8 +22,11 @@ from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import not_in_the_room
 from bot.services.record.owing_votes import list_asked
+from bot.services.record.lost_before import bare
+from bot.services.record.outcomes import list_versions
 from bot.services.record.ratification_meetings import passed_by
 from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import NO_BUDGET
 from bot.services.votes.statements import speaker
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, MoneyWord
@@ -49,6 +52,8 @@ class SayMoney:
     decision: str
     reason: str
     amount: str = ""
+    budget: str = ""
+    """The ID of the budget that pays the amount, if the form offered a choice."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,9 +114,9 @@ def say_money(tx: Transaction, command: SayMoney) -> MoneySaid | Refusal | Field
         errors["amount"] = amount
     if errors or isinstance(amount, Finding):
         return FieldErrors(errors=errors)
-    return judge_as(
-        tx, decision, terms, kind, _word(tx, decision, right.seat, reason, commits=True, amount=amount or None)
-    )
+    word = _word(tx, decision, right.seat, reason, commits=True, amount=amount or None)
+    is_known = command.budget in (NO_BUDGET, *(budget.id for budget in tx.budgets(decision.body)))
+    return judge_as(tx, decision, terms, kind, replace(word, budget=command.budget if is_known else None))
 
 
 def take_money_back(tx: Transaction, command: TakeMoneyBack) -> MoneySaid | Refusal | FieldErrors:
@@ -177,18 +182,56 @@ def _word(
     )
 
 
+def carry_spending(tx: Transaction, decision: Decision) -> Decision:
+    """Apply to a new decision a member's standing statement that the proposal involves spending, and return it."""
+    terms = tx.terms_on(decision)
+    earlier = [occasion for occasion in _list_earlier_occasions(tx, decision) if occasion.money_class]
+    if not earlier or not earlier[-1].said_money:
+        return decision
+    kind = find_money_class(terms, decision.decision_class, decision.channel)
+    if kind is None:
+        return decision
+    word = replace(tx.money_words(earlier[-1].id)[-1], id=tx.new_id(), decision=decision.id, at=tx.now())
+    return _store_word(tx, decision, terms, kind, word)
+
+
+def _list_earlier_occasions(tx: Transaction, decision: Decision) -> list[Decision]:
+    """Return the earlier decisions on the same proposal, oldest first.
+
+    These are all of the matter's decisions, except that each motion under an item is a proposal of its own. A motion
+    is only continued by its replacement, by the same words, or as the last motion on an item that comes back.
+    """
+    earlier = [occasion for occasion in tx.matter_decisions(decision.matter) if occasion.id != decision.id]
+    versions = {version.id for version in list_versions(tx, decision)}
+    meetings = {occasion.id: tabled.meeting for occasion in earlier if (tabled := tx.tabled(occasion.id))}
+    same = [occasion for occasion in earlier if occasion.id in versions or bare(occasion.text) == bare(decision.text)]
+    if not meetings:
+        return earlier
+    if same or (decision.channel is Channel.MEETING and tx.sitting_now(decision.body) in meetings.values()):
+        corrected = (occasion for occasion in earlier[-1:] if occasion.id not in meetings and occasion not in same)
+        return [*same, *corrected]
+    return earlier[-1:]
+
+
 def judge_as(tx: Transaction, decision: Decision, terms: Terms, kind: DecisionClass, said: MoneyWord) -> MoneySaid:
-    """Keep what was said, judge the decision by this class from now on, and tell everybody."""
-    judged = replace(decision, money_class=kind.id, closes_at=_deadline(terms, kind, decision, said.at))
-    tx.update_decision(decision.id, money_class=judged.money_class, closes_at=judged.closes_at)
-    tx.add_money_word(said)
-    data = {**on_record(judged, said), "commits": said.commits, "amount_pence": said.amount_pence}
-    event = "slack:money:said" if said.commits else "slack:money:taken-back"
-    tx.log(decision.body, event, {**data, "reason": tx.text(said.words) if said.words else None}, decision.id)
+    """Store a member's statement, judge the decision by this class from now on, and tell everyone."""
+    judged = _store_word(tx, decision, terms, kind, said)
     moved = {"moved": judged.closes_at != decision.closes_at, **passed_by(tx, terms, decision, judged)}
     _tell(tx, judged, terms, said, {"clause": kind.clause, **moved, "word": said.id})
     closes_at = judged.closes_at.isoformat() if judged.closes_at else ""
     return MoneySaid(decision=decision.id, ref=decision.ref, decision_class=kind.id, closes_at=closes_at)
+
+
+def _store_word(tx: Transaction, decision: Decision, terms: Terms, kind: DecisionClass, word: MoneyWord) -> Decision:
+    """Store and log a member's statement, and return the decision with its new class and deadline."""
+    judged = replace(decision, money_class=kind.id, closes_at=_deadline(terms, kind, decision, word.at))
+    tx.update_decision(decision.id, money_class=judged.money_class, closes_at=judged.closes_at)
+    tx.add_money_word(word)
+    data = {**on_record(judged, word), "commits": word.commits, "amount_pence": word.amount_pence}
+    data |= {"budget": word.budget} if word.budget else {}
+    event = "slack:money:said" if word.commits else "slack:money:taken-back"
+    tx.log(decision.body, event, {**data, "reason": tx.text(word.words) if word.words else None}, decision.id)
+    return judged
 
 
 def on_record(decision: Decision, said: MoneyWord) -> dict[str, object]:
@@ -216,8 +259,8 @@ def _bar(tx: Transaction, decision: Decision, terms: Terms, right: Right) -> Fin
 
 def _deadline(terms: Terms, kind: DecisionClass, decision: Decision, now: datetime) -> datetime | None:
     """Members have known only since now what it needs: they get the time that the terms give such a vote."""
-    if decision.closes_at is None:
-        return None
+    if decision.closes_at is None or decision.channel is Channel.URGENT:
+        return decision.closes_at
     how = open_for(terms, kind, decision.channel)
     off = bank_holidays(terms.holidays, now.year)
     return put_off(

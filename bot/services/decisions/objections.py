@@ -14,8 +14,7 @@ from bot.services.decisions.ratification import redraw_requests, settle_answer
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presider
-from bot.services.record.disputes import dispute_of
-from bot.services.record.outcomes import opened_again
+from bot.services.record.disputes import dispute_of, list_successors
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
@@ -130,7 +129,7 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     finding = check_permission("objection-end", roles, decision=decision, terms=terms, now=tx.now())
     counted = {ballot.id: ballot for ballot in facts.ballots}
     vote = next((vote for vote in mine if vote.disowned and vote.ballot in counted), None)
-    again = opened_again(tx, decision)
+    again = list_successors(tx, decision)
     if finding is None and vote is None:
         finding = not_met(terms, "no-objection", "membership")
     elif finding is None and again:

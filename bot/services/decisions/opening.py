@@ -19,6 +19,7 @@ from bot.services.decisions.discussing import ask_members, with_discussion
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.funding import keep_funding
 from bot.services.decisions.matter_interests import apply_to_decision
+from bot.services.decisions.money import carry_spending
 from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
 from bot.services.decisions.proposals import take_up
 from bot.services.decisions.reopening import (
@@ -162,6 +163,7 @@ def enter(
     tx.log(body.id, "slack:decision:opened", {**build_opening_log_entry(tx, decision), **again}, decision=decision.id)
     tx.checkpoint(body.id)
     keep_funding(tx, body, decision, draft)
+    decision = carry_spending(tx, decision)
     if earlier is not None:
         skip_consensus(tx, decision, earlier)
         redraw_earlier(tx, decision)

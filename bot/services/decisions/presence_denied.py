@@ -18,8 +18,8 @@ from bot.services.decisions.ratification import redraw_requests, settle_answer
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.disputes import dispute_of
-from bot.services.record.outcomes import opened_again, outcome_now
+from bot.services.record.disputes import dispute_of, list_successors
+from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import apply_denials, load_facts
 from storage.facts import Act, MinutesState
 from storage.facts.around_meetings import Denial, Denies
@@ -98,7 +98,7 @@ def _too_late(tx: Transaction, decision: Decision, counted: Counted, said: Denie
     """Who was at a meeting is settled with its minutes; and a matter that was opened again is decided there."""
     terms, sitting = tx.terms_on(decision), tx.sitting(counted.meeting)
     if said is Denies.NOTHING:
-        again = opened_again(tx, decision)
+        again = list_successors(tx, decision)
         return not_met(terms, "opened-again", "membership", ref=again[0].ref) if again else None
     approved = sitting is not None and sitting.minutes is MinutesState.APPROVED
     return not_met(terms, "counted-in-minutes", "minutes", ref=decision.ref) if approved else None

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, notify, refresh_card, refresh_result
+from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.presence_counted import tell_ratified
 from bot.services.people.items_done import tick
 from bot.services.people.seats import signing_under
@@ -41,6 +42,7 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
         about = f"{decision.id}:{before}" if before else ""
         announce(tx, "ratified", decision, {**data, "by": answer.recorded_by, "note": answer.note}, about=about)
         tell_ratified(tx, decision, meeting, answer)
+        ask_committed(tx, decision)
     redraw_prompts(tx, decision)
     refresh_card(tx, decision)
     refresh_result(tx, decision)

@@ -14,7 +14,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
-from bot.services.record.outcomes import ended
+from bot.services.record.outcomes import ended, list_versions
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, Step, StepKind
 
@@ -69,12 +69,12 @@ def _repeated(tx: Transaction, decision: Decision, under: str) -> Decision | Non
 
 
 def redraw_earlier(tx: Transaction, decision: Decision) -> None:
-    """What asks for something on the decision that this one puts again: that waits for nothing now, or waits again."""
-    earlier = tx.decision(decision.again_of) if decision.again_of else None
-    if earlier is not None and earlier.state is DecisionState.CLOSED:
-        tx.redraw(decision=earlier.id)
-        refresh_card(tx, earlier)
-        refresh_result(tx, earlier)
+    """Refresh the messages about the other versions of a proposal, which this decision may have replaced."""
+    for version in list_versions(tx, decision) if decision.again_of else ():
+        if version.id != decision.id and version.state is DecisionState.CLOSED:
+            tx.redraw(decision=version.id)
+            refresh_card(tx, version)
+            refresh_result(tx, version)
 
 
 def skip_consensus(tx: Transaction, decision: Decision, earlier: Decision) -> None:

@@ -19,6 +19,7 @@ from bot.services.record.disputes import waits_for
 from bot.services.record.ratification_meetings import passed_over, recorders
 from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_of
+from bot.services.record.spending import is_committed_amount_due, with_cost
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -39,6 +40,7 @@ _CALLED = {
     "rule-after-close": "rule-on-conflict",
     "were-you-there": "presence",
     "call-meeting": "ratifying-meeting",
+    "record-committed": "committed",
 }
 
 
@@ -74,6 +76,9 @@ def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Itera
     if wants_confirmation(terms, decision.outcome) and confirmation_of(facts) is None:
         clause = "" if terms.confirmation is None else terms.confirmation.clause
         yield _since(here, decision, "confirm", chair, clause)
+    if facts.ratification is not None and is_committed_amount_due(here.tx, decision):
+        clause = "" if terms.ratification is None else terms.ratification.clause
+        yield _since(here, decision, "record-committed", here.presiding, clause, asked=facts.ratification.at)
     made = _ratification(here, terms, facts) or _no_meeting(here, terms, decision)
     if Waiting.RATIFICATION in waiting and made is not None:
         yield made
@@ -109,7 +114,12 @@ def _since(
 ) -> Duty:
     """What is due some days after the close, or after it was asked for, where nothing names a day."""
     since = asked or decision.closed_at or decision.opened_at
-    fields: DutyFields = {**on_decision(decision), "subject": decision.id, "clause": clause, "since": since}
+    fields: DutyFields = {
+        **on_decision(with_cost(here.tx, decision)),
+        "subject": decision.id,
+        "clause": clause,
+        "since": since,
+    }
     return here.owed(_CALLED[act], decision.id, here.within(since), owners, act, **fields)
 
 

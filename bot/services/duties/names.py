@@ -51,6 +51,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     "presence": ("were-you-there",),
     "signature": ("sign",),
     "signature-declined": ("settle-signature",),
+    "committed": ("record-committed",),
     "signatory": ("appoint",),
     "casting-vote": ("casting",),
     "result-confirmation": ("confirm",),

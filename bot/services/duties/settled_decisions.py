@@ -10,6 +10,7 @@ from bot.services.decisions.casting_vote import confirmation_of, wants_confirmat
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import is_committed_amount_due
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
@@ -35,6 +36,8 @@ def is_settled(tx: Transaction, decision: Decision) -> bool:
         return decision.state is DecisionState.WITHDRAWN
     facts = load_facts(tx, decision)
     if wants_confirmation(tx.terms_on(decision), decision.outcome) and confirmation_of(facts) is None:
+        return False
+    if is_committed_amount_due(tx, decision):
         return False
     outcome = outcome_now(tx, facts)
     if outcome is None or opened_again(tx, decision):

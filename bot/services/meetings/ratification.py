@@ -18,8 +18,8 @@ from bot.services.decisions.form import actors
 from bot.services.decisions.ratification import ask_to_record, record_answer
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, offices
 from bot.services.people.presiding import in_the_chair
-from bot.services.record.disputes import disputed
-from bot.services.record.outcomes import opened_again, outcome_now, overtaken
+from bot.services.record.disputes import disputed, list_successors
+from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, fallen, ratified_since
 from bot.services.record.ratification_meetings import as_asked, days, may_be_asked, meeting_since, no_meeting
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies
@@ -203,7 +203,7 @@ def _check_denials(tx: Transaction, decision: Decision, answer: Ratification) ->
 def is_awaiting_ratification(tx: Transaction, facts: DecisionFacts) -> bool:
     outcome = outcome_now(tx, facts)
     waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
-    return waits and not opened_again(tx, facts.decision)
+    return waits and not list_successors(tx, facts.decision)
 
 
 def _check_may_record(
@@ -224,7 +224,7 @@ def _check_may_record(
     if not is_awaiting_ratification(tx, facts):
         outcome = outcome_now(tx, facts)
         if outcome is not None and Waiting.RATIFICATION in outcome.waiting_for:
-            return overtaken(tx, decision, "ratification")
+            return disputed(tx, facts, "ratification")
         result = outcome.result.value if outcome else ""
         return not_met(terms, "no-ratification-wanted", "ratification", ref=decision.ref, result=result)
     if command.ratified and (dispute := disputed(tx, facts, "ratification")) is not None:

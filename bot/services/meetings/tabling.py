@@ -29,6 +29,7 @@ from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.quorum import inquorate
+from bot.services.meetings.replacing import check_replaces, find_repeated
 from bot.services.people.at_meeting import actors_at, days_off, first_met, load_meeting, open_at, refuse_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import not_the_hour
@@ -71,6 +72,8 @@ class PutDecision:
     declared: str = ""
     looked_at: str = ""
     supported_by: tuple[str, ...] = ("",)
+    replaces: str = ""
+    """The ID of the decision in force that this motion replaces if it is carried."""
 
 
 @service_result
@@ -108,6 +111,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
         return draft
     agreed = sought is not None and command.consensus == AGREED
     wrong = out_of_order(tx, house, item, draft.decision_class, command.supported_by)
+    wrong = wrong or check_replaces(tx, item, command.replaces)
     if (wrong := wrong or _unheard(tx, roll, command.declared, agreed=agreed)) is not None:
         return wrong
     finding = _permitted(tx, house, draft) or inquorate(tx, house, item, draft.decision_class)
@@ -179,7 +183,8 @@ def _put(
     attempt = attempt_now(tx, house, item, draft.decision_class)
     before = put_before(tx, item)
     disputed = before if led_to_dispute(tx, before) else ""
-    decision = enter(tx, house.body, frozen, now, attempt=attempt, after=disputed, under=before)
+    after = form.replaces or disputed or find_repeated(tx, item, draft.text)
+    decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after, under=before)
     tabled = Tabled(
         team=decision.team,
         decision=decision.id,

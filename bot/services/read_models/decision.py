@@ -23,8 +23,10 @@ if TYPE_CHECKING:
     from bot.services.record.budgets import FundingBrief
     from bot.services.record.disputes import Dispute
     from bot.services.record.signatories import Naming
+    from bot.services.record.spending import SpendingStatus
     from storage.facts import (
         Body,
+        Budget,
         DecisionState,
         LodgedProxy,
         Meeting,
@@ -108,6 +110,8 @@ class Replaced:
     title: str
     halted: bool
     disputed: bool = False
+    in_force: bool = False
+    """The earlier decision stays in force unless this open vote is carried."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -199,6 +203,9 @@ class DecisionBrief:
     """It is confidential, and its reader is none of those who read it whole."""
     outstanding: tuple[str, ...] = ()
     """The seats whose vote on an open motion can still be cast and count."""
+    spending: SpendingStatus | None = None
+    budgets: tuple[Budget, ...] = ()
+    """The budgets that a member can choose from when they say that it involves spending."""
 
     @property
     def held(self) -> Mapping[str, str]:

@@ -20,17 +20,18 @@ from bot.services.read_models.readers import reader_on
 from bot.services.read_models.withheld import decision_shown
 from bot.services.record.approvals import approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited
-from bot.services.record.budgets import funding_of
+from bot.services.record.budgets import funding_of, list_running_budgets
 from bot.services.record.checkpoints import words_at_close
 from bot.services.record.dispute_stage import led_to_dispute
-from bot.services.record.disputes import dispute_of
+from bot.services.record.disputes import dispute_of, is_in_force, list_successors
 from bot.services.record.facts import DecisionFacts
-from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
+from bot.services.record.outcomes import outcome_now
 from bot.services.record.periods import periods_of
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
+from bot.services.record.spending import find_spending_status, with_cost
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -88,6 +89,7 @@ def brief_of(
         dispute=dispute_of(tx, facts),
         **signing,
         room=facts.room,
+        budgets=list_running_budgets(tx, body) if reader and reckon else (),
         periods=periods_of(tx, decision, outcome, now),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
@@ -109,9 +111,10 @@ def _in_place_of(tx: Transaction, decision: Decision) -> Replaced | None:
         return None
     announced = earlier.outcome
     follows = announced is not None and (announced.result is Result.CARRIED or bool(announced.waiting_for))
-    halted = follows and decision.id in {one.id for one in opened_again(tx, earlier)}
+    halted = follows and decision.id in {one.id for one in list_successors(tx, earlier)}
     title, disputed = to_everybody(earlier).title, led_to_dispute(tx, earlier.id)
-    return Replaced(ref=earlier.ref, title=title, halted=halted, disputed=disputed)
+    in_force = decision.state is DecisionState.OPEN and is_in_force(tx, earlier)
+    return Replaced(ref=earlier.ref, title=title, halted=halted, disputed=disputed, in_force=in_force)
 
 
 def _ratifies(outcome: Outcome | None) -> bool:
@@ -139,7 +142,8 @@ def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, A
         "class_title": terms.classes[decision.judged_as].title,
         "opened_as": decision.decision_class,
         "channel": decision.channel,
-        "amount_pence": decision.amount_pence,
+        "amount_pence": with_cost(tx, decision).amount_pence,
+        "spending": find_spending_status(tx, decision),
         "reason": decision.reason,
         "plan_line": decision.plan_line,
         "funding": funding_of(tx, decision),

@@ -13,10 +13,11 @@ from bot.services.record.awaited_rulings import answered
 from bot.services.record.budgets import funding_of
 from bot.services.record.dispute_stage import dispute_before
 from bot.services.record.disputes import dispute_of, dispute_on
-from bot.services.record.outcomes import ended, put_before, settled_by
+from bot.services.record.outcomes import ended, opened_again, put_before, settled_by
 from bot.services.record.ratification_meetings import answer_at, as_asked
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import find_spending_status, with_cost
 from storage.facts import DecisionState, ItemKind, MinutesState, SittingState
 
 if TYPE_CHECKING:
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from bot.services.record.budgets import BudgetBrief, FundingBrief
     from bot.services.record.dispute_stage import InDispute
     from bot.services.record.disputes import Dispute
+    from bot.services.record.spending import SpendingStatus
     from storage.facts import AgendaItem, Conflict, Decision, ItemConflict, Meeting, MoneyWord, Nomination, Ratification
     from storage.transaction import Transaction
 
@@ -51,7 +53,7 @@ class PutBrief:
     """What was said of whether it commits money, in its order."""
     dispute: Dispute | None = None
     disputed_at: datetime | None = None
-    """When the first member objected."""
+    """When the first member objected, or a later decision took its place."""
     looked_at: str = ""
     """The information that was before the meeting."""
     supported_by: tuple[str, ...] = ()
@@ -59,6 +61,7 @@ class PutBrief:
     too_few: TooFew | None = None
     """Why those who are there cannot carry the open vote."""
     funding: FundingBrief | None = None
+    spending: SpendingStatus | None = None
 
     @property
     def is_open(self) -> bool:
@@ -110,6 +113,10 @@ class ItemBrief:
     possible_chairs: tuple[str, ...] = ()
     """The seats that can take the chair for this item, if the meeting's chair is ruled out of it."""
     needs_hand_over: bool = False
+    spending: SpendingStatus | None = None
+    """Of the decision to ratify or to note."""
+    replaceable: tuple[Decision, ...] = ()
+    """The decisions in force that a new motion can replace. Only filled in for the form that puts one."""
 
     @property
     def answer(self) -> Ratification | None:
@@ -132,7 +139,8 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             continue
         running = decision.state is DecisionState.OPEN
         brief = PutBrief(
-            decision=decision,
+            decision=with_cost(tx, decision),
+            spending=_find_status(tx, decision, house.meeting.id),
             item=tabled.item,
             agreed=tabled.agreed,
             looked_at=tabled.looked_at or "",
@@ -192,14 +200,18 @@ def _item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> ItemBrief:
         case "noting":
             noted = tx.decision(item.decision)
             said = funding_of(tx, noted, reckon=False) if noted else None
-            return ItemBrief(item=item, put=there, about=noted, funding=said)
+            spending = _find_status(tx, noted, item.meeting) if noted else None
+            return ItemBrief(
+                item=item, put=there, about=noted and with_cost(tx, noted), funding=said, spending=spending
+            )
         case "ratification":
             about = tx.decision(item.decision)
             facts = None if about is None else as_asked(tx, load_facts(tx, about))
             return ItemBrief(
                 item=item,
                 put=there,
-                about=about,
+                about=about and with_cost(tx, about),
+                spending=_find_status(tx, about, item.meeting) if about else None,
                 ratification=answer_at(tx, item.meeting, facts) if facts else None,
                 answered=answered(tx, facts) if facts else None,
                 dispute=dispute_of(tx, facts) if facts else None,
@@ -209,6 +221,12 @@ def _item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> ItemBrief:
         case "minutes":
             return _of_minutes(tx, item, there)
     return ItemBrief(item=item, put=there, in_dispute=dispute_before(tx, put_before(tx, item)))
+
+
+def _find_status(tx: Transaction, decision: Decision, meeting: str) -> SpendingStatus | None:
+    """Return what has followed a spending decision, up to the approval of the meeting's minutes."""
+    sitting = tx.sitting(meeting)
+    return find_spending_status(tx, decision, sitting.minutes_approved_at if sitting else None)
 
 
 def _of_minutes(tx: Transaction, item: AgendaItem, put: tuple[PutBrief, ...]) -> ItemBrief:
@@ -230,4 +248,5 @@ def _of_minutes(tx: Transaction, item: AgendaItem, put: tuple[PutBrief, ...]) ->
 def _disputed_at(tx: Transaction, decision: Decision) -> datetime | None:
     said = [one.at for one in tx.denials(decision.id)]
     said += [one.objected_at for one in tx.recorded_votes(decision.id) if one.objected_at is not None]
-    return min(said, default=None)
+    replaced = (later.closed_at or later.opened_at for later in opened_again(tx, decision))
+    return min((*said, *replaced), default=None)

@@ -11,8 +11,10 @@ from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.common.visibility import Shown, can_see
 from bot.services.meetings.quorum import out_of_reach, quorum_at
+from bot.services.meetings.replacing import list_replaceable
 from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.people.at_meeting import days_off, load_meeting
+from bot.services.people.confidence import decision_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.people.meeting_hours import EARLY
@@ -215,7 +217,13 @@ def meeting_of_item(tx: Transaction, query: ItemQuery) -> tuple[MeetingBrief, It
     held = house.sitting.state is SittingState.SITTING and one.item.kind is ItemKind.MATTER
     if not held:
         return brief, one
-    return brief, replace(one, out_of_reach=out_of_reach(tx, house, one.item), budgets=budgets_now(tx, house.body))
+    replaceable = tuple(decision_told(tx, decision, query.act.person) for decision in list_replaceable(tx, one.item))
+    return brief, replace(
+        one,
+        out_of_reach=out_of_reach(tx, house, one.item),
+        budgets=budgets_now(tx, house.body),
+        replaceable=replaceable,
+    )
 
 
 def meeting_of_decision(tx: Transaction, query: ItemQuery) -> str | None:

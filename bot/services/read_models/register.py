@@ -23,6 +23,7 @@ from bot.services.record.budgets import budgets_now
 from bot.services.record.disputes import dispute_on
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import with_cost
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, DecisionState
 
@@ -171,7 +172,7 @@ def _lines(tx: Transaction, bodies: Iterable[Body], chosen: tuple[Decision, ...]
             decision_class=decision.judged_as,
             class_title=tx.terms_on(decision).classes[decision.judged_as].title,
             channel=decision.channel,
-            amount_pence=decision.amount_pence,
+            amount_pence=with_cost(tx, decision).amount_pence,
             state=decision.state,
             opened_at=decision.opened_at,
             closes_at=decision.closes_at,

@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.facts.findings import Result
-from bot.services.common.batch_reads import read_decisions
-from bot.services.record.outcomes import opened_again, outcome_now
-from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState
+from bot.services.record.outcomes import get_closing_order, list_versions
+from bot.services.record.spending import find_budget, find_spending_word, list_commitments
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
     from datetime import datetime
 
+    from bot.services.record.spending import Commitment
     from storage.facts import Body, Budget, Decision
     from storage.transaction import Transaction
 
@@ -27,6 +25,9 @@ class BudgetBrief:
     budget: Budget
     changes: tuple[Budget, ...]
     used: tuple[Decision, ...]
+    """Oldest first, each with the amount that counts against the budget."""
+    refused: frozenset[str] = frozenset()
+    """The IDs of those among them whose ratification was refused."""
 
     @property
     def amount(self) -> int:
@@ -46,6 +47,13 @@ class BudgetBrief:
     def left(self) -> int:
         return self.amount - self.decided
 
+    def find_left_after(self, decision: Decision) -> int:
+        """Return the balance after a closed decision, without anything that was entered or decided later."""
+        order = get_closing_order(decision)
+        changes = tuple(change for change in self.changes if change.entered_at <= order[0])
+        used = tuple(earlier for earlier in self.used if get_closing_order(earlier) <= order)
+        return replace(self, changes=changes, used=used).left
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FundingBrief:
@@ -62,51 +70,74 @@ class FundingBrief:
 def budgets_of(tx: Transaction, body: Body, until: datetime | None = None) -> tuple[BudgetBrief, ...]:
     """A body's budgets as they stood at a moment, or as they are now, in the order in which they were entered."""
     entered = [one for one in tx.budgets(body.id) if until is None or one.entered_at <= until]
-    return tuple(_brief(tx, one, entered, until) for one in entered if one.adds_to is None)
+    return _load_briefs(tx, body.id, [budget for budget in entered if budget.adds_to is None], until)
+
+
+def list_running_budgets(tx: Transaction, body: Body) -> tuple[Budget, ...]:
+    """Return the budgets that can be spent from today."""
+    entries = tx.budgets(body.id)
+    if not entries:
+        return ()
+    today = tx.now().astimezone(ZoneInfo(tx.terms(body.terms).time_zone)).date()
+    return tuple(entry for entry in entries if entry.adds_to is None and entry.begins <= today <= entry.ends)
 
 
 def budgets_now(tx: Transaction, body: Body) -> tuple[BudgetBrief, ...]:
-    """Those from which money can be decided on today."""
-    entered = tx.budgets(body.id)
-    if not entered:
-        return ()
-    today = tx.now().astimezone(ZoneInfo(tx.terms(body.terms).time_zone)).date()
-    running = (one for one in entered if one.adds_to is None and one.begins <= today <= one.ends)
-    return tuple(_brief(tx, one, entered, None) for one in running)
+    """Return the budgets that can be spent from today, with their balances."""
+    return _load_briefs(tx, body.id, list_running_budgets(tx, body), None)
 
 
 def funding_of(tx: Transaction, decision: Decision, *, reckon: bool = True) -> FundingBrief | None:
-    """What a decision says of its money; None where it says nothing besides the sum.
+    """Return a decision's budget and project, or None if it has neither.
 
-    `reckon`: with what was left after the close, for which every decision on the same budget is looked at.
+    `reckon` adds the balances that are not stored, which means reading every decision on the same budget.
     """
-    said = tx.funding(decision)
-    if said is None:
-        return None
-    budget = tx.budget(said.budget) if said.budget else None
-    name, after = (budget.name if budget else ""), None
-    if budget is not None and reckon and decision.closed_at is not None:
-        entered = [one for one in tx.budgets(decision.body) if one.entered_at <= decision.closed_at]
-        after = _brief(tx, budget, entered, decision.closed_at).left
-    return FundingBrief(budget=said.budget or "", name=name, left=said.left_pence, project=said.project, after=after)
+    funding, budget_id = tx.funding(decision), find_budget(tx, decision)
+    budget = tx.budget(budget_id) if budget_id else None
+    if budget is None:
+        return FundingBrief(budget="", name="", left=None, project=funding.project) if funding else None
+    left, after = funding.left_pence if funding else None, None
+    if reckon and funding is None and (word := find_spending_word(tx, decision)) is not None:
+        left = find_available(tx, budget, decision, word.at)
+    if reckon and decision.closed_at is not None:
+        after = _load_briefs(tx, decision.body, [budget], decision.closed_at)[0].find_left_after(decision)
+    project = funding.project if funding else ""
+    return FundingBrief(budget=budget.id, name=budget.name, left=left, project=project, after=after)
 
 
-def _brief(tx: Transaction, budget: Budget, entered: Iterable[Budget], until: datetime | None) -> BudgetBrief:
-    named = [tx.decision(one.decision) for one in tx.fundings(budget.id)]
-    found = [one for one in named if one is not None and one.state is DecisionState.CLOSED]
-    read_decisions(tx, found)
-    used = [one for one in found if _uses(tx, one, until)]
-    used.sort(key=lambda one: (one.closed_at or one.opened_at, one.ref))
-    changes = tuple(one for one in entered if one.adds_to == budget.id)
-    return BudgetBrief(budget=budget, changes=changes, used=tuple(used))
+def find_available(tx: Transaction, budget: Budget, decision: Decision, at: datetime) -> int:
+    """Return what a budget had left for a decision at a moment, including what the versions that it replaces held."""
+    (brief,) = _load_briefs(tx, decision.body, [budget], at)
+    versions = {version.id for version in list_versions(tx, decision)}
+    return replace(brief, used=tuple(used for used in brief.used if used.id not in versions)).left
 
 
-def _uses(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
-    """Whether money was promised by it: carried by then, and not decided again since."""
-    if until is not None and (decision.closed_at is None or decision.closed_at > until):
-        return False
-    again = (one for one in opened_again(tx, decision) if one.state is DecisionState.CLOSED)
-    if any(until is None or (one.closed_at is not None and one.closed_at <= until) for one in again):
-        return False
-    outcome = outcome_now(tx, load_facts(tx, decision))
-    return outcome is not None and outcome.result is Result.CARRIED
+def load_commitments(
+    tx: Transaction, body: str, budgets: Iterable[Budget], until: datetime | None = None
+) -> tuple[Commitment, ...]:
+    """Return every commitment that may be paid from one of these budgets."""
+    ids = [funding.decision for budget in budgets for funding in tx.fundings(budget.id)]
+    ids += tx.reclassified_decisions(body)
+    tx.together("decisions", ids)
+    return list_commitments(tx, filter(None, map(tx.decision, ids)), until)
+
+
+def build_budget_brief(budget: Budget, entries: Iterable[Budget], commitments: Iterable[Commitment]) -> BudgetBrief:
+    """Add up a budget from those of the entries and commitments that belong to it."""
+    own = [commitment for commitment in commitments if commitment.budget == budget.id and commitment.pence]
+    return BudgetBrief(
+        budget=budget,
+        changes=tuple(entry for entry in entries if entry.adds_to == budget.id),
+        used=tuple(commitment.counted for commitment in own),
+        refused=frozenset(commitment.decision.id for commitment in own if commitment.refused),
+    )
+
+
+def _load_briefs(
+    tx: Transaction, body: str, budgets: Sequence[Budget], until: datetime | None
+) -> tuple[BudgetBrief, ...]:
+    if not budgets:
+        return ()
+    entries = [entry for entry in tx.budgets(body) if until is None or entry.entered_at <= until]
+    commitments = load_commitments(tx, body, budgets, until)
+    return tuple(build_budget_brief(budget, entries, commitments) for budget in budgets)

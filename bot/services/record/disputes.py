@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.services.common.permissions import not_met
 from bot.services.record.facts import DecisionFacts
-from bot.services.record.outcomes import opened_again, outcome_now, overtaken
+from bot.services.record.outcomes import list_later_votes, opened_again, outcome_now
 from bot.services.record.presence_denials import denials, without
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
@@ -37,7 +37,7 @@ class Dispute:
     again: str = ""
     """The reference of the decision that opens the matter again."""
     overtaken: bool = False
-    """It still waited for something when the matter was decided again: it waits no more."""
+    """It was carried, or still waited for something, when a later decision took its place."""
     denials: tuple[Denial, ...] = ()
     """What members say who were counted at a meeting, and deny it."""
     fallen: str = ""
@@ -49,9 +49,22 @@ def dispute_on(tx: Transaction, decision: Decision) -> Dispute | None:
     if decision.state is not DecisionState.CLOSED:
         return None
     objected = any(v.disowned for v in tx.recorded_votes(decision.id)) or tx.denials(decision.id)
-    waited = decision.outcome is not None and decision.outcome.waiting_for
-    doubtful = objected or (waited and opened_again(tx, decision))
+    doubtful = objected or opened_again(tx, decision)
     return dispute_of(tx, load_facts(tx, decision)) if doubtful else None
+
+
+def list_successors(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
+    """Return the decisions that take the place of this one, including any vote that settles a dispute about it."""
+    successors = opened_again(tx, decision)
+    later_votes = () if successors else list_later_votes(tx, decision)
+    dispute = dispute_on(tx, decision) if later_votes else None
+    return later_votes if dispute is not None and not dispute.stands else successors
+
+
+def is_in_force(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision is carried and nothing has taken its place, whatever it still waits for."""
+    outcome = outcome_now(tx, load_facts(tx, decision))
+    return outcome is not None and outcome.result is Result.CARRIED and not list_successors(tx, decision)
 
 
 def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
@@ -65,14 +78,18 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     denied = tuple(one for one in denials(tx, facts.decision.id) if one.meeting in meetings)
     again = opened_again(tx, facts.decision)
     outcome = outcome_now(tx, facts) if objected or denied or again else None
-    gone = outcome is not None and bool(again and outcome.waiting_for)
+    gone = outcome is not None and bool(again) and (bool(outcome.waiting_for) or outcome.result is Result.CARRIED)
     if outcome is None or not (objected or denied or gone):
         return None
     rest = tuple(ballot for ballot in facts.ballots if ballot.id not in objected)
     left = outcome_now(tx, without(replace(facts, ballots=rest), denied))
+    stands = not gone and _carried(outcome) == _carried(left)
+    if not stands and not again:  # a disputed decision is not in force, so any new vote takes its place
+        again = list_later_votes(tx, facts.decision)
+        gone = bool(again and outcome.waiting_for)
     return Dispute(
         seats=tuple(objected.values()),
-        stands=not gone and _carried(outcome) == _carried(left),
+        stands=stands,
         refused=outcome.result is Result.NOT_RATIFIED,
         ratifiable=Waiting.RATIFICATION in outcome.waiting_for,
         again=again[0].ref if again else "",
@@ -92,7 +109,7 @@ def disputed(tx: Transaction, facts: DecisionFacts, rule: str) -> Finding | None
         return None
     terms, ref = tx.terms_on(facts.decision), facts.decision.ref
     if dispute.overtaken:
-        return overtaken(tx, facts.decision, rule)
+        return not_met(terms, "overtaken", rule, ref=dispute.again)
     if not dispute.seats:
         return not_met(terms, "count-disputed", rule, ref=ref, count=len(dispute.denials))
     return not_met(terms, "votes-disputed", rule, ref=ref, count=len(dispute.seats))

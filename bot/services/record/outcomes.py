@@ -14,6 +14,7 @@ from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
+    from datetime import datetime
 
     from bot.rules.facts.findings import Finding, Outcome
     from bot.services.record.facts import DecisionFacts
@@ -45,19 +46,63 @@ def outcome_now(tx: Transaction, facts: DecisionFacts) -> Outcome | None:
 
 
 def opened_again(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
-    """The decisions by which the matter was decided again, or is being decided.
+    """Return the later decisions that take the place of this one, so that nothing more follows from it.
 
-    Not what was withdrawn or came to no decision, and never what one person decides alone for the group.
+    A carried decision gives way only to another that was carried. Any other gives way as soon as a new vote starts.
     """
+    if decision.again_of is None and not tx.opened_again(decision.id):
+        return ()
+    if _find_result(tx, decision) is Result.CARRIED:
+        return list_replacements(tx, decision)
+    return list_later_votes(tx, decision)
+
+
+def list_versions(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
+    """Return every decision on the same proposal, oldest first: the original and all that were put in its place."""
+    while decision.again_of is not None and (earlier := tx.decision(decision.again_of)) is not None:
+        decision = earlier
+    versions = [decision]
+    for version in versions:
+        versions.extend(tx.opened_again(version.id))
+    return tuple(sorted(versions, key=lambda version: (version.opened_at, len(version.ref), version.ref)))
+
+
+def get_closing_order(decision: Decision) -> tuple[datetime, datetime, int, str]:
+    """Return a key that sorts decisions in the order in which they were taken."""
+    return decision.closed_at or decision.opened_at, decision.opened_at, len(decision.ref), decision.ref
+
+
+def list_replacements(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
+    """Return the later versions of a proposal that were carried, in the order in which they were.
+
+    A replacement took effect even if its ratification was then refused, so that does not revive what it replaced.
+    Chair's action never replaces what the committee decided.
+    """
+    return tuple(
+        version
+        for version in sorted(list_versions(tx, decision), key=get_closing_order)
+        if get_closing_order(version) > get_closing_order(decision)
+        and (version.channel is not Channel.URGENT or decision.channel is Channel.URGENT)
+        and _find_result(tx, version) in (Result.CARRIED, Result.NOT_RATIFIED)
+    )
+
+
+def list_later_votes(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
+    """Return the votes that reopened a decision and are open or reached a result. Chair's action is not a vote."""
     later: list[Decision] = []
-    for one in tx.opened_again(decision.id):
-        outcome = ended(tx, one)
-        undecided = one.state is DecisionState.WITHDRAWN or (outcome is not None and outcome.result in UNDECIDED)
-        if undecided or one.channel is Channel.URGENT:
-            later += opened_again(tx, one)
+    for vote in tx.opened_again(decision.id):
+        outcome = ended(tx, vote)
+        undecided = vote.state is DecisionState.WITHDRAWN or (outcome is not None and outcome.result in UNDECIDED)
+        if undecided or vote.channel is Channel.URGENT:
+            later += list_later_votes(tx, vote)
         else:
-            later.append(one)
+            later.append(vote)
     return tuple(later)
+
+
+def _find_result(tx: Transaction, decision: Decision) -> Result | None:
+    outcome = outcome_now(tx, load_facts(tx, decision)) if decision.state is DecisionState.CLOSED else None
+    return outcome.result if outcome else None
 
 
 def heard_in_time(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
@@ -65,7 +110,7 @@ def heard_in_time(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
     closed, sendings = facts.decision.closed_at, facts.sendings
     heard = [*(one.at for one in sendings), *(one.at for one in facts.denials)]
     late = closed is not None and any(at > closed for at in heard)
-    again = opened_again(tx, facts.decision) if late else ()
+    again = list_later_votes(tx, facts.decision) if late else ()
     if closed is None or not again:
         return facts
     until = max(closed, again[0].opened_at)

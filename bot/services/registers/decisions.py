@@ -9,9 +9,10 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.redaction import redact
 from bot.services.people.confidence import decision_told
-from bot.services.record.disputes import dispute_on
-from bot.services.record.outcomes import opened_again, outcome_now
+from bot.services.record.disputes import dispute_on, list_successors
+from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import with_cost
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -87,9 +88,9 @@ def _full_line(tx: Transaction, decision: Decision) -> DecisionLine:
     terms = tx.terms_on(decision)
     if decision.state is not DecisionState.CLOSED:
         return DecisionLine(decision=decision, terms=terms, outcome=None)
-    tabled, again = tx.tabled(decision.id), opened_again(tx, decision)
+    tabled, again = tx.tabled(decision.id), list_successors(tx, decision)
     return DecisionLine(
-        decision=decision,
+        decision=with_cost(tx, decision),
         terms=terms,
         outcome=_outcome(tx, decision),
         dispute=dispute_on(tx, decision),

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, datetime, time
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
-from bot.services.people.confidence import item_told
-from bot.services.record.budgets import BudgetBrief
+from bot.services.people.confidence import decision_told, item_told
+from bot.services.record.budgets import BudgetBrief, build_budget_brief, load_commitments
+from bot.services.record.spending import is_spending, list_commitments
 from bot.services.registers.decisions import decision_lines
 from bot.services.registers.people import names_told
 from storage.facts import ItemKind, ItemState, SittingState
@@ -18,7 +20,7 @@ if TYPE_CHECKING:
 
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
-    from storage.facts import Budget, Sitting
+    from storage.facts import Sitting
     from storage.transaction import Transaction
 
 CLOSED = "slack:meeting:closed"
@@ -31,6 +33,9 @@ class LogLine:
     line: DecisionLine
     budget: str = ""
     left: int | None = None
+    pence: int = 0
+    """How much of its cost counts as committed."""
+    refused: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,9 +69,9 @@ def financial_log(tx: Transaction, asked: Asked) -> FinancialLog:
     """The log of the financial year in which the first day asked for lies, or of this one."""
     first, last = asked.year
     asked = replace(asked, since=first, until=last)
-    budgets, promised = _promised(tx, asked, first, last)
-    lines = _lines(asked, [one for one in promised if asked.holds(one.at)], budgets)
-    meetings = _meetings(tx, asked, [one.line for one in lines])
+    budgets = _list_budgets(tx, asked, first, last)
+    lines = _list_lines(tx, asked, budgets)
+    meetings = _meetings(tx, asked, lines)
     signed = (one.line.signature.person for one in lines if one.line.signature is not None)
     return FinancialLog(
         asked=asked,
@@ -81,47 +86,43 @@ def financial_log(tx: Transaction, asked: Asked) -> FinancialLog:
 def budgets_told(tx: Transaction, asked: Asked) -> tuple[BudgetBrief, ...]:
     """The budgets of the financial year in which the last day asked for lies, as they stood on it."""
     first, last = replace(asked, since=asked.last).year
-    return _promised(tx, asked, first, min(last, asked.last))[0]
+    until = datetime.combine(asked.last, time.max, ZoneInfo(asked.terms.time_zone))
+    return _list_budgets(tx, asked, first, min(last, asked.last), until)
 
 
-def _promised(
-    tx: Transaction, asked: Asked, first: date, last: date
-) -> tuple[tuple[BudgetBrief, ...], list[DecisionLine]]:
-    """The budgets that run between two days, and all that was promised since the first of them began."""
-    entered = [one for one in tx.budgets(asked.body.id) if asked.day(one.entered_at) <= last]
-    given = [one for one in entered if one.adds_to is None and one.begins <= last and one.ends >= first]
-    days = replace(asked, since=min([first, *(one.begins for one in given)]), until=last)
-    promised = [one for one in reversed(decision_lines(tx, days)) if one.carried and one.about_money]
-    return tuple(_budget(tx, one, entered, promised) for one in given), promised
+def _list_budgets(
+    tx: Transaction, asked: Asked, first: date, last: date, until: datetime | None = None
+) -> tuple[BudgetBrief, ...]:
+    """Return the budgets that run between two days, with all spending up to the last that the reader may see."""
+    entries = [entry for entry in tx.budgets(asked.body.id) if asked.day(entry.entered_at) <= last]
+    budgets = [entry for entry in entries if entry.adds_to is None and entry.begins <= last and entry.ends >= first]
+    commitments = [
+        commitment
+        for commitment in (load_commitments(tx, asked.body.id, budgets, until) if budgets else ())
+        if asked.day(commitment.decision.closed_at or asked.now) <= last
+        and decision_told(tx, commitment.decision, asked.reader) is commitment.decision
+    ]
+    return tuple(build_budget_brief(budget, entries, commitments) for budget in budgets)
 
 
-def _budget(tx: Transaction, one: Budget, entered: Iterable[Budget], promised: Iterable[DecisionLine]) -> BudgetBrief:
-    """A budget with what was promised out of it, as far as the reader may read it."""
-    named = {said.decision for said in tx.fundings(one.id)}
-    used = tuple(line.decision for line in promised if line.decision.id in named)
-    return BudgetBrief(budget=one, changes=tuple(more for more in entered if more.adds_to == one.id), used=used)
+def _list_lines(tx: Transaction, asked: Asked, budgets: tuple[BudgetBrief, ...]) -> tuple[LogLine, ...]:
+    """Return the year's commitments, oldest first, each with the balance that it left."""
+    lines = {line.decision.id: line for line in decision_lines(tx, asked)}
+    spending = (decision for decision in map(tx.decision, lines) if decision and is_spending(tx, decision))
+    by_id = {brief.budget.id: brief for brief in budgets}
+    entries = []
+    for commitment in list_commitments(tx, spending):
+        line, brief = lines.get(commitment.decision.id), by_id.get(commitment.budget)
+        if line is None:
+            continue
+        entry = LogLine(line=line, pence=0 if line.withheld else commitment.pence, refused=commitment.refused)
+        if brief is not None and not line.withheld:
+            entry = replace(entry, budget=brief.budget.name, left=brief.find_left_after(commitment.decision))
+        entries.append(entry)
+    return tuple(entries)
 
 
-def _lines(asked: Asked, promised: list[DecisionLine], budgets: tuple[BudgetBrief, ...]) -> tuple[LogLine, ...]:
-    """Each with what it left of its budget, by what had been given by then."""
-    found: dict[str, tuple[str, int]] = {}
-    for one in budgets:
-        spent = 0
-        for decision in one.used:
-            spent += decision.amount_pence or 0
-            at = decision.closed_at or asked.now
-            more = sum(change.amount_pence for change in one.changes if change.entered_at <= at)
-            found[decision.id] = (one.budget.name, one.budget.amount_pence + more - spent)
-    return tuple(_of(line, found.get(line.decision.id)) for line in promised)
-
-
-def _of(line: DecisionLine, paid: tuple[str, int] | None) -> LogLine:
-    if paid is None or line.withheld:
-        return LogLine(line=line)
-    return LogLine(line=line, budget=paid[0], left=paid[1])
-
-
-def _meetings(tx: Transaction, asked: Asked, lines: list[DecisionLine]) -> tuple[MeetingLog, ...]:
+def _meetings(tx: Transaction, asked: Asked, lines: Iterable[LogLine]) -> tuple[MeetingLog, ...]:
     """Every meeting held in the year, with a nil return where there was nothing; then what came to none of them."""
     held = {one.id: one for one in tx.meetings(asked.body.id) if asked.holds(one.held_at)}
     closed = [one for one in tx.sittings(asked.body.id) if one.meeting in held and one.state is SittingState.CLOSED]
@@ -133,7 +134,7 @@ def _meetings(tx: Transaction, asked: Asked, lines: list[DecisionLine]) -> tuple
         MeetingLog(
             day=asked.day(held[one.meeting].held_at),
             decisions=len(told.get(one.meeting, ())),
-            pence=sum(line.decision.amount_pence or 0 for line in told.get(one.meeting, ())),
+            pence=sum(line.pence for line in told.get(one.meeting, ())),
             by=by.get(one.meeting, "") if one.financial_log is not None else "",
             on=asked.day(one.closed_at) if one.closed_at is not None and one.financial_log is not None else None,
             added=one.financial_log and _added(tx, asked, one),
@@ -141,7 +142,7 @@ def _meetings(tx: Transaction, asked: Asked, lines: list[DecisionLine]) -> tuple
         for one in closed
     ]
     if rest := told.get("", []):
-        found.append(MeetingLog(day=None, decisions=len(rest), pence=sum(o.decision.amount_pence or 0 for o in rest)))
+        found.append(MeetingLog(day=None, decisions=len(rest), pence=sum(line.pence for line in rest)))
     return tuple(found)
 
 
@@ -152,7 +153,7 @@ def _added(tx: Transaction, asked: Asked, sitting: Sitting) -> str:
     return (sitting.financial_log or "") if open_ else ""
 
 
-def _told(tx: Transaction, meetings: list[str], lines: list[DecisionLine]) -> dict[str, list[DecisionLine]]:
+def _told(tx: Transaction, meetings: list[str], lines: Iterable[LogLine]) -> dict[str, list[LogLine]]:
     """By meeting, the decisions that it took, ratified or noted, each once, with the first of them; "": with none."""
     noted = {
         item.decision: item.meeting
@@ -160,11 +161,12 @@ def _told(tx: Transaction, meetings: list[str], lines: list[DecisionLine]) -> di
         for item in tx.items(meeting)
         if item.kind is ItemKind.NOTING and item.state in (ItemState.DONE, ItemState.ACCEPTED)
     }
-    found: dict[str, list[DecisionLine]] = {}
-    for line in lines:
+    found: dict[str, list[LogLine]] = {}
+    for entry in lines:
+        line = entry.line
         ident, answer = line.decision.id, line.ratification
         ways = (line.meeting, answer.meeting if answer is not None else "", noted.get(ident, ""))
-        found.setdefault(next((one for one in ways if one in meetings), ""), []).append(line)
+        found.setdefault(next((one for one in ways if one in meetings), ""), []).append(entry)
     return found
 
 

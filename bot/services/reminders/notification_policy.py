@@ -100,7 +100,7 @@ TABLE: tuple[Told, ...] = (
             *("conflict-ruling", "item-ruling", "signature-request", "signatory-missing", "casting-request"),
             *("confirmation-request", "ratification-prompt", "alternate-offer", "proxy-offer", "mandate-offer"),
             *("return-asked", "alternate-noted", "handover-asked", "activation-request", "proposal-made"),
-            "petition-due",
+            *("petition-due", "committed-request"),
             *("interest-suggestion", "stand-in-named", "stand-down-asked", "agenda-asked", "count-denied"),
         ),
     ),

@@ -51,6 +51,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("signature-request", "signatory-missing"), (OWED, "signature")),
     "unsigned": (TIME, "signature"),
     "signature-given": (ACTED, "signature"),
+    "committed-request": (OWED, "ratification"),
     "ratification-prompt": (OWED, "ratification"),
     "ratified": (ACTED, "ratification"),
     **dict.fromkeys(("consensus-receipt", "concern-raised", "vote-opened"), (ACTED, "consensus")),

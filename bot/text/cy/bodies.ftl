@@ -222,6 +222,7 @@ budget-period = { $amount }. Ffynhonnell: { $source }. Cyfnod: { $begins } i { M
 budget-more = { $amount } yn fwy. Ffynhonnell: { $source }. { $name }. Cofnodwyd gan { $who }.
 budget-less = { $amount } yn llai. Ffynhonnell: { $source }. { $name }. Cofnodwyd gan { $who }.
 budget-used = { $ref }, “{ $title }”: { $amount }
+budget-used-refused = { $ref }, “{ $title }”: { $amount }, heb ei gadarnhau ond yn cyfrif fel swm a ymrwymwyd
 budget-used-withheld = { $ref }: mater cyfrinachol. Nid yw ei gost wedi’i chynnwys yn y ffigurau hyn.
 budget-used-more = { $count ->
     [one] un penderfyniad cynharach

@@ -97,6 +97,7 @@ duty-ratification = cael cadarnhad i “{ $title }”{ $sum } yn y cyfarfod ({ $
 duty-ratifying-meeting = galw’r cyfarfod nesaf, er mwyn iddo allu cadarnhau { $ref }
 duty-signature = llofnodi “{ $title }”{ $sum }
 duty-signature-declined = trafod gyda’r llofnodwr pam na chafodd “{ $title }”{ $sum } ei lofnodi
+duty-committed = cofnodi faint a ymrwymwyd eisoes ar gyfer “{ $title }”{ $sum }, na chafodd ei gadarnhau
 duty-signatory = enwi rhywun a all lofnodi “{ $title }”{ $sum }
 duty-dispute-notice = rhoi hysbysiad o anghydfod: ni chytunwyd ar “{ $title }” am yr eildro
 duty-dispute-end = dweud pan fydd yr anghydfod ar “{ $title }” wedi dod i ben, fel y gellir pleidleisio arno eto

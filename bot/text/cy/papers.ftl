@@ -40,6 +40,7 @@ paper-short-actions-count = { $count ->
    *[other] { $count } cam gweithredu
 }, o dan Camau gweithredu
 paper-short-none = Ni phenderfynwyd dim.
+paper-short-declined = { $title }, y mae’r llofnodwr wedi gwrthod ei lofnodi
 paper-short-item = { $title } (eitem { $number })
 paper-there = Pwy oedd yno
 paper-there-about = Aelodau, yn nhrefn y cylch gorchwyl, ac a oedd pob un yno

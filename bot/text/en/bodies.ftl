@@ -222,6 +222,7 @@ budget-period = { $amount } from { $source }, for { $begins } to { $ends }. Ente
 budget-more = { $amount } more from { $source }: { $name }. Entered by { $who }.
 budget-less = { $amount } less, by { $source }: { $name }. Entered by { $who }.
 budget-used = { $ref }, “{ $title }”: { $amount }
+budget-used-refused = { $ref }, “{ $title }”: { $amount }, not ratified but counted as committed
 budget-used-withheld = { $ref }: a confidential matter. Its cost is not included in these figures.
 budget-used-more = { $count ->
     [one] one earlier decision

@@ -97,6 +97,7 @@ duty-ratification = have “{ $title }”{ $sum } ratified at the meeting on { $
 duty-ratifying-meeting = call the next meeting, so that it can ratify { $ref }
 duty-signature = sign “{ $title }”{ $sum }
 duty-signature-declined = settle with the signatory why “{ $title }”{ $sum } was not signed
+duty-committed = record how much was already committed for “{ $title }”{ $sum }, which was not ratified
 duty-signatory = name somebody who can sign “{ $title }”{ $sum }
 duty-dispute-notice = give notice of a dispute: “{ $title }” was not agreed a second time
 duty-dispute-end = say when the dispute on “{ $title }” has ended, so that it can be voted on again

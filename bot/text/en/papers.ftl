@@ -40,6 +40,7 @@ paper-short-actions-count = { $count ->
    *[other] { $count } actions
 }, listed under Actions
 paper-short-none = Nothing was decided.
+paper-short-declined = { $title }, which the signatory has declined to sign
 paper-short-item = { $title } (item { $number })
 paper-there = Who was there
 paper-there-about = Members, in the order of the terms of reference, and whether each was there

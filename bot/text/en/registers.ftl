@@ -22,6 +22,8 @@ log-withheld = { $count ->
    *[other] { $count } confidential decisions are in none of these sums.
 }
 log-unnamed = { $status }. No amount was named
+log-refused-cost = { $status }. The decision was for { $amount }
+log-counted-once = { $status }. The rest of its { $amount } is counted under a later decision
 log-votes = { $how }: { $votes } for, { $needed } needed
 log-signatory = An authorised signatory
 log-secretariat = The secretariat
@@ -106,6 +108,8 @@ status-again = Decided again: { $ref }
 status-disputed = Disputed
 status-final = Final
 status-undecided = Nothing was decided
+status-declined = The signatory has declined to sign
+status-declined-ratification = The signatory has declined to sign. Needs ratification
 status-signature = Needs a signature
 status-ratification = Needs ratification
 status-ratification-signature = Needs a signature and ratification

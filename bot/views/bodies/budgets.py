@@ -82,7 +82,12 @@ def _used(one: BudgetBrief, words: Words) -> list[str]:
     said = [
         words.say("budget-used-withheld", ref=used.ref)
         if used.amount_pence is None
-        else words.say("budget-used", ref=used.ref, title=own(used.title, NAME), amount=words.money(used.amount_pence))
+        else words.say(
+            "budget-used-refused" if used.id in one.refused else "budget-used",
+            ref=used.ref,
+            title=own(used.title, NAME),
+            amount=words.money(used.amount_pence),
+        )
         for used in newest
     ]
     more = len(one.used) - len(newest)

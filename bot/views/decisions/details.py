@@ -71,6 +71,8 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
         return ""
     key = "card-ends-dispute" if earlier.disputed else "card-again"
     said = words.say(key, ref=earlier.ref, title=own(earlier.title))
+    if earlier.in_force:
+        return f"{said} {words.say('card-again-in-force')}"
     return f"{said} {words.say('card-again-halted')}" if earlier.halted else said
 
 

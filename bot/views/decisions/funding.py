@@ -15,7 +15,9 @@ if TYPE_CHECKING:
 
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.budgets import BudgetBrief, FundingBrief
+    from bot.services.record.spending import SpendingStatus
     from bot.text import Words
+    from storage.facts import Budget
 
 NAME, PROJECT = 100, 500
 NO_BUDGET = "-"
@@ -72,6 +74,29 @@ def asked(budgets: Sequence[BudgetBrief], words: Words, typed: Mapping[str, str]
     field = Field(name="budget", label=words.say("open-budget"), optional=optional)
     choices.append((NO_BUDGET, words.say("open-budget-none")))
     return [form.chosen(field, choices, entered=typed.get("budget", ""))]
+
+
+def ask_budget(budgets: Sequence[Budget], words: Words) -> list[Block]:
+    """Ask a member which budget pays the amount that they name, if there is more than one."""
+    if len(budgets) <= 1:
+        return []
+    choices = [*((budget.id, own(budget.name, NAME)) for budget in budgets), (NO_BUDGET, words.say("open-budget-none"))]
+    return [form.chosen(Field(name="budget", label=words.say("open-budget")), choices, entered=budgets[0].id)]
+
+
+def describe_status(status: SpendingStatus | None, words: Words) -> str:
+    """Say how much was committed before a refusal, or that the signatory declined. Return "" if neither applies."""
+    if status is not None and status.refused:
+        if status.committed is None:
+            return words.say("committed-unknown")
+        return words.say("committed-known", amount=words.money(status.committed))
+    return words.say("money-declined") if status is not None and status.declined else ""
+
+
+def add_status(text: str, status: SpendingStatus | None, words: Words) -> str:
+    """Follow a result, which has no full stop, with what `describe_status` says."""
+    detail = describe_status(status, words)
+    return words.say("pair", first=words.say("full-stop", sentence=text), second=detail) if detail else text
 
 
 def project(words: Words, typed: Mapping[str, str]) -> Block:

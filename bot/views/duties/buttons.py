@@ -37,6 +37,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "ratify": (("ratification.ratified", "button-ratified"), ("ratification.refused", "button-not-ratified")),
     "ratify-later": (("decision.explain", "button-explain"),),
     "settle-signature": (("decision.explain", "button-explain"),),
+    "record-committed": (("money.committed", "button-record-committed"),),
     "declare-first": (("interest.declare", "button-declare"), ("interest.nothing", "button-nothing")),
     "confirm": (("result.confirm", "button-confirm-result"),),
     "were-you-there": (("vote.object", "button-were-you-there"),),

@@ -8,7 +8,7 @@ from bot.text import Words, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, bullets, paragraph, rich
 from bot.views.components.form import Field, question
-from bot.views.decisions.funding import left_of
+from bot.views.decisions.funding import describe_status, left_of
 from bot.views.decisions.one_line import put_line
 from bot.views.meetings.items import TITLE, item_title
 from bot.views.meetings.meeting import which
@@ -59,11 +59,14 @@ def money_lines(brief: MeetingBrief, words: Words) -> list[str]:
     Then what is left of the budgets; or that there is nothing to record.
     """
     lines = [_about_money(put_line(put, words), put.decision, put.funding, words) for put in brief.money]
+    statuses = [put.spending for put in brief.money]
     for one in brief.items:
         about, key = one.about, _taken_before(one)
         if about is not None and key and (about.amount_pence or about.said_money):
+            statuses.append(one.spending)
             named = words.say("named", ref=about.ref, title=own(about.title, TITLE))
             lines.append(_about_money(words.say(key, decision=named), about, one.funding, words))
+    lines = [f"{line} {describe_status(status, words)}".strip() for line, status in zip(lines, statuses, strict=True)]
     return [*(lines or [words.say("money-none")]), *left_of(brief.budgets, words)]
 
 
@@ -71,7 +74,9 @@ def _taken_before(one: ItemBrief) -> str:
     """What the log says of a decision from before the meeting; nothing where the meeting has not dealt with it."""
     if one.item.kind == "noting":
         return "money-urgent" if one.item.state in ("accepted", "done") else ""
-    return "money-ratified" if one.answer is not None and one.answer.ratified else ""
+    if one.answer is None:
+        return ""
+    return "money-ratified" if one.answer.ratified else "money-not-ratified"
 
 
 def _about_money(said: str, decision: Decision, funding: FundingBrief | None, words: Words) -> str:

@@ -134,6 +134,7 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
         form.chosen(
             Field(name="class", label=words.say("open-class")), kinds, entered=kinds[0][0] if len(kinds) == 1 else ""
         ),
+        *_ask_replaces(one, words),
         *supporters_asked(brief, words),
         form.typed(question("amount", "open-amount", words, optional=True), most=AMOUNT),
     ]
@@ -154,6 +155,15 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
         intro = words.say("pair", first=intro, second=line) if line else intro
     blocks = [*before_putting(one, terms, words), *fields]
     return _form(brief, "meeting.put", "put", intro, blocks, words, about=one.item.id)
+
+
+def _ask_replaces(item: ItemBrief, words: Words) -> list[Block]:
+    """Ask whether the motion replaces an earlier decision, if there is one in force."""
+    choices = [
+        (decision.id, words.say("colon", label=decision.ref, said=own(decision.title, 50)))
+        for decision in item.replaceable
+    ]
+    return [form.chosen(question("replaces", "put-replaces", words, optional=True), choices)] if choices else []
 
 
 def _in_some_class(terms: Terms) -> ConsensusForm | None:

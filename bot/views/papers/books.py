@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.papers import Book, Column, Sheet
+from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.services.record.outcomes import UNDECIDED
 from bot.text import body_words, own
@@ -100,6 +101,8 @@ def status(line: DecisionLine, words: Words) -> str:
         return words.say("status-disputed")
     if line.outcome is not None and line.outcome.result in UNDECIDED:
         return words.say("status-undecided")
+    if Waiting.SIGNATURE in line.waits and line.signature is not None and not line.signature.signed:
+        return words.say("status-declined-ratification" if Waiting.RATIFICATION in line.waits else "status-declined")
     waits = "-".join(sorted(one.value for one in line.waits))
     if not waits:
         return words.say("status-final")

@@ -6,9 +6,10 @@ from itertools import accumulate
 from typing import TYPE_CHECKING
 
 from bot.papers import Chart
+from bot.services.record.spending import SpendingStatus
 from bot.text import own, own_lines
 from bot.views.components.earlier import marked
-from bot.views.decisions.funding import facts_of
+from bot.views.decisions.funding import add_status, facts_of
 from bot.views.papers.books import NAME, book, days, how, sheet, status, title_of_line
 
 if TYPE_CHECKING:
@@ -28,7 +29,7 @@ def financial_log(log: FinancialLog, words: Words) -> Book:
 
 def _log(log: FinancialLog, words: Words) -> Sheet:
     """Every decision that stands, with what it waits for: money that is promised is not free."""
-    totals = accumulate(one.line.decision.amount_pence or 0 for one in log.lines)
+    totals = accumulate(entry.pence for entry in log.lines)
     said = words.say("log-said", days=days(log.asked, words))
     if log.withheld:
         said = f"{said} {words.say('log-withheld', count=log.withheld)}"
@@ -51,14 +52,14 @@ def _row(one: LogLine, total: int, log: FinancialLog, words: Words) -> tuple[Val
     line, decision, asked = one.line, one.line.decision, log.asked
     signed = line.signature if line.signature is not None and line.signature.signed else None
     ratified = line.ratification if line.ratification is not None and line.ratification.ratified else None
-    stands = status(line, words)
-    if not decision.amount_pence and not line.withheld:
+    stands = _describe_status(one, words)
+    if not decision.amount_pence and not line.withheld and not one.refused:
         stands = words.say("log-unnamed", status=stands)
     return (
         decision.ref,
         asked.day(line.at),
         title_of_line(line, words),
-        decision.amount_pence or None,
+        one.pence if decision.amount_pence or one.pence else None,
         total,
         one.left,
         own(one.budget, NAME) or None,
@@ -69,6 +70,19 @@ def _row(one: LogLine, total: int, log: FinancialLog, words: Words) -> tuple[Val
         asked.day(ratified.at) if ratified else None,
         stands,
     )
+
+
+def _describe_status(entry: LogLine, words: Words) -> str:
+    """Give a decision's status, and explain why its amount is not its full cost where that is so."""
+    line, decision = entry.line, entry.line.decision
+    text = words.say("paper-not-ratified") if entry.refused else status(line, words)
+    if line.withheld:
+        return text
+    if decision.amount_pence and entry.pence != decision.amount_pence:
+        key = "log-refused-cost" if entry.refused else "log-counted-once"
+        text = words.say(key, status=text, amount=words.money(decision.amount_pence))
+    committed = decision.committed_pence if decision.committed_at else None
+    return add_status(text, SpendingStatus(refused=True, committed=committed), words) if entry.refused else text
 
 
 def _carried_by(one: LogLine, words: Words) -> str:

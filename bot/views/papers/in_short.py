@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from bot.papers.paper import Part
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.record.spending import SpendingStatus
     from bot.text import Words
     from storage.facts import Decision
 
@@ -58,9 +59,12 @@ def _some(titles: list[str], words: Words) -> str:
 def _of_item(one: ItemBrief, words: Words) -> Iterator[tuple[str, str]]:
     for put in one.put:
         if put.outcome is not None:
-            yield _how(put.outcome.result, waits=bool(put.outcome.waiting_for)), _titled(put.decision, words)
+            yield (
+                _how(put.outcome.result, waits=bool(put.outcome.waiting_for)),
+                _titled(put.decision, put.spending, words),
+            )
     if one.answer is not None and one.about is not None:
-        yield "ratified" if one.answer.ratified else "refused", _titled(one.about, words)
+        yield "ratified" if one.answer.ratified else "refused", _titled(one.about, one.spending, words)
     if not one.put and one.item.state.value in ("deferred", "referred"):
         yield "deferred", item_title(one, words)
 
@@ -73,6 +77,7 @@ def _how(result: Result, *, waits: bool) -> str:
     return "undecided" if result in UNDECIDED or waits else "lost"
 
 
-def _titled(decision: Decision, words: Words) -> str:
+def _titled(decision: Decision, status: SpendingStatus | None, words: Words) -> str:
     title = own(words.called(decision.title), TITLE)
-    return f"{title}, {words.money(decision.amount_pence)}" if decision.amount_pence else title
+    title = f"{title}, {words.money(decision.amount_pence)}" if decision.amount_pence else title
+    return words.say("paper-short-declined", title=title) if status is not None and status.declined else title

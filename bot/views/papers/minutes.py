@@ -11,7 +11,7 @@ from bot.services.common.visibility import WITHHELD
 from bot.text import holder_of, own, person, title_of
 from bot.views.decisions.conflicts import interests
 from bot.views.decisions.consulted import who_was
-from bot.views.decisions.funding import left_of
+from bot.views.decisions.funding import add_status, left_of
 from bot.views.decisions.hindrances import denied, ended_as, in_few_words, way_out
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
@@ -276,6 +276,7 @@ def ratified_parts(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
     if one.dispute is not None and (fell or not one.dispute.stands):
         way = way_out(one.dispute, words)
         disputed = denied(one.dispute, terms, words) if fell else words.say("minutes-disputed", way=way)
+        disputed = words.say("overtaken-by", ref=one.dispute.again) if one.dispute.overtaken and not fell else disputed
         later = _came_later(one.disputed_at, brief)
         since = words.say("minutes-since", said=disputed) if later else ""
         lines += [] if later else [disputed]
@@ -380,18 +381,22 @@ def money(brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _about_money(brief: MeetingBrief, words: Words) -> Iterator[tuple[Decision, str]]:
     for put in brief.money:
-        yield put.decision, in_few_words(put.outcome, put.dispute, words) if put.outcome is not None else ""
+        dispute = None if _came_later(put.disputed_at, brief) else put.dispute
+        result = in_few_words(put.outcome, dispute, words) if put.outcome is not None else ""
+        yield put.decision, add_status(result, put.spending, words)
     for one in brief.items:
         about, how = one.about, _taken_before(one, words)
         if about is not None and how and (about.amount_pence or about.said_money):
-            yield about, how
+            yield about, add_status(how, one.spending, words)
 
 
 def _taken_before(one: ItemBrief, words: Words) -> str:
     """What the log says of a decision from before the meeting; nothing where the meeting has not dealt with it."""
     if one.item.kind == "noting":
         return words.say("paper-money-alone") if one.item.state in ("accepted", "done") else ""
-    return words.say("paper-ratified") if one.answer is not None and one.answer.ratified else ""
+    if one.answer is None:
+        return ""
+    return words.say("paper-ratified" if one.answer.ratified else "paper-not-ratified")
 
 
 def _money(about: Decision, how: str, words: Words) -> tuple[Runs, ...]:

@@ -13,6 +13,7 @@ from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
 from bot.views.decisions.buttons import CHOICES
 from bot.views.decisions.consensus import knows_block
+from bot.views.decisions.funding import ask_budget
 from bot.views.decisions.money import by_money, keyed, may_take_back
 from bot.views.decisions.rule import class_needs
 from bot.views.decisions.wording import clause_of, named, running, seat_title
@@ -94,7 +95,7 @@ def money(brief: DecisionBrief, words: Words) -> Block:
         words,
         ("money.say", keyed(brief, "money")),
         words.say(keyed(brief, "money-intro"), **facts),
-        [asked, how_much],
+        [asked, how_much, *ask_budget(brief.budgets, words)],
     )
 
 

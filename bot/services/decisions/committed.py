@@ -1,0 +1,73 @@
+"""Ask how much was already committed when spending is refused ratification, and record the answer."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding
+from bot.services.common.fields import FieldErrors, parse_amount
+from bot.services.common.messages import get_body, notify
+from bot.services.common.permissions import check_role, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.decisions.funding import sum_written
+from bot.services.people.in_body import those_presiding
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.places import roles_in
+from bot.services.record.spending import find_spending_status, is_committed_amount_due, with_cost
+from storage.facts import Act
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Refusal
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+REQUEST = "committed-request"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordCommitted:
+    """Command to record how much of a decision's cost was committed. `amount` is in pounds, as typed."""
+
+    act: Act
+    decision: str
+    amount: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommittedRecorded:
+    decision: str
+    pence: int
+
+
+def ask_committed(tx: Transaction, decision: Decision) -> None:
+    """Ask the chair, or the secretary if there is none, how much was committed before ratification was refused."""
+    if is_committed_amount_due(tx, decision):
+        for person in those_presiding(tx, get_body(tx, decision)) or tx.officers(decision.body, SECRETARIAT):
+            notify(tx, REQUEST, decision, person, decision.id)
+
+
+def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedRecorded | Refusal | FieldErrors:
+    """Record the amount, which returns the rest to the budget. A later answer corrects an earlier one."""
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    if decision is None:
+        return refuse_unknown("no-such-decision")
+    terms = tx.terms(get_body(tx, decision).terms)
+    finding = check_role("budget", roles_in(tx, decision.body, terms, command.act.person), terms)
+    status = find_spending_status(tx, decision)
+    if finding is None and (status is None or not status.refused):
+        finding = not_met(terms, "spending-not-refused", "ratification")
+    if finding is not None:
+        return refuse(tx, "budget", finding, decision)
+    pence, cost = parse_amount(command.amount), with_cost(tx, decision).amount_pence
+    if isinstance(pence, Finding):
+        return FieldErrors(errors={"amount": pence})
+    if cost and pence > cost:
+        too_much = Finding(code="committed-above-cost", met=False, facts={"named": sum_written(cost)}, reading="entry")
+        return FieldErrors(errors={"amount": too_much})
+    tx.update_decision(decision.id, committed_pence=pence, committed_at=tx.now())
+    tx.log(decision.body, "slack:money:committed", {"amount_pence": pence}, decision=decision.id)
+    tx.redraw(decision=decision.id)
+    return CommittedRecorded(decision=decision.id, pence=pence)

@@ -1,0 +1,174 @@
+"""Work out what a decision costs, which budget pays, and how much of it counts as committed.
+
+Budgets, the financial log, reports and cards all read these figures.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.facts.findings import Result
+from bot.services.common.batch_reads import read_decisions
+from bot.services.record.disputes import list_successors
+from bot.services.record.lost_before import bare
+from bot.services.record.outcomes import get_closing_order, list_versions, outcome_now
+from bot.services.record.presence_denials import ratified_since
+from bot.services.record.rules_input import load_facts
+from storage.facts import DecisionState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+    from datetime import datetime
+
+    from storage.facts import Decision, MoneyWord
+    from storage.transaction import Transaction
+
+NO_BUDGET = "-"
+"""The value of a form's budget field when the money comes from none of the committee's budgets."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Commitment:
+    """An entry in the financial log: spending that is in force, or was until its ratification was refused."""
+
+    decision: Decision
+    """The decision, with its full cost as its amount."""
+    budget: str
+    pence: int
+    """How much counts against the budget."""
+    refused: bool
+
+    @property
+    def counted(self) -> Decision:
+        """The decision, with the amount that counts in place of its full cost."""
+        return replace(self.decision, amount_pence=self.pence)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SpendingStatus:
+    """What a meeting's financial log adds to the result of a spending decision."""
+
+    declined: bool = False
+    """The signatory has declined to sign."""
+    refused: bool = False
+    committed: int | None = None
+    """How much was committed before ratification was refused, or None if no one has recorded that."""
+
+
+def find_spending_word(tx: Transaction, decision: Decision) -> MoneyWord | None:
+    """Return a member's standing statement that the decision involves spending.
+
+    A statement made during a later vote on the same words counts too, because this decision may outlast that vote.
+    """
+    versions: tuple[Decision, ...] = (decision,)
+    if not decision.said_money and tx.opened_again(decision.id):
+        versions = tuple(
+            version
+            for version in list_versions(tx, decision)
+            if version.opened_at >= decision.opened_at and bare(version.text) == bare(decision.text)
+        )
+    words = [word for version in versions if version.money_class for word in tx.money_words(version.id)]
+    return words[-1] if words and words[-1].commits else None
+
+
+def with_cost(tx: Transaction, decision: Decision) -> Decision:
+    """Return the decision for display. If it names no amount and a member has named one, it has the member's."""
+    word = None if decision.amount_pence else find_spending_word(tx, decision)
+    return replace(decision, amount_pence=word.amount_pence) if word and word.amount_pence else decision
+
+
+def is_spending(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision involves spending, by its type, its amount or a member's statement."""
+    financial = tx.terms(decision.terms).classes[decision.judged_as].financial
+    return financial or bool(decision.amount_pence) or find_spending_word(tx, decision) is not None
+
+
+def find_budget(tx: Transaction, decision: Decision) -> str:
+    """Return the ID of the budget that pays for a decision, or "" if none does.
+
+    An amount that a member named comes from the budget that they chose. Failing that it comes from the budget of an
+    earlier version of the proposal, or else from the first that was entered, among those that run on that day.
+    """
+    if decision.amount_pence:
+        funding = tx.funding(decision)
+        return (funding.budget or "") if funding else ""
+    word = find_spending_word(tx, decision)
+    if word is None or not word.amount_pence or word.budget == NO_BUDGET:
+        return ""
+    day = word.at.astimezone(ZoneInfo(tx.terms(decision.terms).time_zone)).date()
+    entered_by = max(word.at, decision.closed_at or tx.now())
+    running = [
+        budget.id
+        for budget in tx.budgets(decision.body)
+        if budget.adds_to is None and budget.begins <= day <= budget.ends and budget.entered_at <= entered_by
+    ]
+    earlier = (version for version in reversed(list_versions(tx, decision)) if version.opened_at < decision.opened_at)
+    preferred = (word.budget, *(funding.budget for version in earlier if (funding := tx.funding(version))), *running)
+    return next((budget for budget in preferred if budget in running), None) or ""
+
+
+def list_commitments(
+    tx: Transaction, decisions: Iterable[Decision], until: datetime | None = None
+) -> tuple[Commitment, ...]:
+    """Return what these decisions and their other versions commit, oldest first, now or as it stood at `until`."""
+    decisions = tuple(decisions)
+    read_decisions(tx, decisions)
+    proposals = {versions[0].id: versions for versions in (list_versions(tx, decision) for decision in decisions)}
+    commitments = [commitment for versions in proposals.values() for commitment in _count_once(tx, versions, until)]
+    return tuple(sorted(commitments, key=lambda commitment: get_closing_order(commitment.decision)))
+
+
+def _count_once(tx: Transaction, versions: tuple[Decision, ...], until: datetime | None) -> Iterator[Commitment]:
+    """Yield the commitments of one proposal, starting with the latest decision in force.
+
+    Any other counts only as far as it exceeds that: money committed before a refusal, or a committee's decision that
+    chair's action has repeated.
+    """
+    claims = [claim for version in reversed(versions) if (claim := _find_claim(tx, version, until)) is not None]
+    covered = 0
+    for claim in sorted(claims, key=lambda claim: claim.refused):
+        yield replace(claim, pence=max(claim.pence - covered, 0))
+        covered = max(covered, claim.pence)
+
+
+def _find_claim(tx: Transaction, decision: Decision, until: datetime | None) -> Commitment | None:
+    """Return what a decision would commit if it were the only version of its proposal still counted."""
+    if not _is_by(decision.closed_at, until) or not is_spending(tx, decision):
+        return None
+    outcome = outcome_now(tx, load_facts(tx, decision))
+    if outcome is None or outcome.result not in (Result.CARRIED, Result.NOT_RATIFIED):
+        return None
+    answer = ratified_since(tx, decision) if outcome.result is Result.NOT_RATIFIED else None
+    refused = answer is not None and _is_by(answer.at, until)
+    if not refused and any(_is_by(successor.closed_at, until) for successor in list_successors(tx, decision)):
+        return None
+    costed = with_cost(tx, decision)
+    pence = costed.amount_pence or 0
+    is_known = decision.committed_at is None or _is_by(decision.committed_at, until)
+    if refused and is_known and decision.committed_pence is not None:
+        pence = decision.committed_pence
+    return Commitment(decision=costed, budget=find_budget(tx, decision), pence=pence, refused=refused)
+
+
+def _is_by(moment: datetime | None, until: datetime | None) -> bool:
+    return moment is not None and (until is None or moment <= until)
+
+
+def find_spending_status(tx: Transaction, decision: Decision, until: datetime | None = None) -> SpendingStatus | None:
+    """Return what has followed a closed spending decision, now or by `until`. Return None for any other decision."""
+    if decision.state is not DecisionState.CLOSED or not is_spending(tx, decision):
+        return None
+    signature, answer = tx.signature(decision.id), ratified_since(tx, decision)
+    return SpendingStatus(
+        declined=signature is not None and not signature.signed and _is_by(signature.at, until),
+        refused=answer is not None and not answer.ratified and _is_by(answer.at, until),
+        committed=decision.committed_pence if _is_by(decision.committed_at, until) else None,
+    )
+
+
+def is_committed_amount_due(tx: Transaction, decision: Decision) -> bool:
+    """Return whether spending was refused ratification, and no one has recorded how much was already committed."""
+    status = find_spending_status(tx, decision)
+    return status is not None and status.refused and status.committed is None

@@ -1,0 +1,26 @@
+"""Keep how much was committed before a ratification was refused, and the budget that a member names."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+from storage.migrations.first.columns import MOMENT, NUMBER
+
+revision = "0064"
+down_revision = "0063"
+branch_labels = None
+depends_on = None
+
+_REFUSED = "(team, id) IN (SELECT team, decision FROM ratifications WHERE NOT ratified AND NOT waits)"
+_SIGNED = "(team, id) IN (SELECT team, decision FROM signatures WHERE signed)"
+_REOPENED = "(team, id) IN (SELECT team, again_of FROM decisions WHERE again_of IS NOT NULL)"
+
+
+def upgrade() -> None:
+    op.add_column("decisions", sa.Column("committed_pence", NUMBER, nullable=True))
+    op.add_column("decisions", sa.Column("committed_at", MOMENT, nullable=True))
+    op.add_column("money_words", sa.Column("budget", sa.String(), nullable=True))
+    # Earlier refusals have already returned their money, and it may have been spent again, so none is taken back.
+    op.execute(f"UPDATE decisions SET committed_pence = 0 WHERE {_REFUSED}")  # noqa: S608 - constants
+    op.execute(f"UPDATE decisions SET unsettled = TRUE WHERE ({_REFUSED} AND {_SIGNED}) OR {_REOPENED}")  # noqa: S608 - constants

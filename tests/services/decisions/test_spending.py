@@ -1,0 +1,366 @@
+"""Spending stays with a proposal and is counted once, in the budget, the financial log and on every card."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+
+from bot.rules.facts.record import Channel, Choice
+from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
+from bot.services.decisions.committed import CommittedRecorded, RecordCommitted, record_committed
+from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.decisions.signature import Signed
+from bot.services.duties.owed import to_do
+from bot.services.duties.settled_decisions import is_settled
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.people.meeting_facts import ItemQuery
+from bot.services.read_models.meeting import meeting_of_item
+from bot.services.record.budgets import budgets_of
+from bot.services.registers.asked import Asked
+from bot.services.registers.financial_log import budgets_told, financial_log
+from bot.text import words
+from bot.views.decisions.card import card
+from bot.views.meetings import forms
+from bot.views.meetings.closing import money_lines
+from bot.views.papers import minutes
+from bot.views.papers.financial_log import financial_log as render_log
+from bot.views.papers.in_short import in_short
+from bot.views.votes import committed, statement_forms
+from tests.services.bodies.test_budgets import enters, left
+from tests.services.meeting_world import LEAD, attended, close, gathered, look, matters, put
+from tests.services.meetings.test_following import ratifies, signs
+from tests.services.votes.test_urgent import URGENT
+from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, refused
+
+ORDINARY = {"decision_class": "ordinary", "amount": "", "money": "none"}
+
+
+async def start(world, **changes):
+    return await world.opened(**{"date": (world.now + timedelta(days=6)).date().isoformat(), **changes})
+
+
+async def finish(world, decision, choice=Choice.FOR, seats=SEATS):
+    await world.votes(decision, seats, choice)
+    await world.close(decision, (await world.brief(decision)).closes_at)
+    return decision
+
+
+async def carry(world, amount, **changes):
+    return await finish(world, await start(world, amount=str(amount), **changes))
+
+
+async def say_spending(world, decision, amount="5000", **changes):
+    facts = {"decision": decision, "reason": "It needs a nurse.", "amount": amount, **changes}
+    assert (await world.do(say_money, SayMoney, PEOPLE["gp"], **facts)).decision_class == "financial"
+
+
+async def ask_register(world, read, **days):
+    def ask(tx):
+        body = tx.body(world.body)
+        return read(tx, Asked(body=body, terms=tx.terms(body.terms), now=tx.now(), **days))
+
+    return await world.look(ask)
+
+
+async def list_log(world, **days):
+    """Return the amount and balance of each line of the financial log, in pounds."""
+    log = await ask_register(world, financial_log, **days)
+    return [(line.pence // 100, line.left // 100) for line in log.lines]
+
+
+async def get_spent(world):
+    """Return the pounds spent of the only budget, after checking that the log and the report agree."""
+    ((_, spent, _),) = await left(world)
+    log = await ask_register(world, financial_log)
+    (reported,) = await ask_register(world, budgets_told)
+    totals = (
+        sum(line.pence for line in log.lines),
+        sum(meeting.pence for meeting in log.meetings),
+        log.budgets[0].decided,
+        reported.decided,
+    )
+    assert totals == (spent * 100,) * 4
+    return spent
+
+
+async def list_tasks(world):
+    tasks = await world.look(lambda tx: to_do(tx, tx.body(world.body), tx.now(), tx.now() + timedelta(days=60)))
+    return [(task.name, task.decision, task.owners) for task in tasks if task.decision]
+
+
+async def begin_meeting(world):
+    world.now = max(world.now, MEETING)
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
+    await world.do(begin, Begin, LEAD, meeting=meeting)
+    await attended(world, meeting, SEATS[1:])
+    return meeting
+
+
+async def refuse_ratification(world, decision):
+    meeting = await begin_meeting(world)
+    assert (await ratifies(world, decision, ratified=False, against=SEATS)).ratified is False
+    return meeting
+
+
+async def answer(world, decision, amount, by=LEAD):
+    return await world.do(record_committed, RecordCommitted, by, decision=decision, amount=amount)
+
+
+async def carry_motion(world, meeting, amount, text, **changes):
+    motion = await put(world, meeting, decision_class="financial", amount=str(amount), text=text, **changes)
+    await world.votes(motion.decision, SEATS)
+    assert (await close(world, motion.decision)).result == "carried"
+    return motion.decision
+
+
+async def test_an_amount_that_a_member_names_is_in_the_budget_and_the_log(either):
+    await enters(either)
+    decision = await start(either, **ORDINARY)
+    await say_spending(either, decision)
+    assert await get_spent(either) == 0
+    await finish(either, decision)
+    assert await get_spent(either) == 5000
+    funding = (await either.brief(decision)).funding
+    assert (funding.left, funding.after) == (20_000_00, 15_000_00)
+    meeting = await begin_meeting(either)
+    await ratifies(either, decision)
+    assert "Amount: £5,000." in money_lines(await look(either, meeting), words())[0]
+
+
+@pytest.mark.parametrize(("choice", "spent"), [("second", [0, 5000]), ("", [5000, 0]), ("-", [0, 0])])
+async def test_a_member_chooses_among_several_budgets_and_the_first_is_the_default(world, choice, spent):
+    await enters(world)
+    second = await enters(world, name="Winter pressures")
+    decision = await start(world, **ORDINARY)
+    assert "Winter pressures" in str(statement_forms.money(await world.brief(decision, PEOPLE["gp"]), words()))
+    await say_spending(world, decision, budget=second.budget if choice == "second" else choice)
+    await finish(world, decision)
+    assert [decided for _, decided, _ in await left(world)] == spent
+
+
+@pytest.mark.parametrize("ending", ["lost", "inquorate", "withdrawn"])
+async def test_spending_stays_when_a_vote_is_started_again(world, ending):
+    await enters(world)
+    first = await start(world, **ORDINARY)
+    await say_spending(world, first)
+    if ending == "withdrawn":
+        await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=first, reason="A typo")
+    else:
+        await finish(world, first, Choice.AGAINST, SEATS if ending == "lost" else ())
+    second = await finish(world, await start(world, after=first, **ORDINARY), seats=SEATS[:8])
+    outcome = (await world.brief(second)).outcome
+    assert (outcome.result, outcome.needed) == ("lost", 9)
+    await finish(world, await start(world, after=second, **ORDINARY))
+    assert await get_spent(world) == 5000
+
+
+async def test_a_statement_that_was_taken_back_does_not_stay(world):
+    first = await start(world, **ORDINARY)
+    await say_spending(world, first)
+    await world.do(take_money_back, TakeMoneyBack, PEOPLE["gp"], decision=first)
+    await finish(world, first, Choice.AGAINST)
+    assert (await world.brief(await start(world, after=first, **ORDINARY))).decision_class == "ordinary"
+
+
+async def test_an_amount_named_during_a_lost_second_vote_counts_for_the_first(world):
+    await enters(world)
+    first = await finish(world, await start(world, **ORDINARY))
+    second = await start(world, after=first, **ORDINARY)
+    await say_spending(world, second)
+    await finish(world, second, Choice.AGAINST)
+    assert await get_spent(world) == 5000
+
+
+async def test_spending_follows_a_vote_to_the_agenda_and_stays_with_its_own_motion(world):
+    vote = await start(world, **ORDINARY)
+    await say_spending(world, vote)
+    await finish(world, vote, seats=())
+    await world.do(bring_to_meeting, BringToMeeting, LEAD, decision=vote)
+    meeting = await begin_meeting(world)
+    amounts = []
+    for text in ("That we open a wound clinic.", "That we thank the nurses.", "That we open a wound clinic."):
+        motion = (await put(world, meeting, text=text, money="none")).decision
+        amounts.append((await world.brief(motion)).amount_pence)
+        await world.votes(motion, SEATS, Choice.AGAINST)
+        await close(world, motion)
+    assert amounts == [5000_00, 0, 5000_00]
+
+
+@pytest.mark.parametrize("ending", ["open", "lost", "tied", "inquorate", "withdrawn"])
+async def test_a_carried_decision_stays_in_force_unless_the_second_vote_is_carried(world, ending):
+    await enters(world)
+    first = await carry(world, 4000)
+    second = await start(world, after=first, amount="6000")
+    assert "stays in force unless this one is carried" in card(await world.brief(second), words()).text
+    if ending == "withdrawn":
+        await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=second, reason="Not needed")
+    elif ending != "open":
+        await world.votes(second, SEATS[:6] if ending == "tied" else ())
+        await finish(world, second, Choice.AGAINST, {"lost": SEATS, "tied": SEATS[6:]}.get(ending, ()))
+    assert await get_spent(world) == 4000
+    assert (await world.brief(first)).dispute is None
+    assert {"signature", "ratification"} <= {name for name, about, _ in await list_tasks(world) if about == first}
+    assert isinstance(await signs(world, first), Signed)
+    await begin_meeting(world)
+    assert (await ratifies(world, first)).ratified
+
+
+async def test_only_the_latest_carried_version_counts_through_chains_and_branches(world):
+    await enters(world)
+    first = await carry(world, 15_000)
+    lost = await finish(world, await start(world, after=first, amount="1000"), Choice.AGAINST)
+    third = await carry(world, 16_000, after=lost)
+    assert await get_spent(world) == 16_000
+    funding = (await world.brief(third)).funding
+    assert (funding.left, funding.after) == (20_000_00, 4000_00)
+    refused(await signs(world, first), "overtaken")
+    fourth = await carry(world, 2000, after=first)
+    assert await list_log(world) == [(2000, 18_000)]
+    refused(await signs(world, third), "overtaken")
+    await signs(world, fourth, signed=False, reason="No cost code")
+    assert await get_spent(world) == 2000
+    assert (await world.brief(first)).funding.after == 5000_00
+
+
+async def test_a_final_decision_says_that_it_was_replaced(world):
+    await enters(world)
+    first = await carry(world, 4000)
+    await signs(world, first)
+    await begin_meeting(world)
+    await ratifies(world, first)
+    second = await world.brief(await carry(world, 3000, after=first))
+    shown = str(card(await world.brief(first), words()).blocks)
+    assert f"{second.ref} counts, and nothing more follows" in shown
+    assert "may be carried out" not in shown
+
+
+@pytest.mark.parametrize(("amount", "spent"), [(3000, 4000), (4000, 4000), (5000, 5000)])
+async def test_chairs_action_on_a_carried_proposal_is_counted_once_and_does_not_end_it(world, amount, spent):
+    await enters(world)
+    first = await carry(world, 4000)
+    urgent = {**URGENT, "channel": Channel.URGENT, "decision_class": "financial", "amount": str(amount)}
+    await world.opened(**{**urgent, "text": "That we fund the clinic now.", "title": "The clinic", "after": first})
+    assert await get_spent(world) == spent
+    assert isinstance(await signs(world, first), Signed)
+
+
+async def test_two_motions_are_two_sums_unless_one_replaces_the_other(world):
+    await enters(world)
+    meeting = await gathered(world, SEATS[1:])
+    first = await carry_motion(world, meeting, 4000, "That we fund the choir.")
+    await carry_motion(world, meeting, 1000, "That we fund the garden.")
+    assert await get_spent(world) == 5000
+    item = (await matters(world, meeting))[0].id
+    assert first in str(forms.put(*await world.ask(meeting_of_item, ItemQuery, LEAD, about=item), words()))
+    await carry_motion(world, meeting, 2500, "That we fund a smaller choir.", replaces=first)
+    assert await get_spent(world) == 3500
+    await carry_motion(world, meeting, 1000, "That we fund the garden.")
+    assert await get_spent(world) == 3500
+    stale = await put(world, meeting, money="none", replaces=first)
+    assert stale.errors["replaces"].code == "replaced-not-in-force"
+
+
+async def test_refused_spending_stays_until_the_chair_says_how_much_was_committed(either):
+    await enters(either)
+    decision = await carry(either, 6000)
+    await signs(either, decision)
+    refused(await answer(either, decision, "0"), "spending-not-refused")
+    meeting = await refuse_ratification(either, decision)
+    assert await get_spent(either) == 6000
+    assert [message["to"] for message in await either.parcels("committed-request")] == [LEAD]
+    assert "£6,000 counts as spent" in committed.render_request(await either.brief(decision, LEAD), {}, words()).text
+    assert not await either.look(lambda tx: is_settled(tx, tx.decision(decision)))
+    assert await list_tasks(either) == [("committed", decision, (LEAD,))]
+    assert "has not been recorded" in money_lines(await look(either, meeting), words())[0]
+    refused(await answer(either, decision, "0", PEOPLE["gp"]), "not-in-charge")
+    before = either.now
+
+    await answer(either, decision, "1,500")
+    assert await list_log(either) == [(1500, 18_500)]
+    assert await get_spent(either) == 1500
+    assert await list_tasks(either) == []
+    brief = await look(either, meeting)
+    assert money_lines(brief, words())[0].startswith("Not ratified")
+    for shown in (money_lines(brief, words()), minutes.money(brief, words())):
+        assert "Already committed: £1,500." in str(shown)
+    log = render_log(await ask_register(either, financial_log), words())
+    assert "Not ratified. The decision was for £6,000. Already committed: £1,500." in str(log)
+    (then,) = await either.look(lambda tx: budgets_of(tx, tx.body(either.body), before))
+    assert then.decided == 6000_00
+
+
+async def test_the_committed_amount_is_between_nothing_and_the_cost_and_can_be_corrected(world):
+    await enters(world)
+    decision = await carry(world, 6000)
+    await refuse_ratification(world, decision)
+    for typed, code in (("6000.01", "committed-above-cost"), ("-1", "amount-negative"), ("", "amount-not-a-number")):
+        assert (await answer(world, decision, typed)).errors["amount"].code == code
+    for pounds in (6000, 5999, 0):
+        assert isinstance(await answer(world, decision, str(pounds), SECRETARY), CommittedRecorded)
+        assert await list_log(world) == [(pounds, 20_000 - pounds)]
+
+
+async def test_a_refused_replacement_holds_what_was_committed_and_revives_nothing(world):
+    await enters(world)
+    first = await carry(world, 4000)
+    second = await carry(world, 6000, after=first)
+    await refuse_ratification(world, second)
+    assert await get_spent(world) == 6000
+    await answer(world, second, "2000")
+    assert await get_spent(world) == 2000
+    refused(await signs(world, first), "overtaken")
+    third = await carry(world, 1500, after=second)
+    assert await list_log(world) == [(500, 19_500), (1500, 18_000)]
+    await carry(world, 3000, after=third)
+    assert await get_spent(world) == 3000
+
+
+async def test_the_log_and_the_summary_say_that_the_signatory_declined(world):
+    await enters(world)
+    decision = await carry(world, 6000)
+    await signs(world, decision, signed=False, reason="No cost code")
+    meeting = await begin_meeting(world)
+    await ratifies(world, decision)
+
+    async def list_screens():
+        brief, log = await look(world, meeting), await ask_register(world, financial_log)
+        views = (money_lines, minutes.money, in_short)
+        return [*(str(view(brief, words())) for view in views), str(render_log(log, words()))]
+
+    assert ["has declined to sign" in screen for screen in await list_screens()] == [True] * 4
+    await signs(world, decision)
+    assert ["has declined to sign" in screen for screen in await list_screens()] == [False] * 4
+
+
+async def test_the_balance_after_a_decision_ignores_later_top_ups_and_cuts(world):
+    budget = (await enters(world)).budget
+    first = await carry(world, 4000)
+    await enters(world, adds_to=budget, amount="5000")
+    second = await carry(world, 1000)
+    await enters(world, adds_to=budget, amount="700", less=True)
+    assert await list_log(world) == [(4000, 16_000), (1000, 20_000)]
+    assert [(await world.brief(decision)).funding.after for decision in (first, second)] == [16_000_00, 20_000_00]
+    assert await left(world) == [(24_300, 5000, 19_300)]
+
+
+async def test_a_budget_over_two_financial_years_remembers_the_first(world):
+    budget = (await enters(world, ends="2028-03-31")).budget
+    await carry(world, 4000)
+    world.now = datetime(2027, 4, 12, 9, tzinfo=UTC)
+    await enters(world, adds_to=budget, amount="500")
+    await carry(world, 1000)
+    assert await list_log(world) == [(1000, 15_500)]
+    assert await list_log(world, since=date(2026, 4, 1)) == [(4000, 16_000)]
+    logs = [await ask_register(world, financial_log, since=date(year, 4, 1)) for year in (2026, 2027)]
+    assert [log.budgets[0].left for log in logs] == [16_000_00, 15_500_00]
+
+
+async def test_a_report_shows_the_budget_as_it_stood_on_its_last_day(world):
+    await enters(world)
+    first = await carry(world, 4000)
+    day = world.now.date()
+    await carry(world, 6000, after=first)
+    (budget,) = await ask_register(world, budgets_told, until=day)
+    assert budget.decided == 4000_00
