@@ -111,7 +111,7 @@ class Replaced:
     halted: bool
     disputed: bool = False
     in_force: bool = False
-    """The earlier decision stays in force unless this open vote is carried."""
+    """The earlier decision is carried, and neither this one nor another has replaced it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

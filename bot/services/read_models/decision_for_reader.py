@@ -89,7 +89,6 @@ def brief_of(
         dispute=dispute_of(tx, facts),
         **signing,
         room=facts.room,
-        budgets=list_running_budgets(tx, body) if reader and reckon else (),
         periods=periods_of(tx, decision, outcome, now),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
@@ -113,7 +112,7 @@ def _in_place_of(tx: Transaction, decision: Decision) -> Replaced | None:
     follows = announced is not None and (announced.result is Result.CARRIED or bool(announced.waiting_for))
     halted = follows and decision.id in {one.id for one in list_successors(tx, earlier)}
     title, disputed = to_everybody(earlier).title, led_to_dispute(tx, earlier.id)
-    in_force = decision.state is DecisionState.OPEN and is_in_force(tx, earlier)
+    in_force = is_in_force(tx, earlier)
     return Replaced(ref=earlier.ref, title=title, halted=halted, disputed=disputed, in_force=in_force)
 
 
@@ -132,6 +131,7 @@ def _signing(tx: Transaction, facts: DecisionFacts, terms: Terms, outcome: Outco
 
 def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, Any]:
     """What was settled when it was opened, and how far it has come."""
+    may_become_spending = decision.state is DecisionState.OPEN and not decision.amount_pence
     return {
         "id": decision.id,
         "ref": decision.ref,
@@ -147,6 +147,7 @@ def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, A
         "reason": decision.reason,
         "plan_line": decision.plan_line,
         "funding": funding_of(tx, decision),
+        "budgets": list_running_budgets(tx, get_body(tx, decision)) if may_become_spending else (),
         "confidential": decision.confidential,
         "consulted": decision.consulted,
         "papers": decision.papers,

@@ -151,6 +151,7 @@ card-how = To vote, open this message and tap a button.
 card-again = This decides { $ref }, “{ $title }”, again.
 card-ends-dispute = This vote ends the dispute about { $ref }, “{ $title }”.
 card-again-in-force = That decision stays in force unless this one is carried.
+card-again-unchanged = This vote did not change that decision.
 card-again-halted = That decision goes no further while this one stands.
 card-signed = Signed by { $who } on { $date }.
 card-not-signed = { $who } declined to sign on { $date }.

@@ -93,10 +93,10 @@ async def test_no_casting_vote_carries_what_was_voted_down_since(world):
     assert await result(world, decision) == "tied"
 
 
-async def test_nobody_signs_or_ratifies_what_was_voted_down_since(world):
+async def test_nobody_signs_or_ratifies_what_was_replaced_since(world):
     decision = await carried(world)
     again = await world.opened(after=decision, date="2026-12-08")
-    await world.votes(again, SEATS, Choice.AGAINST)
+    await world.votes(again, SEATS)
     await world.close(again, DEADLINE + timedelta(days=7))
     world.now = MEETING
     refused(await signs(world, decision), "overtaken")
@@ -107,11 +107,11 @@ async def test_nobody_signs_or_ratifies_what_was_voted_down_since(world):
     assert [one.item.decision for one in items if one.item.kind is ItemKind.RATIFICATION] == []
 
 
-async def test_the_card_says_which_decision_goes_no_further_because_of_it_whatever_it_is_called_itself(world):
+async def test_the_card_says_which_decision_it_would_replace_whatever_it_is_called_itself(world):
     earlier = await world.brief(await carried(world))
     again = await world.opened(after=earlier.id, title="Biscuits", date="2026-12-08")
     told = card(await world.brief(again), words("en")).text
-    assert f"This decides {earlier.ref}, “{earlier.title}”, again. That decision goes no further" in told
+    assert f"This decides {earlier.ref}, “{earlier.title}”, again. That decision stays in force" in told
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=again, reason="Not needed")
     assert earlier.ref not in card(await world.brief(again), words("en")).text
     other = await world.opened(title="Tea", date="2026-12-08")
@@ -127,18 +127,18 @@ async def test_of_an_earlier_decision_that_was_lost_the_card_does_not_say_that_a
     assert "goes no further" not in told
 
 
-async def test_the_card_of_a_second_vote_that_came_to_nothing_holds_up_the_first_no_more(world):
+async def test_the_card_of_a_second_vote_that_came_to_nothing_says_that_the_first_is_unchanged(world):
     earlier = await carried(world)
     again = await world.opened(after=earlier, date="2026-12-08")
-    assert "goes no further" in card(await world.brief(again), words("en")).text
+    assert "stays in force unless" in card(await world.brief(again), words("en")).text
     await world.close(again, DEADLINE + timedelta(days=7))
     shown = await world.brief(again)
     assert shown.outcome.result == "inquorate"
-    assert "goes no further" not in str(card(shown, words("en")).blocks)
+    assert "This vote did not change that decision." in str(card(shown, words("en")).blocks)
     assert isinstance(await signs(world, earlier), Signed)
 
 
-async def test_nobody_signs_what_the_same_meeting_voted_down_since(world):
+async def test_a_lost_repeat_of_a_motion_leaves_the_first_to_be_signed(world):
     meeting = await gathered(world, SEATS[1:])
     decision = (await put(world, meeting, **GRANT)).decision
     await world.votes(decision, SEATS)
@@ -146,7 +146,7 @@ async def test_nobody_signs_what_the_same_meeting_voted_down_since(world):
     again = (await put(world, meeting, **GRANT)).decision
     await world.votes(again, SEATS, Choice.AGAINST)
     await close(world, again)
-    refused(await signs(world, decision), "overtaken")
+    assert isinstance(await signs(world, decision), Signed)
 
 
 async def test_a_second_payment_in_the_same_words_leaves_the_first_to_be_signed(world):
@@ -160,14 +160,14 @@ async def test_a_second_payment_in_the_same_words_leaves_the_first_to_be_signed(
 async def test_what_was_opened_again_and_not_decided_leaves_the_decision_before_it_as_it_was(world, how):
     decision = await carried(world)
     again = await world.opened(after=decision, date="2026-12-08")
-    refused(await signs(world, decision), "overtaken")
+    assert (await world.brief(decision)).dispute is None
     if how == "withdrawn":
         await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=again, reason="By mistake")
     elif how == "ruled":  # with the sixth of them there was a quorum
         await world.votes(again, SEATS[:6])
         conflict = await declare(world, again, "gp")
         assert (await world.close(again, DEADLINE + timedelta(days=7))).result == "undetermined"
-        refused(await signs(world, decision), "overtaken")
+        assert (await world.brief(decision)).dispute is None
         await rule(world, conflict, Ruling.WITHDRAW)
         assert await result(world, again) == "inquorate"
     else:

@@ -156,6 +156,15 @@ async def test_spending_stays_when_a_vote_is_started_again(world, ending):
     assert await get_spent(world) == 5000
 
 
+async def test_spending_stays_when_a_vote_is_continued_in_other_words(world):
+    """A correction withdraws the vote and starts another on the same matter."""
+    first = await start(world, **ORDINARY)
+    await say_spending(world, first)
+    await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=first, reason="A typo")
+    second = await world.brief(await start(world, matter=first, text="That we open a clinic.", **ORDINARY))
+    assert (second.decision_class, second.amount_pence) == ("financial", 5000_00)
+
+
 async def test_a_statement_that_was_taken_back_does_not_stay(world):
     first = await start(world, **ORDINARY)
     await say_spending(world, first)
