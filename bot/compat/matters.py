@@ -5,9 +5,19 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.services.decisions.matter_interests import apply_to_decision, ask_for_ruling, join_matters
+from bot.services.decisions.money import carry_spending
 from bot.services.decisions.ruling_effects import carry_out_ruling
 from storage.facts import Conflict, Decision, ItemConflict
 from storage.transaction import Transaction
+
+
+def bring_along(tx: Transaction, earlier: Decision, decision: Decision) -> None:
+    """Apply an earlier decision's interests, rulings and statement of spending to a later one."""
+    source, stored = tx.decision(earlier.id), tx.decision(decision.id)
+    if source is not None and stored is not None:
+        join_matters(tx, stored.matter, source.matter)
+        stored = replace(stored, matter=source.matter)
+        apply_to_decision(tx, stored if stored.money_class else carry_spending(tx, stored))
 
 
 def bring_conflicts(tx: Transaction, decision: Decision, meeting: str, item: str) -> None:

@@ -15,7 +15,6 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import announce, list_members, refresh_card, send_confidential_copies
 from bot.services.common.permissions import check_permission
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.opening import open_ready, ready_to_open
 from bot.services.decisions.reopening import tell_those_who_acted
 from bot.services.decisions.retired_messages import retire
@@ -87,8 +86,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     data = {"ref": decision.ref, "corrected_as": opened.ref}
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
 
-    if amended and (successor := tx.decision(opened.decision)) is not None:
-        bring_along(tx, decision, successor)
+    if amended:
         told = {"by": command.act.person, "amended": opened.ref}
         announce(tx, "withdrawn", decision, told)
         tell_those_who_acted(tx, "withdrawn", decision, told)

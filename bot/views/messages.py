@@ -34,8 +34,8 @@ from bot.views.people import mandates, missed, yearly
 from bot.views.votes import (
     abstaining,
     answers,
-    earlier_rulings,
     committed,
+    earlier_rulings,
     ended,
     petitions,
     practice,

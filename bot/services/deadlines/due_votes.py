@@ -11,7 +11,6 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.services.common.messages import refresh_card, send_confidential_copies
-from bot.services.conflicts.same_matter import bring_along
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft
@@ -87,7 +86,6 @@ def _open_second_vote(tx: Transaction, earlier: Decision, days: int) -> None:
     if (funding := tx.funding(earlier)) is not None:
         draft = replace(draft, budget=funding.budget or "", project=funding.project)
     decision = enter(tx, body, draft, tx.now(), attempt=earlier.attempt + 1, after=earlier.id)
-    bring_along(tx, earlier, decision)
     ask_to_vote(tx, decision)
 
 

@@ -1,0 +1,41 @@
+"""A meeting refuses to ratify spending, and the Lead records how much was already committed."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.stories.acts import MESSAGES, Step, play
+from tests.stories.browser.test_first_vote import THERE
+
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
+LEAD = "Carys Llewellyn"
+REQUEST = ("Record how much was already committed",)
+
+
+async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit):
+    for person in ("U0LEAD", "U0GP", "U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MEDICINES"):
+        await demo.tap(person, "vote.for")
+    await demo.move(moment=next(moment for moment in await demo.moments() if moment.endswith(":close")))
+    await demo.said("Carried, not yet final")
+    state = await demo.move(seconds=1)
+    meeting = next(moment for moment in state["moments"] if moment["label"] == "To the next meeting (cluster)")
+    await demo.move(moment=meeting["id"])
+    window = await visit()
+    await play(
+        window, [Step(who=LEAD, at=MESSAGES, on=("Did the meeting on",), taps="ratification.refused", keeps=True)]
+    )
+    await window.fill(present=THERE, against=THERE)
+    await window.send()
+    await window.close()
+    steps = (
+        Step(
+            who=LEAD,
+            at=MESSAGES,
+            on=REQUEST,
+            taps="money.committed",
+            fills={"amount": "1,500"},
+            shows=("now in the financial log",),
+        ),
+        Step(who=LEAD, at=MESSAGES, sees=("Already committed: £1,500.",)),
+    )
+    await play(window, steps)
