@@ -142,3 +142,37 @@ def test_a_body_that_was_here_before_is_asked_about_what_it_missed_from_the_upgr
     found = datetime.fromisoformat(since) if isinstance(since, str) else since
     assert before <= found <= datetime.now(UTC)
     store.dispose()
+
+
+ANSWERED = (
+    "INSERT INTO ratifications (team, decision, meeting, ratified, recorded_by, note, at, waits)"
+    " SELECT team, id, 'M-old', {said}, 'U0', '', opened_at, false"
+)
+OLD_MEETING = (
+    "INSERT INTO meetings (team, id, body, kind, held_at, zone)"
+    " SELECT team, 'M-old', body, 'ordinary', opened_at, zone FROM decisions"
+)
+
+
+@pytest.mark.long
+def test_earlier_refusals_keep_their_money_free(empty):
+    store = open_store(empty)
+    database = store._engine.database
+    migrate(database, revisions()[0])
+    load_first(database)
+    migrate(database, "0063")
+    with database.connect() as connection:
+        names = list(connection.execute(text("SELECT * FROM decisions")).keys())
+    execute(empty, OLD_MEETING)
+    signed, refused = SIGNED.format(said="true"), ANSWERED.format(said="false")
+    histories = {"a": (signed, refused), "b": (refused,), "c": (signed, ANSWERED.format(said="true")), "d": ()}
+    for name, statements in histories.items():
+        values = {"id": f"'{name}'", "ref": f"'{name}-of-old'", "state": "'closed'", "closed_at": "opened_at"}
+        values |= {"outcome": "'{}'"}
+        execute(empty, ENDED.format(names=", ".join(names), chosen=", ".join(values.get(key, key) for key in names)))
+        for statement in statements:
+            execute(empty, f"{statement} FROM decisions WHERE id = '{name}'")
+    store.migrate()
+    rows = execute(empty, "SELECT committed_pence FROM decisions WHERE state = 'closed' ORDER BY id")
+    assert rows == [(0,), (0,), (None,), (None,)]
+    store.dispose()

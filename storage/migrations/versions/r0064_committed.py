@@ -13,8 +13,6 @@ branch_labels = None
 depends_on = None
 
 _REFUSED = "(team, id) IN (SELECT team, decision FROM ratifications WHERE NOT ratified AND NOT waits)"
-_SIGNED = "(team, id) IN (SELECT team, decision FROM signatures WHERE signed)"
-_REOPENED = "(team, id) IN (SELECT team, again_of FROM decisions WHERE again_of IS NOT NULL)"
 
 
 def upgrade() -> None:
@@ -23,4 +21,3 @@ def upgrade() -> None:
     op.add_column("money_words", sa.Column("budget", sa.String(), nullable=True))
     # Earlier refusals have already returned their money, and it may have been spent again, so none is taken back.
     op.execute(f"UPDATE decisions SET committed_pence = 0 WHERE {_REFUSED}")  # noqa: S608 - constants
-    op.execute(f"UPDATE decisions SET unsettled = TRUE WHERE ({_REFUSED} AND {_SIGNED}) OR {_REOPENED}")  # noqa: S608 - constants

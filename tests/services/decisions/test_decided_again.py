@@ -13,6 +13,7 @@ from bot.services.decisions.signature import Signed
 from bot.services.meetings.beginning import Begin, begin
 from bot.text import words
 from bot.views.decisions.card import card
+from bot.views.decisions.result import result as result_message
 from storage.facts import ItemKind
 from tests.services.alternates.test_acting_here import acts
 from tests.services.alternates.test_alternate_confirmations import answers
@@ -104,7 +105,7 @@ async def test_nobody_signs_or_ratifies_what_was_replaced_since(world):
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
     await world.do(begin, Begin, LEAD, meeting=meeting)
     items = (await look(world, meeting)).items
-    assert [one.item.decision for one in items if one.item.kind is ItemKind.RATIFICATION] == []
+    assert [one.item.decision for one in items if one.item.kind is ItemKind.RATIFICATION] == [again]
 
 
 async def test_the_card_says_which_decision_it_would_replace_whatever_it_is_called_itself(world):
@@ -134,7 +135,7 @@ async def test_the_card_of_a_second_vote_that_came_to_nothing_says_that_the_firs
     await world.close(again, DEADLINE + timedelta(days=7))
     shown = await world.brief(again)
     assert shown.outcome.result == "inquorate"
-    assert "This vote did not change that decision." in str(card(shown, words("en")).blocks)
+    assert "This vote did not change that decision." in str(result_message(shown, words("en")).blocks)
     assert isinstance(await signs(world, earlier), Signed)
 
 
