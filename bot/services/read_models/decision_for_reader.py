@@ -25,8 +25,8 @@ from bot.services.record.checkpoints import words_at_close
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import dispute_of, is_in_force, list_successors
 from bot.services.record.facts import DecisionFacts
-from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.outcomes import outcome_now
+from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import periods_of
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.rules_input import build_record, load_facts

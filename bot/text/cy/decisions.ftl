@@ -227,6 +227,7 @@ result-doubled = { $seat }: mae’r aelod yn cyfrif mewn sedd arall
 result-uncounted-line = { $seat }: { $why }
 next-signature = Rhaid i lofnodwr awdurdodedig ei lofnodi. Tan hynny nid yw’n dod i rym, ac ni chaniateir gwario arian.
 next-signature-of = Yn aros am lofnod: { $who }. Tan hynny nid yw’n dod i rym, ac ni chaniateir gwario arian.
+next-earlier-stands = Nid yw hyn yn newid y penderfyniad cynharach, { $ref }.
 next-signature-declined = Mae { $who } wedi gwrthod llofnodi. Heb lofnod nid yw’n dod i rym, ac ni chaniateir gwario arian.
 nobody-signs = Nid oes neb mewn swydd a all ei lofnodi. { $count ->
     [0] Rhaid i’r corff hwn enwi llofnodwr: { $body }.

@@ -245,6 +245,7 @@ result-doubled = { $seat }: its holder counts in another seat
 result-uncounted-line = { $seat }: { $why }
 next-signature = An authorised signatory has to sign it. Until then it takes no effect, and no money may be committed.
 next-signature-of = { $who } has to sign it. Until then it takes no effect, and no money may be committed.
+next-earlier-stands = This does not change the earlier decision, { $ref }.
 next-signature-declined = { $who } has declined to sign. Until it is signed it takes no effect, and no money may be committed.
 nobody-signs = Nobody in post may sign it. { $count ->
     [0] { $body } has to name a signatory.

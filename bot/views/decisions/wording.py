@@ -139,7 +139,9 @@ def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str
     said = [objected] if objected else []
     if not outcome.waiting_for:
         key = f"next-{outcome.result}" if words.has(f"next-{outcome.result}") else "next-nothing-carried"
-        return (*said, to_agree(brief, words) or left_to_above(brief, outcome, words) or words.say(key))
+        earlier = brief.in_place_of
+        kept = [words.say("next-earlier-stands", ref=earlier.ref)] if earlier is not None and earlier.in_force else []
+        return (*said, to_agree(brief, words) or left_to_above(brief, outcome, words) or words.say(key), *kept)
     if Waiting.MEMBER in outcome.waiting_for:
         codes = {one.code for one in outcome.findings}
         if "presence-needed" in codes:

@@ -135,7 +135,9 @@ async def test_the_card_of_a_second_vote_that_came_to_nothing_says_that_the_firs
     await world.close(again, DEADLINE + timedelta(days=7))
     shown = await world.brief(again)
     assert shown.outcome.result == "inquorate"
-    assert "This vote did not change that decision." in str(result_message(shown, words("en")).blocks)
+    assert "This does not change the earlier decision, cluster-2026-1." in str(
+        result_message(shown, words("en")).blocks
+    )
     assert isinstance(await signs(world, earlier), Signed)
 
 
