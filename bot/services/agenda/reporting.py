@@ -8,7 +8,8 @@ from bot.rules.facts.findings import Waiting
 from bot.services.agenda.items import is_withdrawn, lies_ahead
 from bot.services.agenda.unfinished import Move
 from bot.services.people.meeting_hours import TOGETHER
-from bot.services.record.outcomes import ended, opened_again
+from bot.services.record.disputes import list_successors
+from bot.services.record.outcomes import ended
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import can_ratify_at
 from storage.facts import ItemKind, ItemState
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 def awaits_ratification(tx: Transaction, decision: Decision) -> bool:
     """Return whether a decision needed ratification when its result became known, and has not been replaced."""
     outcome = ended(tx, decision)
-    return outcome is not None and Waiting.RATIFICATION in outcome.waiting_for and not opened_again(tx, decision)
+    return outcome is not None and Waiting.RATIFICATION in outcome.waiting_for and not list_successors(tx, decision)
 
 
 def plan_ratification(tx: Transaction, schedule: Schedule, decision: Decision) -> Move:
