@@ -36,6 +36,7 @@ from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
 from bot.services.setup.offers import OfferTerms, offer_terms
+from bot.services.votes.calling import CallVote, call_due_vote
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Act
 from storage.store import Command, Store
@@ -116,6 +117,7 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
     """Run every step that a check found. Return False if any of them failed."""
     body = work.body
     done = [await _run_step(store, close_early, CloseEarly(act=act, decision=vote)) for vote in work.early]
+    done += [await _run_step(store, call_due_vote, CallVote(act=act, decision=vote)) for vote in work.opposed]
     done += [await _run_step(store, begin_voting, BeginVoting(act=act, decision=vote)) for vote in work.discussed]
     done += [await _run_step(store, end_veto, EndVeto(act=act, decision=vote)) for vote in work.unopposed]
     done += [await _run_step(store, remind, Remind(act=act, decision=vote)) for vote in work.remind]

@@ -9,6 +9,7 @@ from bot.doctor.database import look_at_database
 from bot.doctor.remark import Grade, Remark, trouble
 from bot.doctor.rulings import check_rulings
 from bot.doctor.site import look_at_site
+from bot.doctor.terms import check_shipped_terms
 from bot.doctor.workspace import look_at_slack
 from bot.environment import SettingsError
 from bot.settings import Settings, build_settings, read_settings
@@ -53,7 +54,7 @@ async def _check_records(database: str) -> tuple[tuple[Body, ...], list[Remark]]
         return (), []
     try:
         bodies = tuple(await store.bodies())
-        return bodies, await check_rulings(store, bodies)
+        return bodies, [*await check_shipped_terms(store, bodies), *await check_rulings(store, bodies)]
     finally:
         await store.stop()
 

@@ -106,7 +106,7 @@ readings:
   - name: ratification-only
     number: 23
     clause: "3.2.3"
-    words: What is agreed in the IMTP needs no new vote, but the next meeting's ratification, and the signatory as all money does.
+    words: What is agreed in the IMTP needs no new vote, but the next meeting's ratification, and the signatory as all money does. Any member can call a vote, which then needs 75%, as does a vote on its ratification.
     setting: classes.planned.ratification_only
   - name: money-if-a-member-says-so
     number: 25
@@ -231,8 +231,6 @@ blanks:
         instead:
           classes.ordinary.vote.rule.of: votes_cast
           classes.ordinary.vote.reading: base-is-votes-cast
-          classes.planned.vote.rule.of: votes_cast
-          classes.planned.vote.reading: base-is-votes-cast
   - name: leads_deputy
     clause: "3.1.1"
     kind: choice
@@ -404,9 +402,9 @@ classes:
     needs_plan_line: true
     vote:
       clause: "3.2.4"
-      words: a majority vote (50% + 1) will secure the decision. (xx representatives)
+      words: no less than 75% of members will secure a decision (xx representatives)
       reading: base-is-members-in-post
-      rule: {count: for, more_than: 1/2, of: eligible, reading: majority-is-more-than-half}
+      rule: {count: for, at_least: 3/4, of: eligible}
 
 channels:
   meeting:

@@ -78,6 +78,7 @@ def record(draw, terms):
         ratified=draw.choice([None, True, False]),
         opened_at=CLOSES - timedelta(days=draw.choice([1, 5, 30])),
         closes_at=CLOSES,
+        vote_called=len(ballots) % 4 == 1,
     )
 
 

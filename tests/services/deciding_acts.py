@@ -14,6 +14,7 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.votes.approvals import NeedApproval, need_approval
+from bot.services.votes.calling import CallVote, call_vote
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.statements import (
@@ -35,6 +36,7 @@ ALLOWED = {
     "open": {
         "consensus": MEMBERS,
         "vote-opening": {LEAD},
+        "vote-calling": MEMBERS,
         "authority": MEMBERS,
         "approval": MEMBERS,
         "position": {GP},
@@ -93,6 +95,8 @@ async def acts(world, state):
     world.body = home
     silent = await world.opened(**PARKING)
     await _ends(world, silent, state)
+    planned = await world.opened(title="Falls classes", decision_class="planned", plan_line="4.2", date="2026-12-20")
+    await _ends(world, planned, state)
     corrected = OpenDecision(act=world.act(""), body="", zone="Europe/London", **PARKING)
     about = {"decision": decision}
     return {
@@ -100,6 +104,7 @@ async def acts(world, state):
         "reminding": (remind_now, RemindNow, {"decision": silent}),
         "consensus": (answer_consensus, AnswerConsensus, {"decision": seeking, "answer": Said.AGREE}),
         "vote-opening": (move_to_vote, MoveToVote, {"decision": seeking}),
+        "vote-calling": (call_vote, CallVote, {"decision": planned}),
         "authority": (lack_authority, LackAuthority, about),
         "approval": (need_approval, NeedApproval, about),
         "position": (state_position, StatePosition, {**about, "choice": Choice.FOR}),

@@ -62,6 +62,9 @@ _STORIES = {
     "test_agreement_is_sought_on_the_card_and_the_lead_moves_on_to_the_vote": """
         consensus.agree consensus.concern consensus.vote
     """,
+    "test_a_member_calls_a_vote_on_what_the_plan_agreed": """
+        plan.call-vote
+    """,
     "test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses": """
         /proxy acting.proxy-for-a-time+ acting.scope proxyvote.for
     """,

@@ -39,9 +39,18 @@ def certain(terms: Terms, record: Any) -> Ended:
     if record["channel"] == "urgent":
         return alone(terms, record, kind, channel)
     count = Count(terms, record)
-    if kind.get("ratification_only") and record["objections"] is None and channel.get("allowed") and not count.voted:
+    if kind.get("ratification_only") and record["objections"] is None and channel.get("allowed") and not is_put(count):
         return follows(terms, record, kind, Ended("carried"), voted=False)
     return by_the_group(count, kind, channel)
+
+
+def is_put(count: Count) -> bool:
+    """Return whether a decision that the plan had agreed was put to the group. Up to edition 3, any ballot did that."""
+    record = count.record
+    if record.get("edition", 1) <= 3:  # noqa: PLR2004
+        return count.voted
+    contested = record.get("vote_called", False) or "against" in count.votes.values()
+    return contested or (count.voted and record["channel"] != "remote")
 
 
 def by_the_group(count: Count, kind: Any, channel: Any) -> Ended:

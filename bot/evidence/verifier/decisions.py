@@ -44,6 +44,8 @@ class Decisions:
             self.electorate(ident, data)
         elif kind in CAST and ident in self.open:
             self.open[ident]["ballots"][data.get("ballot")] = data
+        elif kind == "slack:vote:opened" and ident in self.open:
+            self.open[ident]["called"] = "closes_at" in data
         elif kind == "clock:decision:closed":
             known = self.open.get(ident)
             self.close(ident, data)
@@ -103,6 +105,8 @@ class Decisions:
             self.problems.append(f"{ref}: the votes that were counted are not those in the log.")
         if not {*data["ballots"]} <= {*latest.values()}:
             self.problems.append(f"{ref}: a vote was counted that its member had changed.")
+        if record.get("vote_called", False) != known.get("called", False):
+            self.problems.append(f"{ref}: the record and the log disagree on whether a vote was called.")
         self.void += len({*latest.values()} - {*data["ballots"]})
         empty = {seat for seat, person in self.electorates[ident] if not person}
         lapsed = {*record.get("lapsed", ())}
@@ -173,6 +177,7 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         "opened_as": "",
         "channel": "meeting",
         "attempt": 1,
+        "vote_called": False,
         "present": [seat for seat in vote["present"] if seat not in acting],
         "alternates": [details.get(seat, {"seat": seat, **plain}) for seat in acting],
         "presiding": vote.get("presiding") or None,

@@ -1,4 +1,4 @@
-"""Agreement before a vote: I agree, I have a concern, I block; and the chair's step on to the vote."""
+"""What comes before a vote: agreeing, raising a concern or blocking, and moving on to the vote or calling one."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from bot.handlers.core.answers import open_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import confirm_command, make_decision_command
+from bot.services.votes.calling import CallVote, call_vote
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
 from bot.views.votes import statement_forms
 from storage.facts import Said
@@ -37,7 +38,18 @@ async def move_on(desk: HandlerContext, tap: Interaction) -> Answer:
     return await confirm_command(desk, tap, result, "moved-on-done")
 
 
-ACTIONS = {"consensus.agree": agree, "consensus.concern": ask, "consensus.block": ask, "consensus.vote": move_on}
+async def press_call_vote(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(call_vote, CallVote(act=tap.act, decision=tap.value))
+    return None
+
+
+ACTIONS = {
+    "plan.call-vote": press_call_vote,
+    "consensus.agree": agree,
+    "consensus.concern": ask,
+    "consensus.block": ask,
+    "consensus.vote": move_on,
+}
 VIEWS = {"consensus.concern": answer, "consensus.block": answer}
 VERBS = {
     "agree": make_decision_command(agree),

@@ -87,13 +87,22 @@ def latest_close(said: OpenFor, opened: datetime) -> datetime | None:
 
 
 def put_off(
-    terms: Terms, said: OpenFor, closes: datetime, now: datetime, *, zone: str, holidays: Container[date] = ()
+    terms: Terms,
+    said: OpenFor,
+    closes: datetime,
+    now: datetime,
+    *,
+    zone: str,
+    holidays: Container[date] = (),
+    least: timedelta = timedelta(),
 ) -> datetime:
     """The deadline of an open vote that begins anew, as it were, with this period: as it was, or whole days later.
 
-    It ends at the same time of day by the clocks of `zone`, and never earlier than it was to.
+    It ends at the same time of day by the clocks of `zone`, and never earlier than it was to. `least` asks for more
+    time than the period's minimum, and is granted up to its maximum.
     """
     earliest, latest = earliest_close(terms, said, now, holidays), latest_close(said, now)
+    earliest = max(earliest, now + least if latest is None else min(now + least, latest))
     local = closes.astimezone(ZoneInfo(zone))
     day, at = local.date(), closes
     while at < earliest:

@@ -7,7 +7,7 @@ from bot.rules.decision import stages
 from bot.rules.decision.franchise import Roll
 from bot.rules.decision.rights import NO_RIGHT, split_alternates
 from bot.rules.facts.findings import Fact, Finding, Outcome, Result, Waiting
-from bot.rules.facts.record import Record
+from bot.rules.facts.record import THIRD_EDITION, Channel, Choice, Record
 from bot.rules.terms.parts import DecisionClass, Terms
 
 
@@ -51,10 +51,24 @@ def _find_refusal_reason(terms: Terms, record: Record, office: str) -> str:
 
 
 def is_agreed_in_plan(terms: Terms, record: Record, kind: DecisionClass, who: Roll) -> bool:
-    """Return whether the plan agreed the decision, and neither a consensus stage nor a valid ballot has reopened it."""
+    """Return whether the plan agreed the decision, and nothing has put it to the group.
+
+    Between meetings, only a called vote or a vote against does so. At a meeting any ballot does, because that vote is
+    the ratification. Up to the third edition, any ballot did so in either channel, and no proxy did.
+    """
     if not kind.ratification_only or record.objections is not None or not terms.channels[record.channel].allowed:
         return False
+    if record.edition > THIRD_EDITION:
+        if record.vote_called or is_opposed(who):
+            return False
+        if record.channel is Channel.REMOTE:
+            return True
     return all(who.refused.get(ballot.seat) in NO_RIGHT for ballot in record.ballots)
+
+
+def is_opposed(roll: Roll) -> bool:
+    """Return whether any vote against counts, by ballot or by proxy."""
+    return Choice.AGAINST in roll.votes.values()
 
 
 def decide_planned(terms: Terms, record: Record, kind: DecisionClass, who: Roll) -> Outcome:

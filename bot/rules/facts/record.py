@@ -170,6 +170,8 @@ class Record:
     weighed: Weighed = Weighed.ALL
     edition: int = EDITION
     """The version of the counting rules to apply (see `EDITION`)."""
+    vote_called: bool = False
+    """A vote was called on a proposal that the plan had already agreed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -19,7 +19,7 @@ from bot.rules.decision.tie import CASTING, add_casting_vote, is_tie_broken_by_o
 from bot.rules.facts.comparing import Measure
 from bot.rules.facts.conditions import Condition
 from bot.rules.facts.findings import Result
-from bot.rules.facts.record import FIRST_EDITION, Channel, Record
+from bot.rules.facts.record import FIRST_EDITION, THIRD_EDITION, Channel, Record
 from bot.rules.forecast.quantities import Gauge, Quantity, Scale, Test, Values, every
 from bot.rules.terms.parts import DecisionClass, Terms
 
@@ -46,7 +46,7 @@ class Plan:
     vote_instead: Vote | None
     votes_for: Gauge
     responded: Gauge | None
-    """How many voted, where nothing more than ratification is needed unless somebody does."""
+    """The votes that would put a decision to the group, if the plan had already agreed it."""
     casting: tuple[int, ...]
 
 
@@ -72,7 +72,8 @@ def plan_of(
     vote = judged(kind.vote_in(channel).condition)
     vote_instead = None if instead is None or instead.vote is None else judged(instead.vote.condition)
     votes_for = scale.gauge("for", None)
-    responded = scale.gauge("responded", None) if kind.ratification_only else None
+    reopening = "against" if edition > THIRD_EDITION and channel is Channel.REMOTE else "responded"
+    responded = scale.gauge(reopening, None) if kind.ratification_only else None
     quantities = tuple(scale.listed)
     return Plan(
         quantities=quantities,
@@ -146,12 +147,13 @@ class Reckoning:
         self._silence = assent(kind, record.channel, record.edition) is not None
         self._early = too_early(kind, record) is not None
         self._tie, self._by_one_more = terms.tie, is_tie_broken_by_one_vote(terms, record.edition)
+        self._vote_called = record.vote_called and record.edition > THIRD_EDITION
         self._lost = escalate(terms, record)[0]
 
     def result(self, values: Values) -> Result:
         """The result that `decide` gives when the plan's quantities have these values."""
         plan = self.plan
-        if plan.responded is not None and not plan.responded(values):
+        if plan.responded is not None and not self._vote_called and not plan.responded(values):
             return Result.CARRIED
         met, vote = plan.quorum(values), plan.vote
         if met is False and self._falls_back and plan.fallback is not None:

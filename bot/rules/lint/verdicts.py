@@ -157,6 +157,7 @@ class _Scale:
         tied_votes = votes if ties_matter else []
 
         self._terms = terms
+        self._is_planned = kind.ratification_only
         self._comparisons = list(list_comparisons(terms, record))
         self._tie_sides = [count for vote in tied_votes for count in select_tie_comparisons(vote)]
         self._tie_breaks = [
@@ -188,7 +189,7 @@ class _Scale:
         signature: list[bool | None] = [take() > 0, take() > 0]
         signature += [test(take(), take()) for test in self._tests]
         votes_for, against = take(), take()
-        signature.append(votes_for > against)
+        signature += [votes_for > against, self._is_planned and against > 0]
         if self._tie_breaks:
             sides = [(votes_for, against), *[(take(), take()) for _ in self._tie_sides]]
             if any(left == right > 0 for left, right in sides):

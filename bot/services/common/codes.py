@@ -228,6 +228,7 @@ CODES: Mapping[str, str] = {
     "one-person-one-vote": "The person has voted in another seat already, and votes once. Facts: seat.",
     "proxy-is-instructed": "A proxy votes as its grantor instructed; its holder adds no choice. Facts: seat.",
     # --- deciding: consensus, statements, casting vote, votes taken down --------------------------------
+    "vote-already-open": "No vote can be called, because members are already being asked. Facts: ref.",
     "no-consensus-sought": "No agreement is sought on it: a vote is held, or the terms want none first. Facts: ref.",
     "no-block": "The terms know no block: a concern stands in the way. Facts: ref.",
     "vote-comes-later": "Agreement is sought first; there is no vote yet. Facts: ref.",

@@ -67,6 +67,7 @@ PERMISSIONS: Mapping[str, Authority] = {
     "disclosure": _permit(When.NOT_WITHDRAWN, "not-the-opener", "opening", Role.OPENER, Role.CHAIR),
     "consensus": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "vote-opening": _permit(When.RUNNING, "not-moving-on", "consensus", Role.PRESIDING),
+    "vote-calling": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "authority": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "approval": _permit(When.NOT_WITHDRAWN, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),
     "position": _permit(When.RUNNING, "not-a-voting-member", "membership", Role.HOLDER, Role.ALTERNATE),

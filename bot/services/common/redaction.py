@@ -54,7 +54,7 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        corrected_as withheld outstanding
+        corrected_as withheld outstanding needs_no_vote
     """,
     "DecisionLine": "decision terms outcome dispute withheld meeting agreed again signature ratification",
     "ItemBrief": """

@@ -56,6 +56,8 @@ def _find_missed_quorum_rule(tx: Transaction, decision: Decision) -> MissedQuoru
     if rule is None:
         return None
     facts = load_facts(tx, replace(decision, closed_at=decision.closes_at))
+    if facts.needs_no_vote:
+        return None
     outcome = decide(terms, build_record(facts, at_close=True), at=decision.closes_at)
     return rule if outcome.result is Result.INQUORATE and outcome.quorate is False else None
 

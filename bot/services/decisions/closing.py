@@ -32,6 +32,7 @@ from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
+from bot.services.votes.calling import apply_current_counting, call_vote_if_opposed
 from storage.facts import Act, Decision, DecisionState
 from storage.queries.inbox import service_result
 
@@ -93,7 +94,9 @@ def close_decision(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
         return NotDue(
             decision=decision.id, state=decision.state.value, closes_at=closes_at.isoformat() if closes_at else ""
         )
-    return close_and_announce(tx, decision, now)
+    if (deadline := call_vote_if_opposed(tx, decision)) is not None:
+        return NotDue(decision=decision.id, state=decision.state.value, closes_at=deadline.isoformat())
+    return close_and_announce(tx, apply_current_counting(tx, decision), now)
 
 
 def may_close_now(tx: Transaction, command: CloseEarly) -> bool:
@@ -126,6 +129,8 @@ def _find_early_close(tx: Transaction, decision: Decision, now: datetime) -> tup
     if decision.closes_at is not None and now >= decision.closes_at:
         return None
     facts = load_facts(tx, decision)
+    if facts.needs_no_vote:
+        return None  # Members have until the deadline to call a vote.
     closed_at = max([now, *(ballot.cast_at + JUST_AFTER for ballot in facts.ballots)])
     finding = check_early_close(terms, facts, closed_at)
     return (closed_at, finding) if finding.met else None

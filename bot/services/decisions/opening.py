@@ -36,6 +36,7 @@ from bot.services.people.on_decision import offices
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.frozen import build_opening_log_entry, electorate_digest, text_digest
 from bot.services.record.rules_input import load_facts
+from bot.services.votes.calling import start_as_vote_if_contested
 from bot.services.votes.seconding import ToBeSeconded, await_seconders
 from storage.facts import Act, Decision, DecisionState, Elector
 from storage.queries.inbox import service_result
@@ -172,6 +173,7 @@ def enter(
         apply_to_decision(tx, decision)
         refresh_card(tx, decision)
     carry_over(tx, decision)
+    start_as_vote_if_contested(tx, decision)
     send_confidential_copies(tx, decision)
     if decision.closes_at is None or decision.closes_at > now:
         suggest_on(tx, decision, now)

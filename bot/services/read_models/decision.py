@@ -206,6 +206,8 @@ class DecisionBrief:
     spending: SpendingStatus | None = None
     budgets: tuple[Budget, ...] = ()
     """The budgets that a member can choose from when they say that it involves spending."""
+    needs_no_vote: bool = False
+    """It is open and agreed in the plan, and no one has called a vote."""
 
     @property
     def held(self) -> Mapping[str, str]:

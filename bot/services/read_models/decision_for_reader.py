@@ -80,6 +80,7 @@ def brief_of(
         chosen=_chosen(facts, reader),
         names=_names(tx, facts, signing, recorded) if names else {},
         consenting=facts.consenting,
+        needs_no_vote=facts.needs_no_vote,
         statements=facts.statements,
         steps=facts.steps,
         money=money_brief(tx, decision, presiding.person if presiding else None),

@@ -82,6 +82,10 @@ class DecisionFacts:
     """True during the discussion period, before voting starts."""
     wants_reasons: bool = False
     """True if a vote against counts only with a reason."""
+    vote_called: bool = False
+    """True if a vote was called on a proposal that the plan had already agreed."""
+    needs_no_vote: bool = False
+    """True while an open proposal is going to ratification as agreed in the plan, and no vote has been called."""
 
     @property
     def consenting(self) -> bool:

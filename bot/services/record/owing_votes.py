@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 def unused_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
     """The free proxies that are carried and still wait for their holder's choice."""
-    if facts.consenting or facts.discussing:
+    if facts.consenting or facts.discussing or facts.needs_no_vote:
         return ()
     return tuple(
         proxy
@@ -46,7 +46,7 @@ def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
 
     At a meeting, of those who are there. None whose organisation has voted, so that theirs would change nothing.
     """
-    if facts.discussing:
+    if facts.discussing or facts.needs_no_vote:
         return ()
     settled = facts.responded | facts.recused | {proxy.grantor for proxy in _good_for_a_vote(facts)}
     settled |= spoken_for(terms, facts)

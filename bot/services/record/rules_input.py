@@ -15,6 +15,7 @@ from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get
 from bot.services.people.recusals import recusals
 from bot.services.people.room import room_of
 from bot.services.people.unconfirmed_alternates import latest
+from bot.services.record.called_votes import can_call_vote, is_planned, is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.facts import CONSENSUS_ANSWERS, DecisionFacts, is_casting_vote_disowned
 from bot.services.record.presence_denials import fallen
@@ -65,6 +66,8 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         ratification=ratification,
         fallen=ratification is not None and fallen(tx, decision, ratification),
         discussing=decision.votes_from is not None and decision.discussed_at(tx.now()),
+        vote_called=is_planned(terms, replace(decision, money_class=None)) and is_vote_called(steps),
+        needs_no_vote=can_call_vote(terms, decision, steps),
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )
     facts = _infer_weighing(_mark_second_hand_presence(facts, terms), terms)
@@ -72,10 +75,7 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
 
 
 def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
-    """Convert stored facts to the `Record` that the rules engine decides.
-
-    `at_close` leaves out what came later: the casting vote, rulings, confirmations, signature and ratification.
-    """
+    """Convert stored facts to a `Record`. `at_close` leaves out what came later, such as rulings and a signature."""
     facts = rewind_to_close(facts) if at_close else apply_denials(facts)
     decision, room, statements, ballots = facts.decision, facts.room, facts.statements, build_ballots(facts)
     seats = {elector.seat: elector.person for elector in facts.electorate}
@@ -114,6 +114,7 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         unopposed=not at_close and decision.unopposed_at is not None,
         weighed=facts.weighed,
         edition=decision.edition,
+        vote_called=facts.vote_called,
     )
     return exclude_lapsed(record, facts.lapses)
 

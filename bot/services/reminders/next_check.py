@@ -31,6 +31,7 @@ from bot.services.record.checkpoints import check_daily, next_check
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming
 from bot.services.reminders.tomorrow import mornings_before
+from bot.services.votes.calling import needs_vote_called
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
@@ -100,6 +101,8 @@ class Look:
     """Decisions whose veto period has ended."""
     agendas: bool = False
     """Move business to the agenda that it now belongs on."""
+    opposed: tuple[str, ...] = ()
+    """Planned proposals that need a vote called, because a proxy or ballot now counts against them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -136,6 +139,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         discussed=tuple(decision.id for decision in open_decisions if voting_due(decision, now)),
         unopposed=tuple(decision.id for decision in tx.unsettled(body.id) if veto_over(decision, now)),
         agendas=has_outdated_agendas(tx, body),
+        opposed=tuple(decision.id for decision in open_decisions if needs_vote_called(tx, decision)),
         early=early,
         remind=tuple(
             decision.id

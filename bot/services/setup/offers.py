@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Draft
+    from storage.facts import Body, Draft
     from storage.transaction import Transaction
 
 
@@ -37,19 +37,33 @@ def offer_terms(tx: Transaction, command: OfferTerms) -> bool:
     """
     body = tx.body(command.body)
     terms = tx.terms(body.terms) if body is not None else None
-    if body is None or terms is None or terms.id not in SHIPPED:
+    told = [] if body is None else list_unadopted_changes(tx, body)
+    if body is None or terms is None or not told:
         return False
-    newer, digest = _shipped(terms.id)
-    coming = {tx.terms(one.terms).id: as_written(tx.terms(one.terms))[0] for one in tx.versions(body.id)}
-    if newer in (as_written(terms)[0], coming.get(terms.id)):
-        return False
-    told = told_changes(terms, renewed(terms, newer))
-    if not told:
-        return False
+    _, digest = _shipped(terms.id)
     data = {**describe_body(body, terms), "body_id": body.id, "terms": terms.title, "source": terms.id, "changes": told}
     for person in sorted(frozenset().union(*in_charge(tx, body.id, terms))):
         notify_about_body(tx, "terms-offer", body, person, f"{body.id}:{digest}", data=data)
     return True
+
+
+def list_unadopted_changes(tx: Transaction, body: Body) -> list[list[str]]:
+    """Return what the current shipped terms would change for a committee that adopted an earlier version."""
+    terms = tx.terms(body.terms)
+    if terms.id not in SHIPPED:
+        return []
+    newer, _ = _shipped(terms.id)
+    coming = {tx.terms(version.terms).id: as_written(tx.terms(version.terms))[0] for version in tx.versions(body.id)}
+    if newer in (as_written(terms)[0], coming.get(terms.id)):
+        return []
+    return told_changes(terms, renewed(terms, newer))
+
+
+def find_outdated_clauses(tx: Transaction, query: OfferTerms) -> tuple[str, ...] | None:
+    """Return the clauses that the current shipped terms would change, or None if the committee is up to date."""
+    body = tx.body(query.body)
+    unadopted = [] if body is None else list_unadopted_changes(tx, body)
+    return tuple(sorted({clause for _, clause, *_ in unadopted if clause})) if unadopted else None
 
 
 def renewed(terms: Terms, newer: Mapping[str, Any]) -> Terms:

@@ -20,6 +20,7 @@ from bot.services.people.recusals import recusals_on
 from bot.services.people.room import not_in_the_room
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.periods import still_discussed
+from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, CastBallotFact
 from storage.queries.inbox import service_result
 
@@ -173,6 +174,7 @@ def _log_and_notify(
         tx.redraw(decision=decision.id, to=ballot.cast_by)
     elif ballot.live:
         refresh_receipt(tx, previous)
+    closes_at = (call_vote_if_opposed(tx, decision) if ballot.choice is Choice.AGAINST else None) or decision.closes_at
     return BallotCast(
         decision=decision.id,
         ref=decision.ref,
@@ -182,6 +184,6 @@ def _log_and_notify(
         capacity=ballot.capacity,
         ballot=ballot.id,
         replaced=replaced,
-        closes_at=decision.closes_at.isoformat() if decision.closes_at else "",
+        closes_at=closes_at.isoformat() if closes_at else "",
         stands=ballot.live,
     )

@@ -18,6 +18,7 @@ from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
+from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, LodgedProxy, OfferState
 from storage.queries.inbox import service_result
 
@@ -199,6 +200,7 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     if command.accept and proxy.instruction is None:
         notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
     refresh_card(tx, decision)
+    call_vote_if_opposed(tx, decision)
     return ProxyAnswered(
         proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor, accepted=command.accept
     )

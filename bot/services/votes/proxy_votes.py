@@ -15,6 +15,7 @@ from bot.services.common.roles import Role
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
 from bot.services.record.periods import still_discussed
+from bot.services.votes.calling import call_vote_if_opposed
 from bot.services.votes.proxies import found_proxy
 from storage.facts import Act, OfferState, ProxyVote
 from storage.queries.inbox import service_result
@@ -87,6 +88,7 @@ def _recorded(tx: Transaction, decision: Decision, vote: ProxyVote, replaced: Ch
     tx.redraw(decision=decision.id, to=vote.cast_by)
     refresh_notification(tx, "proxy-ballot", decision, vote.cast_by, vote.proxy, data={"proxy": vote.proxy})
     refresh_card(tx, decision)
+    call_vote_if_opposed(tx, decision)
     return ProxyVoteCast(
         proxy=vote.proxy,
         decision=decision.id,

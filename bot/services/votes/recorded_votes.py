@@ -17,6 +17,7 @@ from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.periods import still_discussed
 from bot.services.votes.ballots import validate_reason
+from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, CastBallotFact, ReceivedBy, RecordedVote
 from storage.queries.inbox import service_result
 
@@ -131,6 +132,7 @@ def _recorded(tx: Transaction, decision: Decision, vote: RecordedVote, choice: C
     about = f"{decision.id}:{vote.ballot}"
     announce(tx, "vote-recorded", decision, {"seat": vote.seat, "by": vote.recorded_by, **facts}, about=about)
     notify(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
+    call_vote_if_opposed(tx, decision)
     return VoteRecorded(
         decision=decision.id,
         ref=decision.ref,

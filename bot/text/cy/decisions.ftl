@@ -90,7 +90,9 @@ must-all = { $unit ->
    *[other] Rhaid i bob un o’r { $base } aelod bleidleisio o blaid.
  }
 must-share = Angen o blaid: { $share }.
-must-plan = Mae hyn yn y cynllun y cytunwyd arno, felly bydd y cyfarfod nesaf yn ei gadarnhau heb bleidlais.
+must-plan = Mae hyn yn y cynllun y cytunwyd arno, felly bydd yn mynd i’r cyfarfod nesaf i’w gadarnhau heb bleidlais.
+card-call-vote-by = Gall unrhyw aelod alw pleidlais cyn { $moment }.
+receipt-no-vote = Dim ond os bydd aelod yn galw pleidlais y bydd eich pleidlais yn cyfrif.
 card-voted = { $unit ->
     [organisation] Mae { $voted } o { $all } sefydliad wedi pleidleisio.
    *[other] Mae { $voted } o { $all } wedi pleidleisio.
@@ -177,7 +179,7 @@ ruled-late-out = wedi’i adael allan, gydag unrhyw bleidlais
 
 card-carries-label = Beth sydd ei angen i’w dderbyn:
 carries-number = o leiaf { $needed } o { $base }: { $share }
-carries-in-the-plan = cytunwyd arno yn y cynllun eisoes, felly bydd y cyfarfod nesaf yn ei gadarnhau yn lle pleidlais; os bydd rhywun yn pleidleisio, { $rule }
+carries-in-the-plan = cytunwyd arno yn y cynllun eisoes, felly bydd y cyfarfod nesaf yn ei gadarnhau yn lle pleidlais; os bydd aelod yn galw pleidlais, { $rule }
 carries-otherwise = rheol y cylch gorchwyl ar gyfer y math hwn o benderfyniad
 carries-then = { CAP($rule) }{ $cited }. Yna mae angen hyn: { $then }.
 carries-alone = { CAP($rule) }{ $cited }.

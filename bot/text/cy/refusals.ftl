@@ -421,7 +421,7 @@ finding-urgent-authority = { $why ->
    *[other] Mae { $by } yn cael penderfynu heb neb arall mewn angen brys
  }
 finding-planned = Cytunwyd arno yn y cynllun eisoes, felly nid oes angen pleidlais: y cyfarfod nesaf sy’n ei gadarnhau
-finding-planned-asked = Cytunwyd arno yn y cynllun eisoes, a gofynnwyd i’r grŵp ei gadarnhau
+finding-planned-asked = Cytunwyd arno yn y cynllun eisoes, a chafodd ei roi gerbron yr aelodau
 finding-commits-money = Dywedodd aelod ei fod yn gwario arian, felly mae’n cyfrif fel “{ $class }”; fel “{ $opened_as }” y cafodd ei agor
 finding-consensus = { $count ->
     [0] Ni wrthwynebodd neb

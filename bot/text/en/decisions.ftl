@@ -90,7 +90,9 @@ must-all = { $unit ->
    *[other] All { $base } members must vote for it.
  }
 must-share = { CAP($share) } must be for it.
-must-plan = This is in the agreed plan, so the next meeting ratifies it without a vote.
+must-plan = This is in the agreed plan, so it goes to the next meeting for ratification without a vote.
+card-call-vote-by = Any member can call a vote until { $moment }.
+receipt-no-vote = Your vote counts only if a member calls a vote.
 card-voted = { $unit ->
     [organisation] { $voted } of { $all } organisations { $voted ->
         [one] has
@@ -195,7 +197,7 @@ ruled-late-out = left out, with any vote
 
 card-carries-label = What carries it:
 carries-number = at least { $needed } of { $base }: { $share }
-carries-in-the-plan = it was agreed in the plan already, so the next meeting ratifies it instead of a vote; if anybody votes, { $rule }
+carries-in-the-plan = it was agreed in the plan already, so the next meeting ratifies it instead of a vote; if a member calls a vote, { $rule }
 carries-otherwise = the rule of the terms for this kind of decision
 carries-then = { CAP($rule) }{ $cited }. Then it needs { $then }.
 carries-alone = { CAP($rule) }{ $cited }.

@@ -436,7 +436,7 @@ finding-urgent-authority = { $why ->
    *[other] { $by } may decide alone in urgent need
  }
 finding-planned = It was agreed in the plan already, so it needs no vote: the next meeting ratifies it
-finding-planned-asked = It was agreed in the plan already, and the group was asked to ratify it
+finding-planned-asked = It was agreed in the plan already, and was put to the members
 finding-commits-money = A member said that it commits money, so it counts as “{ $class }”; it was opened as “{ $opened_as }”
 finding-consensus = { $count ->
     [0] Nobody objected

@@ -19,20 +19,19 @@ CHOICES = ("for", "against", "abstain")
 def voting(brief: DecisionBrief, words: Words, *others: Block) -> Block:
     """For, against, abstain: side by side, none of them stressed; then what else stands in the row.
 
-    What the plan agreed is carried without a vote, and one in favour would put it to all: that is asked about first.
+    A proposal that the plan already agreed has one button instead, to call a vote.
     """
+    if brief.needs_no_vote:
+        return actions("vote", _call_vote(brief, words), *others)
     if brief.periods.discussed_until:
         return actions("vote", *(others or [needed(brief, words)]))
-    made = choosing(brief.id, brief.ref, words)
-    if brief.terms.classes[brief.decision_class].ratification_only:
-        made = [_putting_to_the_vote(one, words) if one["action_id"] != "vote.against" else one for one in made]
-    return actions("vote", *made, *others)
+    return actions("vote", *choosing(brief.id, brief.ref, words), *others)
 
 
-def _putting_to_the_vote(made: Block, words: Words) -> Block:
-    return asking_first(
-        made, words.say("plan-vote-title"), words.say("plan-vote-sure"), words.say("plan-vote"), words.say("close-form")
-    )
+def _call_vote(brief: DecisionBrief, words: Words) -> Block:
+    label = words.say("button-call-vote")
+    title, question = words.say("plan-vote-title"), words.say("plan-vote-sure")
+    return asking_first(about(brief, "plan.call-vote", label, words), title, question, label, words.say("close-form"))
 
 
 def choosing(decision: str, ref: str, words: Words) -> list[Block]:

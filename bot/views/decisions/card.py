@@ -52,7 +52,7 @@ def _open(brief: DecisionBrief, words: Words) -> Message:
         *told,
         own(brief.text, TEXT_SHORT),
         to_read(brief, words),
-        "" if brief.periods.discussed_until else how,
+        "" if brief.periods.discussed_until or brief.needs_no_vote else how,
     ]
     return message(text, blocks)
 
@@ -75,6 +75,8 @@ def _opened(brief: DecisionBrief, words: Words) -> str:
 
 def standing(brief: DecisionBrief, words: Words) -> list[str]:
     """What carries it and how many have voted; whether there is a quorum; while agreement is sought, who is against."""
+    if brief.needs_no_vote:
+        return [must(brief, words)]
     if brief.periods.discussed_until:
         return [words.say("discussion-then", moment=until(brief, words)), must(brief, words)]
     said = [f"{must(brief, words)} {so_far(brief, words)}".strip(), quorum_so_far(brief, words)]
@@ -105,7 +107,7 @@ def _rarer(brief: DecisionBrief, words: Words) -> list[str]:
     left = brief.funding.left if brief.funding is not None else None
     if left is not None and (brief.amount_pence or 0) > left:
         said += paid_from(brief.funding, brief.amount_pence, words)[:1]
-    if not brief.terms.ballots.may_change and not brief.consenting:
+    if not brief.terms.ballots.may_change and not brief.consenting and not brief.needs_no_vote:
         said.append(words.say("vote-stands"))
     if brief.terms.ballots.shown == "as-cast":
         cast = choices(brief, words)

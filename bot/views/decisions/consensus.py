@@ -33,7 +33,8 @@ def answering(brief: DecisionBrief, words: Words, *others: Block) -> Block:
 def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
     """Everything by which a member can vote or answer, or have somebody else do it."""
     row = answering if brief.consenting and not brief.periods.discussed_until else buttons.voting
-    return [row(brief, words, *buttons.further(brief, words)), *buttons.by_others(brief, words)]
+    by_others = [] if brief.needs_no_vote else buttons.by_others(brief, words)
+    return [row(brief, words, *buttons.further(brief, words)), *by_others]
 
 
 def consenting(decision: str, ref: str, words: Words, *, block: bool = False) -> list[Block]:

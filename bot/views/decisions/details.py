@@ -79,6 +79,8 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
 
 def by_when(brief: DecisionBrief, words: Words) -> str:
     """Until when, by the clock of the body."""
+    if brief.needs_no_vote:
+        return words.say("card-call-vote-by", moment=until(brief, words))
     if brief.periods.discussed_until:
         return discussed(brief, words)
     if brief.closes_at is None:

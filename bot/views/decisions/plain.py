@@ -37,7 +37,7 @@ def _open(brief: DecisionBrief, words: Words) -> list[str]:
         f"{words.say('card-carries-label')} {carries(brief, words)}",
         quorum_so_far(brief, words),
         *filter(None, [money_line(brief, words), declared_line(brief, words)]),
-        words.say("card-vote-by-text", moment=until(brief, words)),
+        words.say("card-call-vote-by" if brief.needs_no_vote else "card-vote-by-text", moment=until(brief, words)),
     ]
 
 

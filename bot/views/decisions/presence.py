@@ -56,7 +56,7 @@ def silent(brief: DecisionBrief) -> list[SeatBrief]:
 
     Not those whose organisation has voted, as long as the quorum does not need them.
     """
-    if brief.outcome is not None and brief.outcome.present is None:
+    if brief.needs_no_vote or (brief.outcome is not None and brief.outcome.present is None):
         return []
     asked = [seat for seat in brief.seats if is_asked(brief, seat) and not seat.answered and seat.via is None]
     short = brief.room is None and brief.outlook is not None and brief.outlook.quorate is False

@@ -33,11 +33,16 @@ def _carries(brief: DecisionBrief, words: Words) -> str:
     said = share_of(rule.condition, brief.terms, words, fewer=fewer)
     if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base is not None:
         said = words.say("carries-number", needed=outlook.needed, base=outlook.base, share=said)
-    if kind.ratification_only:
+    planned = kind.ratification_only and (brief.needs_no_vote or _was_not_voted_on(brief))
+    if planned:
         said = words.say("carries-in-the-plan", rule=said)
     then = after(brief.terms, kind, brief.channel, words)
-    facts = {"rule": said, "cited": words.cited(kind.clause if kind.ratification_only else rule.clause)}
+    facts = {"rule": said, "cited": words.cited(kind.clause if planned else rule.clause)}
     return words.say("carries-then", then=words.listing(then), **facts) if then else words.say("carries-alone", **facts)
+
+
+def _was_not_voted_on(brief: DecisionBrief) -> bool:
+    return brief.outcome is not None and brief.outcome.present is None
 
 
 def must(brief: DecisionBrief, words: Words) -> str:
@@ -45,7 +50,7 @@ def must(brief: DecisionBrief, words: Words) -> str:
     kind, outlook = class_of(brief.terms, brief.decision_class), brief.outlook
     if kind is None or brief.consenting:
         return ""
-    if kind.ratification_only:
+    if brief.needs_no_vote:
         return words.say("must-plan")
     unit = brief.terms.ballots.unit
     if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base is not None:

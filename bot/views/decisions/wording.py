@@ -95,7 +95,7 @@ def quorum_so_far(brief: DecisionBrief, words: Words) -> str:
     Nothing where the terms ask for none.
     """
     outlook = brief.outlook
-    if outlook is None or (outlook.quorum is None and not outlook.findings):
+    if brief.needs_no_vote or outlook is None or (outlook.quorum is None and not outlook.findings):
         return ""
     if outlook.quorate:
         return words.say("quorum-reached")

@@ -113,6 +113,8 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
         return discreetly(note([*lines, words.say("proxy-ballot-ended")]), lead)
     if not running(brief):
         return discreetly(note([*lines, words.say("proxy-ballot-over")]), lead)
+    if brief.needs_no_vote:
+        return discreetly(note([words.say("colon", label=named(brief, words), said=words.say("must-plan"))]), lead)
     title = seat_title(brief, proxy.grantor)
     row = proxy_choices(proxy.id, brief.ref, words, title)
     lines += [gist(brief, words), words.say("proxy-ballot-until", moment=until(brief, words))]

@@ -72,6 +72,8 @@ def _receipt(brief: DecisionBrief, data: Data, words: Words) -> Message:
         lines.append(words.say("receipt-replaced", choice=words.say(f"choice-{replaced}")))
     if not running(brief):
         return note(lines)
+    if brief.needs_no_vote:
+        return note([*lines, words.say("must-plan"), words.say("receipt-no-vote")], buttons.voting(brief, words))
     lines.append(may_fall(brief, seat, words))
     change = "receipt-change" if brief.terms.ballots.may_change else "receipt-stands"
     secret = words.say(f"receipt-{secrecy(brief)}")
@@ -121,6 +123,8 @@ def _now_acting(brief: DecisionBrief, offer: Nomination, words: Words) -> Messag
     said = words.say("alternate-you", seat=seat, decision=in_short(brief, words), moment=until(brief, words))
     if not running(brief):
         return note([said])
+    if brief.needs_no_vote:
+        said = f"{said} {words.say('must-plan')}"
     declare = words.say("button-conflict")
     barred = words.say("alternate-you-conflict", declare=declare) if member_barred(brief, offer.seat) else ""
     own = actions("declare", buttons.about(brief, "conflict.declare", declare, words))

@@ -43,7 +43,7 @@ def needed(brief: DecisionBrief, words: Words) -> Block:
         header(heading(brief, words)),
         *_told(words, "needed-still", still),
         *_told(words, "needed-met", met),
-        *_told(words, "needed-you", what_you_can_do(brief, words)),
+        *_told(words, "needed-you", [] if brief.needs_no_vote else what_you_can_do(brief, words)),
         *acts(brief, words),
         *_told(words, "needed-rulings", rulings(brief, words)),
         *(_told(words, "needed-silent", owing) if len(owing) > MAX_NAMES else []),
@@ -60,6 +60,8 @@ def needed(brief: DecisionBrief, words: Words) -> Block:
 
 def _still(brief: DecisionBrief, owing: list[str], words: Words) -> tuple[list[str], list[str]]:
     """What is still needed: the quorum, the votes, whose answers, until when; and apart from it what is met already."""
+    if brief.needs_no_vote:
+        return [must(brief, words), by_when(brief, words)], []
     outlook = brief.outlook
     quorate = outlook is None or outlook.quorate is not False
     lines = [
@@ -134,7 +136,7 @@ def _told(words: Words, key: str, lines: list[str]) -> list[Block]:
 def _sums(brief: DecisionBrief, words: Words) -> list[str]:
     """The rules as they stand now, each with its sum; they speak of heads and of what is needed, never of a choice."""
     outlook = brief.outlook
-    if outlook is None:
+    if outlook is None or brief.needs_no_vote:
         return []
     return [
         words.finding(found, brief.terms) for found in told_once(outlook.findings) if found.code not in SAID_ALREADY

@@ -86,7 +86,7 @@ Way = Callable[[DecisionBrief, "Words"], "list[Block]"]
 INSTEAD: Mapping[str, Way] = {
     **dict.fromkeys(("already-voted", "several-seats", "own-vote-recorded"), _voting),
     **dict.fromkeys(("no-alternates", "no-proxies", "proxy-chain", "proxy-to-oneself"), _voting),
-    **dict.fromkeys(("no-consensus-sought", "vote-comes-later"), _voting),
+    **dict.fromkeys(("no-consensus-sought", "vote-comes-later", "vote-already-open"), _voting),
     **dict.fromkeys(("decision-still-open", "still-open"), _how_it_stands),
     **dict.fromkeys(("decision-closed", "closed", "decision-withdrawn", "overtaken", "opened-again"), _how_it_ended),
     **dict.fromkeys(("no-signature-wanted", "already-signed", "count-disputed", "votes-disputed"), _how_it_ended),

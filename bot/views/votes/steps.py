@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
+from bot.rules.decision.stages import is_consensus_first
 from bot.text import Words, body_words, own_lines, person, title_of
 from bot.views.components.blocks import Block, Message, actions, asking_first, message, note, paragraph, quote, rich
 from bot.views.components.message_data import text_of
@@ -13,7 +14,7 @@ from bot.views.decisions.consensus import answering, knows_block, move_on, recus
 from bot.views.decisions.hindrances import disputed, in_dispute, objections, short_ending
 from bot.views.decisions.money import classes, how_much, money_told, overtaken, passed, said_by
 from bot.views.decisions.readers import your_vote
-from bot.views.decisions.rule import carries
+from bot.views.decisions.rule import carries, must
 from bot.views.decisions.wording import clause_of, gist, named, running, seat_title, until, what_follows
 from bot.views.votes.naming import by_name, speaker
 
@@ -66,15 +67,34 @@ def concern_raised(brief: DecisionBrief, data: Data, words: Words) -> Message | 
 
 def vote_opened(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """To the channel: from now on there is a vote."""
+    if _is_planned(brief):
+        return _vote_called(brief, data, words)
     who = by_name(brief, text_of(data, "by"))
     facts = {"who": who, "decision": named(brief, words), "moment": until(brief, words)}
     return note([words.say("vote-opened", **facts), words.say("vote-opened-fresh")])
+
+
+def _is_planned(brief: DecisionBrief) -> bool:
+    """Return whether the vote was called on a planned proposal, as opposed to following a search for consensus."""
+    planned = brief.terms.classes[brief.opened_as or brief.decision_class].ratification_only
+    return planned and not is_consensus_first(brief.terms, brief.channel)
+
+
+def _vote_called(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    caller = text_of(data, "by")
+    asked = words.say("vote-called", decision=named(brief, words), moment=until(brief, words))
+    why = words.say("vote-called-by", who=by_name(brief, caller)) if caller else words.say("vote-called-why")
+    return note([asked, why, *passed(brief, data, words)])
 
 
 def vote_asked(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     """To each member: please vote now, with the buttons."""
     if not running(brief):
         return note([words.say("colon", label=named(brief, words), said=words.say("reminder-over"))])
+    if _is_planned(brief):
+        asked = words.say("vote-called", decision=named(brief, words), moment=until(brief, words))
+        lines = [asked, gist(brief, words), words.say("vote-called-why"), must(brief, words), *your_vote(brief, words)]
+        return note(lines, *to_answer(brief, words))
     asked = words.say("vote-asked", decision=named(brief, words), moment=until(brief, words))
     said = [asked, gist(brief, words), words.say("vote-asked-fresh")]
     return note(said, *to_answer(brief, words))
@@ -241,6 +261,9 @@ def nudge(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """To somebody who typed what looks like a vote: the real buttons; nothing once it is over."""
     if not running(brief):
         return None
+    if brief.needs_no_vote:
+        lead = words.say("colon", label=named(brief, words), said=words.say("must-plan"))
+        return note([lead], buttons.voting(brief, words))
     key, row = ("nudge-consent", answering) if brief.consenting else ("nudge-vote", buttons.voting)
     asked = words.say(key, decision=named(brief, words), moment=until(brief, words))
     return note([asked, gist(brief, words)], row(brief, words))

@@ -73,8 +73,13 @@ class TestPlanned:
         assert (outcome.result, outcome.waiting_for) == (result, waits)
 
     def test_a_vote_in_a_meeting_is_the_ratification(self):
-        outcome = decide(cluster(), record("planned", ballots=first(cluster(), 7)))
+        outcome = decide(cluster(), record("planned", ballots=first(cluster(), 9)))
         assert (outcome.result, outcome.waiting_for) == (Result.CARRIED, {Waiting.SIGNATURE})
+
+    @pytest.mark.parametrize(("edition", "result"), [(3, Result.INQUORATE), (4, Result.CARRIED)])
+    def test_a_vote_in_favour_between_meetings_defeats_only_an_older_decision(self, edition, result):
+        facts = record("planned", channel=REMOTE, ballots=first(cluster(), 1), edition=edition)
+        assert decide(cluster(), facts).result is result
 
     def test_so_is_consensus(self):
         outcome = decide(cluster(), record("planned", present=SIX, objections=frozenset()))

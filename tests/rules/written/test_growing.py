@@ -102,7 +102,7 @@ class TestOwnNumbers:
 
     def test_the_same_words_have_the_same_number(self):
         terms = cluster(majority=6)
-        assert terms.classes["planned"].vote.condition == terms.classes["ordinary"].vote.condition
+        assert terms.classes["planned"].vote.condition == terms.classes["financial"].vote.condition
         assert terms.classes["financial"].vote.condition == cluster().classes["financial"].vote.condition
 
     def test_members_are_as_many_as_there_are_seats(self):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import copy
 
+from bot.doctor.terms import check_shipped_terms
 from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
@@ -47,6 +48,23 @@ async def test_chair_and_secretariat_are_told_once_what_would_change(either):
     shown = terms_offer(None, told[0]["data"], SAY).text
     assert "3.1.1: The deputy whom the Lead nominates can be another member." in shown
     assert "You are asked: “A majority vote (50% + 1)" in shown
+
+
+async def test_a_cluster_whose_planned_spending_needs_only_a_majority_is_warned_until_it_adopts_the_correction(world):
+    data = copy.deepcopy(dict(terms_data()))
+    data["classes"][2]["vote"] = copy.deepcopy(data["classes"][0]["vote"])
+    world.body = ""
+    await world.adopt(key="older", name="The Older Cluster", channel="C0OLDER", terms=data)
+    assert await offered(world)
+    (warning,) = await check_shipped_terms(world.store, await world.store.bodies())
+    assert warning.said.startswith("The Older Cluster has not adopted the corrected terms of reference")
+
+    draft = (await world.do(start_draft, StartDraft, SECRETARY, body=world.body, source="cluster")).draft
+    about = {"holds_from": day(world, 0), "agreed": AGREED, "source": "cluster", "terms": terms_data()}
+    await world.do(choose_terms, ChooseTerms, SECRETARY, draft=draft, **about)
+    await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
+    await world.do(answer_draft, AnswerDraft, PEOPLE["lead"], draft=draft, activate=True)
+    assert await check_shipped_terms(world.store, await world.store.bodies()) == []
 
 
 async def test_a_body_with_the_shipped_terms_or_terms_of_its_own_is_offered_none(world):

@@ -113,6 +113,25 @@ async def test_views_are_shared_and_are_no_vote(workspace):
     assert "5 of 12" in workspace.card()["text"]
 
 
+async def test_a_member_calls_a_vote_on_what_the_plan_agreed(workspace):
+    now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
+    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
+    facts = {"title": "Falls classes", "text": "That they continue.", "class": "planned", "amount": "900"}
+    facts |= {"date": (now + timedelta(days=3)).date().isoformat(), "time": "17:00"}
+    await workspace.slack.press_view("U0LEAD", "open.class", "planned")
+    await workspace.until(lambda: "plan_line" in page(workspace, "U0LEAD"), "the field for the plan's line")
+    assert (await workspace.fill_in("U0LEAD", **facts, plan_line="IMTP 4.2")).result == "update"
+    card = await workspace.said("goes to the next meeting for ratification without a vote")
+    assert "Any member can call a vote until" in card["text"]
+    assert "vote.for" not in str(card["blocks"])
+    assert "quorum" not in card["text"]
+    await workspace.slack.press("U0GP", CHANNEL, card["ts"], "plan.call-vote")
+    await workspace.said("has called a vote on this proposal")
+    assert "9 of the 12" in (await workspace.told("U0DENTAL", "A member has called a vote"))["text"]
+    await workspace.answer("U0DENTAL", "A member has called a vote", "vote.for")
+    assert "without a vote" not in (await workspace.said("1 of 12 ha"))["text"]
+
+
 async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(workspace):
     await talks(workspace)
     await opens(workspace, GENERAL)

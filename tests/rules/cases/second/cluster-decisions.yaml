@@ -261,17 +261,29 @@ cases:
     ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for, ahp: for}
     expect: {result: carried, waiting_for: []}
 
-  - name: What the IMTP has agreed is ratified by a majority
+  - name: What the IMTP has agreed is ratified by three quarters, as all spending is
     clause: "3.2.3"
     decision: {class: planned}
-    ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for, ahp: for}
-    expect: {result: carried, for: 7, needed: 7, base: 12, waiting_for: [signature], cites: ["3.2.3"]}
+    ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for, ahp: for, third-sector: for, mental-health: for}
+    expect: {result: carried, for: 9, needed: 9, base: 12, waiting_for: [signature], cites: ["3.2.3"]}
 
-  - name: Six of twelve do not ratify what the IMTP has agreed
+  - name: Eight of twelve do not ratify what the IMTP has agreed
     clause: "3.2.3"
     decision: {class: planned}
-    ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for}
-    expect: {result: lost, for: 6, needed: 7}
+    ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for, ahp: for, third-sector: for}
+    expect: {result: lost, for: 8, needed: 9}
+
+  - name: Between meetings a vote in favour or an abstention does not defeat what the IMTP has agreed
+    clause: "3.2.3"
+    decision: {class: planned, channel: remote}
+    ballots: {gp: for, dental: abstain}
+    expect: {result: carried, waiting_for: [signature, ratification]}
+
+  - name: Between meetings a vote against puts what the IMTP has agreed to the vote
+    clause: "3.2.3"
+    decision: {class: planned, channel: remote}
+    ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for, ahp: for, medicines: against}
+    expect: {result: lost, for: 7, needed: 9}
 
   - name: What the IMTP has agreed needs a quorum all the same
     clause: "3.2.3"

@@ -1,0 +1,172 @@
+"""Turn a proposal that the plan already agreed into a full vote, when a member asks for one or votes against."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.periods import open_for, put_off
+from bot.rules.conduct.votes import may_cast
+from bot.rules.decision.franchise import build_roll
+from bot.rules.decision.without_a_vote import is_opposed
+from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.record import EDITION, THIRD_EDITION, Capacity
+from bot.services.common.crowds import is_crowd
+from bot.services.common.messages import announce, notify, refresh_card, refresh_receipt, send_confidential_copies
+from bot.services.common.permissions import check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.people.missed import vote_lost
+from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
+from bot.services.people.recusals import recusals_on
+from bot.services.record.called_votes import can_call_vote, is_planned, is_vote_called
+from bot.services.record.owing_votes import owing, unused_proxies
+from bot.services.record.ratification_meetings import passed_by
+from bot.services.record.rules_input import build_record, load_facts
+from bot.terms.bank_holidays import bank_holidays
+from storage.facts import Act, Step, StepKind
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from bot.rules.terms.parts import Terms
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CallVote:
+    act: Act
+    decision: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteCalled:
+    """`closes_at` is the new deadline, as an ISO 8601 timestamp."""
+
+    decision: str
+    ref: str
+    closes_at: str
+
+
+def call_vote(tx: Transaction, command: CallVote) -> VoteCalled | Refusal:
+    """Call a vote. Anyone who could vote on the proposal may do so, until its deadline."""
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    if decision is None:
+        return refuse_unknown("no-such-decision")
+    terms, person = tx.terms_on(decision), command.act.person
+    right = right_to_vote(tx, decision, terms, person, None)
+    if isinstance(right, Finding):
+        return refuse(tx, "vote-calling", right, decision)
+    obstacle = check_timing("vote-calling", decision, tx.now()) or _check_caller(tx, decision, terms, right)
+    if obstacle is not None:
+        return refuse(tx, "vote-calling", obstacle, decision)
+    deadline = _start_vote(tx, decision, seat=right.seat, person=person)
+    return VoteCalled(decision=decision.id, ref=decision.ref, closes_at=deadline.isoformat())
+
+
+def _check_caller(tx: Transaction, decision: Decision, terms: Terms, right: Right) -> Finding | None:
+    """Return the reason why this person cannot call a vote, or None if they can."""
+    if not can_call_vote(terms, decision, tx.steps(decision.id)):
+        return not_met(terms, "vote-already-open", "opening", ref=decision.ref)
+    person, acting = tx.act.person, right.capacity is Capacity.ALTERNATE
+    recused = recusals_on(tx, decision.id).barred({right.seat: person}, acting=acting)
+    finding = may_cast(terms, by=right.seat, channel=decision.channel, recused=recused, acting=acting)
+    if not finding.met:
+        return finding
+    return check_alternate_authority(tx, decision, terms, right, person) or vote_lost(tx, decision, terms, right.seat)
+
+
+def needs_vote_called(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a ballot or proxy counts against a planned proposal on which no vote has been called."""
+    terms = tx.terms_on(decision)
+    if not is_planned(terms, decision) or not can_call_vote(terms, decision, tx.steps(decision.id)):
+        return False
+    return is_opposed(build_roll(terms, build_record(load_facts(tx, decision))))
+
+
+def call_vote_if_opposed(tx: Transaction, decision: Decision) -> datetime | None:
+    """Call a vote if a ballot or proxy against requires one, and return the new deadline.
+
+    No one is named as the caller, because that would show how they voted.
+    """
+    if not needs_vote_called(tx, decision):
+        return None
+    locked = tx.lock_decision(decision.id, exclusive=True)
+    return _start_vote(tx, locked) if locked is not None and needs_vote_called(tx, locked) else None
+
+
+def call_due_vote(tx: Transaction, command: CallVote) -> bool:
+    """Call the vote for a proxy or ballot that began to count later, such as a proxy for a period."""
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    return decision is not None and call_vote_if_opposed(tx, decision) is not None
+
+
+def start_as_vote_if_contested(tx: Transaction, decision: Decision) -> None:
+    """Make a new planned proposal a vote from the start, if a proxy is against or the matter went to a vote before."""
+    if not is_planned(tx.terms_on(decision), decision):
+        return
+    earlier = (occasion for occasion in tx.matter_decisions(decision.matter) if occasion.id != decision.id)
+    if any(is_vote_called(tx.steps(occasion.id)) for occasion in earlier) or needs_vote_called(tx, decision):
+        _record_call(tx, decision, seat="", person="")
+
+
+def apply_current_counting(tx: Transaction, decision: Decision) -> Decision:
+    """Move a planned proposal that was open at the upgrade to the current counting rules, and return it.
+
+    Its members are no longer asked to vote, so a vote in favour must not leave it short of a quorum.
+    """
+    if decision.edition > THIRD_EDITION or not is_planned(tx.terms_on(decision), decision):
+        return decision
+    tx.update_decision(decision.id, edition=EDITION)
+    return replace(decision, edition=EDITION)
+
+
+def _start_vote(tx: Transaction, decision: Decision, *, seat: str = "", person: str = "") -> datetime:
+    """Move the deadline, record the call and ask everyone to vote. Return the new deadline."""
+    terms = tx.terms_on(decision)
+    deadline = _compute_fresh_deadline(terms, decision, tx.now())
+    called = replace(apply_current_counting(tx, decision), closes_at=deadline)
+    tx.update_decision(decision.id, closes_at=deadline)
+    _record_call(tx, called, seat=seat, person=person)
+
+    announce(tx, "vote-opened", called, {"by": person, **passed_by(tx, terms, decision, called)})
+    _ask_everyone(tx, terms, called)
+    tx.redraw(decision=decision.id)
+    refresh_card(tx, called)
+    send_confidential_copies(tx, called)
+    return deadline
+
+
+def _ask_everyone(tx: Transaction, terms: Terms, decision: Decision) -> None:
+    """Ask each voter, including those who have already voted. A very large electorate uses the channel."""
+    facts = load_facts(tx, decision)
+    voters = {*owing(terms, facts), *((ballot.seat, ballot.cast_by) for ballot in facts.ballots)}
+    voters |= {
+        (proxy.grantor, proxy.lodged_by) for proxy in facts.proxies_in_force if proxy.grantor not in facts.recused
+    }
+    for seat, person in () if facts.discussing or is_crowd(voters) else sorted(voters):
+        notify(tx, "vote-asked", decision, person, f"{decision.id}:{seat}", data={"seat": seat})
+    for proxy in unused_proxies(facts):
+        notify(tx, "proxy-reminder", decision, proxy.holder_person, f"{proxy.id}:called", data={"proxy": proxy.id})
+    for ballot in facts.ballots:
+        refresh_receipt(tx, ballot)
+
+
+def _record_call(tx: Transaction, decision: Decision, *, seat: str, person: str) -> None:
+    tx.add_step(
+        Step(team=decision.team, decision=decision.id, kind=StepKind.VOTE, seat=seat, person=person, at=tx.now())
+    )
+    closes_at = decision.closes_at.isoformat() if decision.closes_at else None
+    tx.log(decision.body, "slack:vote:opened", {"seat": seat, "closes_at": closes_at}, decision=decision.id)
+
+
+def _compute_fresh_deadline(terms: Terms, decision: Decision, now: datetime) -> datetime:
+    """Return a deadline that gives the vote as long as the proposal first had, ending at the same time of day."""
+    opened, closes = decision.votes_from or decision.opened_at, decision.closes_at or now
+    period = open_for(terms, terms.classes[decision.judged_as], decision.channel)
+    holidays = bank_holidays(terms.holidays, now.year)
+    return put_off(
+        terms, period, closes, max(now, opened), zone=decision.zone, holidays=holidays, least=closes - opened
+    )

@@ -1,0 +1,177 @@
+"""Spending that the plan has agreed (cluster 3.2.3) goes to ratification, unless a member calls a vote (3.2.4)."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot import jobs
+from bot.rules.facts.record import THIRD_EDITION, Choice
+from bot.services.common.fields import FieldErrors
+from bot.services.decisions.closing import NotDue
+from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.meetings.ratification import Ratified
+from bot.services.votes.calling import CallVote, VoteCalled, call_vote
+from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
+from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.recorded_votes import RecordVote, record_vote
+from storage.facts import ReceivedBy
+from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.meetings.test_following import ratifies
+from tests.services.world import CHANNEL, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, START, Query, refused
+
+LATER = START + timedelta(days=3)
+FRESH_DEADLINE = DEADLINE + timedelta(days=3)
+AWAITS_BOTH = ("carried", ("ratification", "signature"))
+
+
+async def propose(world, **changes):
+    decision = await world.opened(decision_class="planned", plan_line="IMTP 4.2", **changes)
+    world.now = max(world.now, LATER)
+    return decision
+
+
+async def press(world, decision, by="gp"):
+    return await world.do(call_vote, CallVote, PEOPLE.get(by, by), decision=decision)
+
+
+async def lodge_proxy(world, decision, instruction):
+    facts = {"decision": decision, "holder_person": PEOPLE["dental"], "instruction": instruction}
+    given = await world.do(give_proxy, GiveProxy, PEOPLE["gp"], **facts)
+    await world.do(answer_proxy, AnswerProxy, PEOPLE["dental"], proxy=given.proxy, accept=True)
+    return given.proxy
+
+
+async def vote_against(world, decision):
+    assert (await world.vote(decision, "gp", Choice.AGAINST)).closes_at == FRESH_DEADLINE.isoformat()
+
+
+async def lodge_proxy_against(world, decision):
+    await lodge_proxy(world, decision, Choice.AGAINST)
+
+
+async def cast_free_proxy_against(world, decision):
+    proxy = await lodge_proxy(world, decision, None)
+    await world.do(cast_for_proxy, CastForProxy, PEOPLE["dental"], proxy=proxy, choice=Choice.AGAINST)
+
+
+async def phone_against(world, decision):
+    facts = {"seat": "gp", "choice": Choice.AGAINST, "received": ReceivedBy.PHONE, "evidence": "Phoned at ten"}
+    await world.do(record_vote, RecordVote, SECRETARY, decision=decision, **facts)
+
+
+async def backdate_edition(world, decision):
+    await world.do(lambda tx, _: tx.update_decision(decision, edition=THIRD_EDITION), Query, "U00")
+
+
+async def test_no_one_is_asked_or_reminded_to_vote(world):
+    decision = await propose(world)
+    world.now = DEADLINE - timedelta(days=1)
+    await jobs.sweep(world.store)
+    assert await world.parcels("reminder") == []
+    assert not (await world.brief(decision, PEOPLE["gp"])).reader.owes
+
+
+@pytest.mark.parametrize("open_at_upgrade", [False, True])
+@pytest.mark.parametrize("choice", [Choice.FOR, Choice.ABSTAIN])
+@pytest.mark.parametrize("voters", [1, 6])
+async def test_votes_in_favour_and_abstentions_do_not_defeat_it(world, choice, voters, open_at_upgrade):
+    decision = await propose(world)
+    if open_at_upgrade:
+        await backdate_edition(world, decision)
+    await world.votes(decision, SEATS[:voters], choice)
+    closed = await world.close(decision)
+    assert (closed.result, closed.waiting_for) == AWAITS_BOTH
+    brief = await world.brief(decision)
+    assert brief.outcome == brief.announced
+
+
+async def test_a_proxy_in_favour_calls_no_vote(world):
+    decision = await propose(world)
+    await lodge_proxy(world, decision, Choice.FOR)
+    assert (await world.close(decision)).result == "carried"
+
+
+@pytest.mark.parametrize("route", [press, vote_against, lodge_proxy_against, cast_free_proxy_against, phone_against])
+async def test_each_route_gives_a_fresh_deadline_and_asks_everyone(either, route):
+    decision = await propose(either)
+    await route(either, decision)
+    brief = await either.brief(decision)
+    assert (brief.closes_at, brief.needs_no_vote) == (FRESH_DEADLINE, False)
+    assert {message["to"] for message in await either.parcels("vote-asked")} == set(PEOPLE.values())
+    (announcement,) = await either.parcels("vote-opened")
+    assert (announcement["to"], announcement["data"]["by"]) == (CHANNEL, PEOPLE["gp"] if route is press else "")
+    assert isinstance(await either.close(decision), NotDue)
+    assert (await either.close(decision, FRESH_DEADLINE)).result == "inquorate"
+
+
+@pytest.mark.parametrize(("in_favour", "result"), [(7, "lost"), (8, "lost"), (9, "carried"), (10, "carried")])
+async def test_a_called_vote_needs_three_quarters(world, in_favour, result):
+    decision = await propose(world)
+    await press(world, decision)
+    await world.votes(decision, SEATS[:in_favour])
+    closed = await world.close(decision, FRESH_DEADLINE)
+    assert (closed.result, closed.waiting_for) == (AWAITS_BOTH if result == "carried" else (result, ()))
+
+
+@pytest.mark.parametrize(("in_favour", "answer"), [(8, FieldErrors), (9, Ratified)])
+async def test_a_vote_on_its_ratification_needs_three_quarters(world, in_favour, answer):
+    decision = await propose(world)
+    await world.close(decision)
+    world.now = MEETING
+    assert isinstance(await ratifies(world, decision, present=SEATS, against=SEATS[in_favour:]), answer)
+
+
+async def test_a_vote_called_after_the_upgrade_counts_even_if_no_one_votes(world):
+    decision = await propose(world)
+    await backdate_edition(world, decision)
+    await press(world, decision)
+    assert (await world.close(decision, FRESH_DEADLINE)).result == "inquorate"
+
+
+async def test_it_stays_a_vote_when_the_vote_against_is_changed(world):
+    decision = await propose(world)
+    await vote_against(world, decision)
+    await world.vote(decision, "gp")
+    assert (await world.close(decision, FRESH_DEADLINE)).result == "inquorate"
+
+
+async def test_starting_it_again_does_not_avoid_the_vote(world):
+    first = await propose(world)
+    await press(world, first)
+    await world.close(first, FRESH_DEADLINE)
+    second = await propose(world, after=first, date="2026-12-09")
+    assert {message["to"] for message in await world.parcels("reminder")} == set(PEOPLE.values())
+    assert (await world.close(second, MEETING)).result == "inquorate"
+
+
+@pytest.mark.parametrize("noticed_by", ["sweep", "close"])
+async def test_a_vote_against_that_starts_to_matter_later_calls_the_vote(world, noticed_by):
+    decision = await propose(world)
+    await world.do(say_money, SayMoney, PEOPLE["dental"], decision=decision, reason="It is not in the plan")
+    await world.vote(decision, "gp", Choice.AGAINST)
+    await world.do(take_money_back, TakeMoneyBack, PEOPLE["dental"], decision=decision)
+    await (jobs.sweep(world.store) if noticed_by == "sweep" else world.close(decision))
+    brief = await world.brief(decision)
+    assert (brief.state, brief.needs_no_vote) == ("open", False)
+    assert brief.closes_at > DEADLINE
+
+
+async def test_only_someone_who_could_vote_calls_it_and_only_once(world):
+    decision = await propose(world)
+    await rule(world, await declare(world, decision, "dental"))
+    assert not isinstance(await press(world, decision, SECRETARY), VoteCalled)
+    refused(await press(world, decision, "dental"), "recused")
+    assert isinstance(await press(world, decision), VoteCalled)
+    world.now += timedelta(days=1)
+    refused(await press(world, decision, "lead"), "vote-already-open")
+    assert (await world.brief(decision)).closes_at == FRESH_DEADLINE
+    assert PEOPLE["dental"] not in {message["to"] for message in await world.parcels("vote-asked")}
+
+
+async def test_no_vote_is_called_after_the_deadline_or_on_other_proposals(world):
+    ordinary, planned = await world.opened(title="Parking"), await propose(world)
+    refused(await press(world, ordinary), "vote-already-open")
+    world.now = DEADLINE
+    refused(await press(world, planned), "decision-closed")
