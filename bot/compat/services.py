@@ -154,3 +154,8 @@ def not_sent(facts: Facts) -> frozenset[tuple[str, str]]:
 
 def barred_by_missing(facts: Facts, votes: Mapping[str, str | None]) -> frozenset[str]:
     return facts.unruled.barred(votes)
+
+
+def as_asked(tx: Transaction, facts: Facts) -> Facts:  # noqa: ARG001
+    """An answer that was recorded before its meeting began now stands, so nothing is left out."""
+    return facts

@@ -153,6 +153,7 @@ RENDER: Mapping[str, Render] = {
     "signature-given": _require_decision(answers.signature_given),
     "ratification-prompt": _require_decision(ratification.ratification_prompt),
     "ratified": _require_decision(answers.ratified),
+    "not-ratified": _require_decision(ratification.render_stop_notice),
     "withdrawn": _require_decision(answers.withdrawn),
     "consensus-receipt": _require_decision(steps.consensus_receipt),
     "concern-raised": _require_decision(steps.concern_raised),

@@ -65,6 +65,7 @@ _STANDING = Prepared(
 
 
 _POSTED = Prepared(select(_outbox.ready_at).where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key")))
+_DATA = Prepared(select(_outbox.data).where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key")))
 
 
 class DigestQueries(NextCheckQueries):
@@ -89,6 +90,11 @@ class DigestQueries(NextCheckQueries):
         """From when on a message was owed, or was last drawn anew; None: there is none under this key."""
         row = self._link.row(_POSTED, team=self.team, key=key)
         return None if row is None else row[0]
+
+    def message_data(self, key: str) -> Mapping[str, object]:
+        """Return the data of the message with this key. It is empty if there is no such message."""
+        row = self._link.row(_DATA, team=self.team, key=key)
+        return {} if row is None else row[0]
 
     def add_told(self, line: ToldLine) -> None:
         """Keep what a line says; the same line again is nothing new."""

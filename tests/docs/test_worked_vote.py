@@ -37,7 +37,7 @@ async def test_the_worked_vote_ends_as_its_page_says(tmp_path):
         await _asked(workspace, "U0SIGNATORY", "signature.sign")
         await workspace.said("has signed")
         await workspace.move(to=(await workspace.moments("label"))["To the next meeting (cluster)"])
-        await workspace.told("U0LEAD", "Did the meeting on")
+        await workspace.told("U0LEAD", "is due to start")
 
 
 async def _asked(workspace, person, action):

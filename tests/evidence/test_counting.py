@@ -104,6 +104,24 @@ def test_it_does_so_however_often_it_is_tried(name):
     compare(*BODIES[name], seed=f"{name}, long", times=tries(8_000, 200_000))
 
 
+@pytest.mark.parametrize(
+    ("edition", "choice", "called", "result"),
+    [
+        (3, Choice.FOR, False, "inquorate"),
+        (4, Choice.FOR, False, "carried"),
+        (4, Choice.ABSTAIN, False, "carried"),
+        (4, Choice.AGAINST, False, "inquorate"),
+        (4, Choice.FOR, True, "inquorate"),
+    ],
+)
+def test_one_ballot_on_what_the_plan_agreed_is_counted_by_its_edition(edition, choice, called, result):
+    terms, ballots = read_terms(terms_data(), FILL), (Ballot(seat="gp", choice=choice),)
+    facts = Record(
+        decision_class="planned", channel=Channel.REMOTE, ballots=ballots, edition=edition, vote_called=called
+    )
+    assert decided(Terms(json.loads(canonical(terms))), written(facts)).result == decide(terms, facts).result == result
+
+
 @pytest.mark.parametrize("veto", [{}, {"veto": True}, {"veto": True, "within_days": 10}])
 def test_all_votes_of_six_with_all_that_another_body_can_say(veto):
     data = body(6, of_class={"needs_signature": True}) | {"signature": {"clause": "9", "of_body": "board", **veto}}

@@ -155,6 +155,8 @@ async def _sign_and_ratify(workspace):
     state = await workspace.move(seconds=60)
     meeting = next(one for one in state["moments"] if one["label"] == "To the next meeting (cluster)")
     await workspace.move(moment=meeting["id"])
+    await workspace.told("U0LEAD", "is due to start")
+    await workspace.move(seconds=4 * 24 * 3600)
     prompt = await workspace.until(
         lambda: next(
             (m for m in workspace.slack.dms("U0LEAD") if "ratification.ratified" in workspace.slack.actions(m)), None

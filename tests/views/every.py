@@ -140,6 +140,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "statement-shared": {"statement": "S000000002"},
         "casting-given": {"by": "U0LEAD", "choice": "for"},
         "vote-opened": {"by": "U0LEAD"},
+        "not-ratified": {"held_at": "2026-12-10T14:00:00+00:00", "chair": "U0LEAD"},
         "vote-recorded": {"ballot": "7Q3F-2K"},
         "recorded-receipt": {"ballot": "7Q3F-2K", "choice": "for"},
         "vote-objected": {"ballot": "7Q3F-2K", "voided": True},

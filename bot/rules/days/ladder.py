@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
 
+CHASE_EVERY_DAYS = 3
 _A_MONDAY = 1
 """The ordinal of the first day of all: a Monday."""
 
@@ -71,3 +72,10 @@ def said_again(due_on: date, ladder: Ladder, first: date, last: date) -> tuple[R
         found += [Rung(kind=kind, on=on) for kind in (RungKind.OWNER, RungKind.CHAIR)]
         on += timedelta(days=ladder.again)
     return tuple(found)
+
+
+def list_chasers(due_on: date, first: date, last: date) -> tuple[Rung, ...]:
+    """Return the reminders between two days for a late task that blocks others: a day late, then every few days."""
+    days_late = range(1, (last - due_on).days + 1, CHASE_EVERY_DAYS)
+    days = (due_on + timedelta(days=late) for late in days_late)
+    return tuple(Rung(kind=RungKind.OWNER, on=day) for day in days if day >= first)

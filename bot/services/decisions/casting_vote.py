@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.rules.facts.record import Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_card, refresh_notification, refresh_result
+from bot.services.common.messages import announce, refresh_card, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -18,6 +18,7 @@ from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.facts import DecisionFacts
+from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, Step, StepKind
@@ -93,9 +94,9 @@ def ask_presider(tx: Transaction, decision: Decision, terms: Terms, outcome: Out
     if presiding is None:
         return
     if Waiting.CASTING_VOTE in outcome.waiting_for:
-        notify(tx, "casting-request", decision, presiding.person, decision.id)
+        send_request(tx, "casting-request", decision, [presiding.person])
     elif wants_confirmation(terms, outcome):
-        notify(tx, "confirmation-request", decision, presiding.person, decision.id)
+        send_request(tx, "confirmation-request", decision, [presiding.person])
 
 
 def wants_confirmation(terms: Terms, outcome: Outcome | None) -> bool:
@@ -126,7 +127,8 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     announce(tx, "casting-given", decision, {**data, "by": command.act.person})
     refresh_notification(tx, "casting-request", decision, command.act.person, decision.id)
     if wants_confirmation(terms, outcome) and confirmation_of(after) is None:
-        refresh_notification(tx, "confirmation-request", decision, command.act.person, decision.id)
+        send_request(tx, "confirmation-request", decision, [command.act.person])
+        tx.redraw(key=f"confirmation-request:{decision.id}:{command.act.person}")
     refresh_card(tx, decision)
     refresh_result(tx, decision)
     ask_signatories(tx, after)

@@ -3,25 +3,30 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
-from bot.services.common.messages import announce, notify, refresh_card, refresh_result
+from bot.services.common.messages import announce, list_members, notify, refresh_card, refresh_result
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.presence_counted import tell_ratified
 from bot.services.people.items_done import tick
-from bot.services.people.seats import signing_under
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.disputes import disputed
-from bot.services.record.ratification_meetings import recorders
+from bot.services.record.ratification_meetings import is_meeting_over, recorders
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import load_facts
-from storage.facts import ItemKind
+from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, Meeting, Ratification
     from storage.transaction import Transaction
+
+STARTING = "starting"
+"""Marks the prompt that is sent at a meeting's start time."""
 
 
 def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer: Ratification) -> None:
@@ -43,12 +48,34 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
         announce(tx, "ratified", decision, {**data, "by": answer.recorded_by, "note": answer.note}, about=about)
         tell_ratified(tx, decision, meeting, answer)
         ask_committed(tx, decision)
+        if not answer.ratified:
+            _send_stop_notices(tx, decision, meeting)
     redraw_prompts(tx, decision)
     refresh_card(tx, decision)
     refresh_result(tx, decision)
-    if (held := tx.sitting_now(decision.body)) is not None:
-        tick(tx, held, ItemKind.RATIFICATION, decision.id, answer.at)
+    for meeting_id in dict.fromkeys((meeting.id, tx.sitting_now(decision.body) or meeting.id)):
+        tick(tx, meeting_id, ItemKind.RATIFICATION, decision.id, answer.at)
     update_agendas(tx, decision.body)
+
+
+def _send_stop_notices(tx: Transaction, decision: Decision, meeting: Meeting) -> None:
+    """Tell the members, the secretariat and the signatories, including one who signed and has since left office."""
+    terms, signature = tx.terms_on(decision), tx.signature(decision.id)
+    people = {*list_members(tx, decision.body), *tx.officers(decision.body, SECRETARIAT)}
+    if any(terms.classes[name].needs_signature for name in (decision.judged_as, decision.decision_class)):
+        people |= {*signing_under(tx, decision.body, terms), *([signature.person] if signature else [])}
+    chair = seated_under(tx, decision.body, terms).get(terms.chair or "")
+    data = {"held_at": meeting.held_at.isoformat(), "chair": chair or ""}
+    for person in sorted(people):
+        notify(tx, "not-ratified", decision, person, f"{decision.id}:{meeting.id}", data=data)
+
+
+def settle_answered_items(tx: Transaction, meeting: str) -> None:
+    """Mark as done each ratification item whose answer was recorded before the meeting was started."""
+    for item in tx.items(meeting):
+        answers = tx.meeting_answers(item.decision) if item.kind is ItemKind.RATIFICATION else ()
+        if answers and answers[-1].meeting == meeting and item.state is ItemState.ACCEPTED:
+            tick(tx, meeting, ItemKind.RATIFICATION, item.decision, answers[-1].at)
 
 
 def settle_answer(tx: Transaction, facts: DecisionFacts) -> None:
@@ -66,20 +93,27 @@ def settle_answer(tx: Transaction, facts: DecisionFacts) -> None:
 
 
 def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew: bool = False) -> None:
-    """Owe whoever records it the question what a meeting answered; `anew`: what was recorded does not stand."""
+    """Prompt those who record a meeting's answer: to run the meeting or, once it is over, to say whether it ratified.
+
+    With `anew`, the recorded answer does not stand, so the question is asked again at once.
+    """
+    terms = tx.terms_on(decision)
     about = _about(decision, meeting, anew=anew)
-    data = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat()}
-    for person in recorders(tx, decision, tx.terms_on(decision)):
+    data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat()}
+    if not anew and not is_meeting_over(tx, terms, meeting):
+        about, data = f"{about}:{STARTING}", {**data, STARTING: True}
+    for person in recorders(tx, decision, terms):
         notify(tx, "ratification-prompt", decision, person, about, data=data)
 
 
 def redraw_prompts(tx: Transaction, decision: Decision) -> None:
-    """Have drawn anew every such question that was sent."""
-    answered_at = {one.meeting for one in tx.meeting_answers(decision.id)}
+    """Refresh every prompt that was sent about a decision's ratification."""
+    people = recorders(tx, decision, tx.terms_on(decision))
     for meeting in tx.meetings(decision.body, after=decision.closed_at):
-        for person in recorders(tx, decision, tx.terms_on(decision)):
-            for anew in {False, meeting.id in answered_at}:
-                tx.redraw(key=f"ratification-prompt:{_about(decision, meeting, anew=anew)}:{person}")
+        about = _about(decision, meeting, anew=False)
+        for prompt, person in product((about, f"{about}:{STARTING}", _about(decision, meeting, anew=True)), people):
+            if tx.posted_at(key := f"ratification-prompt:{prompt}:{person}") is not None:
+                tx.redraw(key=key)
 
 
 def redraw_requests(tx: Transaction, decision: Decision) -> None:

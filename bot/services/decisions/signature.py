@@ -19,6 +19,7 @@ from bot.services.people.seats import seated_under, signing_under
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.record.disputes import disputed, waits_for
 from bot.services.record.facts import DecisionFacts, is_casting_vote_disowned
+from bot.services.record.first_asked import send_request
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.signatories import naming_of, to_be_signed
@@ -145,8 +146,7 @@ def ask_signatories(tx: Transaction, facts: DecisionFacts) -> None:
     decision = facts.decision
     terms = tx.terms_on(decision)
     asked = signatories(tx, terms, facts)
-    for person in asked:
-        notify(tx, REQUEST, decision, person, decision.id)
+    send_request(tx, REQUEST, decision, asked)
     until = veto_ends(terms, tx.now(), bank_holidays(terms.holidays, tx.now().year)) if asked else None
     if until is not None and decision.veto_until is None:
         tx.update_decision(decision.id, veto_until=until)

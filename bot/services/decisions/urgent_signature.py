@@ -14,7 +14,9 @@ from bot.rules.facts.record import Channel
 from bot.services.common.messages import notify
 from bot.services.decisions.signature import REPEATED, REQUEST, UNSIGNED, signatories
 from bot.services.people.clocks import clocks_of
+from bot.services.people.seats import signing_under
 from bot.services.record.disputes import waits_for
+from bot.services.record.first_asked import find_first_asked
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState
 
@@ -84,12 +86,14 @@ def steps_of(tx: Transaction, decision: Decision) -> tuple[Step, ...]:
     closed = decision.closed_at
     if decision.channel is not Channel.URGENT or decision.state is not DecisionState.CLOSED or closed is None:
         return ()
-    if tx.now() > closed + OVER:
+    signing = signing_under(tx, decision.body, tx.terms_on(decision))
+    asked_at = find_first_asked(tx, REQUEST, decision, signing) or closed
+    if tx.now() > asked_at + OVER:
         return ()
     facts = load_facts(tx, decision)
     if Waiting.SIGNATURE not in waits_for(tx, facts):
         return ()
-    return tuple(sorted(_steps(tx, facts, closed), key=lambda step: (step.at, step.person)))
+    return tuple(sorted(_steps(tx, facts, asked_at), key=lambda step: (step.at, step.person)))
 
 
 def _steps(tx: Transaction, facts: DecisionFacts, closed: datetime) -> Iterator[Step]:

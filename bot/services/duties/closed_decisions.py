@@ -16,6 +16,7 @@ from bot.services.record.approvals import APPROVAL, approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
 from bot.services.record.dispute_stage import END, NOTICE, goes_to_dispute
 from bot.services.record.disputes import waits_for
+from bot.services.record.first_asked import find_first_asked
 from bot.services.record.ratification_meetings import passed_over, recorders
 from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_of
@@ -42,6 +43,8 @@ _CALLED = {
     "call-meeting": "ratifying-meeting",
     "record-committed": "committed",
 }
+_REQUESTS = {"sign": "signature-request", "casting": "casting-request", "confirm": "confirmation-request"}
+"""By task, the message from which its time runs."""
 
 
 def on_closed(here: BodyThatDay) -> Iterator[Duty]:
@@ -113,6 +116,8 @@ def _since(
     asked: datetime | None = None,
 ) -> Duty:
     """What is due some days after the close, or after it was asked for, where nothing names a day."""
+    if act in _REQUESTS:
+        asked = find_first_asked(here.tx, _REQUESTS[act], decision, owners)
     since = asked or decision.closed_at or decision.opened_at
     fields: DutyFields = {
         **on_decision(with_cost(here.tx, decision)),

@@ -12,6 +12,7 @@ from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.decisions.ratification import settle_answered_items
 from bot.services.meetings.attendance import Noted, note, noted, own_place
 from bot.services.meetings.hand_over import check_hand_over
 from bot.services.people.at_meeting import (
@@ -63,6 +64,7 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
         return refuse_at(tx, "beginning", finding, house)
 
     house = prepared(tx, house, now)
+    settle_answered_items(tx, house.meeting.id)
     mine = {*house.seats_of(command.act.person), *named_for(tx, house, command.act.person)}
     chair = next((seat for seat in (*house.terms.may_preside, house.stand_in) if seat in mine), "")
     items = unsettled(tx.items(house.meeting.id))

@@ -16,14 +16,16 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.form import actors
 from bot.services.decisions.ratification import ask_to_record, record_answer
+from bot.services.meetings.reported_attendance import list_reported_seats, record_reported_attendance
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, offices
 from bot.services.people.presiding import in_the_chair
 from bot.services.record.disputes import disputed, list_successors
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.presence_denials import denials, fallen, ratified_since
-from bot.services.record.ratification_meetings import as_asked, days, may_be_asked, meeting_since, no_meeting
+from bot.services.record.ratification_meetings import days, may_be_asked, meeting_since, no_meeting
 from bot.services.record.ratification_roll import asked_at, cast_free_proxies
 from bot.services.record.ratification_votes import (
+    EVERYBODY,
     find_ratification_item,
     hangs,
     judged_there,
@@ -55,8 +57,8 @@ WAITING_LIMIT = 200
 class Ratify:
     """Command to record that a meeting ratified a decision or refused to. `note` is for the minutes.
 
-    `present` lists the seats that attended, and is only used if attendance was not recorded. `against` and `abstained`
-    are seats among those present.
+    `present` lists the seats that attended, and becomes the attendance list of a meeting that was not run in Quorate.
+    `against` and `abstained` are seats among those present.
     """
 
     act: Act
@@ -106,9 +108,9 @@ class Prompted:
 
 
 def prompt_ratification(tx: Transaction, command: PromptRatification) -> Prompted:
-    """Queue a prompt to record the meeting's answer for each decision that awaits ratification.
+    """Queue a prompt for each decision that awaits ratification: to run the meeting, or later to record its answer.
 
-    Each decision is prompted for once per meeting, until it is settled.
+    Each prompt is sent once per decision and meeting, until the decision is settled.
     """
     count = 0
     for decision, meeting in find_pending_ratifications(tx, command.body, tx.now()):
@@ -143,6 +145,8 @@ def find_ratifying_meeting(tx: Transaction, query: AskedToRatify) -> MeetingAske
         return None
     facts = load_facts(tx, decision)
     asked = asked_at(tx, facts, meeting)
+    if not asked.noted:
+        return replace(asked, vote=replace(asked.vote, present=list_reported_seats(tx, asked)))
     return replace(asked, short=too_few(tx, facts, asked))
 
 
@@ -155,7 +159,7 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
     if decision is None:
         return refuse_unknown("no-such-decision")
     now = tx.now()
-    facts = as_asked(tx, load_facts(tx, decision))
+    facts = load_facts(tx, decision)
     meeting = meeting_since(tx, decision, now)
     finding = _check_may_record(tx, facts, meeting, command, now)
     if finding is not None or meeting is None:
@@ -181,6 +185,7 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
     )
     if (denial_error := _check_denials(tx, decision, answer)) is not None:
         return denial_error
+    record_reported_attendance(tx, asked_at(tx, facts, meeting), vote, everyone=EVERYBODY in command.present)
     record_answer(tx, decision, meeting, answer)
     return Ratified(
         decision=decision.id,
@@ -257,7 +262,9 @@ def build_meeting_vote(
     An answer that depends on a missing ruling is accepted.
     """
     asked = asked_at(tx, facts, meeting)
-    present = asked.vote.present if asked.noted else said_present(tx, asked, said.present)
+    present = (
+        asked.vote.present if asked.noted else said_present(tx, asked, said.present or list_reported_seats(tx, asked))
+    )
     vote = replace(asked.vote, present=present, against=said.against, abstained=said.abstained)
     unclear = {*said.against, *said.abstained}.difference(vote.counted) | {*said.against}.intersection(said.abstained)
     if unclear:

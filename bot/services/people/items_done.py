@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.people.at_meeting import change, load_meeting, refresh_panel, unsettled
-from storage.facts import ItemKind, ItemState
+from storage.facts import ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 
 def tick(tx: Transaction, sitting: str, kind: ItemKind, about: str, now: datetime) -> None:
-    """At the meeting that is being held, the agenda item about this has been dealt with; the next one is taken."""
+    """Mark the meeting's agenda item about this as done. If it is being taken, move on to the next."""
     house = load_meeting(tx, sitting)
     if house is None:
         return
@@ -25,4 +25,5 @@ def tick(tx: Transaction, sitting: str, kind: ItemKind, about: str, now: datetim
                 left = [one for one in unsettled(items) if one.id != item.id]
                 following = next((one for one in left if one.place > item.place), left[0] if left else None)
                 house = change(tx, house, item=following.id if following else "")
-    refresh_panel(tx, house)
+    if house.sitting.state is SittingState.SITTING:
+        refresh_panel(tx, house)

@@ -14,7 +14,7 @@ from bot.services.record.budgets import funding_of
 from bot.services.record.dispute_stage import dispute_before
 from bot.services.record.disputes import dispute_of, dispute_on
 from bot.services.record.outcomes import ended, opened_again, put_before, settled_by
-from bot.services.record.ratification_meetings import answer_at, as_asked
+from bot.services.record.ratification_meetings import answer_at
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import find_spending_status, with_cost
@@ -206,7 +206,7 @@ def _item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> ItemBrief:
             )
         case "ratification":
             about = tx.decision(item.decision)
-            facts = None if about is None else as_asked(tx, load_facts(tx, about))
+            facts = None if about is None else load_facts(tx, about)
             return ItemBrief(
                 item=item,
                 put=there,

@@ -7,9 +7,12 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.meetings import in_time_to_ratify
+from bot.rules.days.dates import DAY
+from bot.rules.days.hours import morning, working_day
 from bot.rules.facts.findings import Waiting
 from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import not_met
+from bot.services.people.at_meeting import days_off
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
@@ -133,14 +136,18 @@ def passed_over(tx: Transaction, decision: Decision, meeting: Meeting) -> bool:
     return too_few(tx, facts, asked_at(tx, facts, meeting)) is not None
 
 
-def as_asked(tx: Transaction, facts: DecisionFacts) -> DecisionFacts:
-    """A decision as it is for the meeting being held: without what somebody said before it began that it answers."""
-    answer = facts.ratification
-    sitting = None if answer is None else tx.sitting(answer.meeting)
-    if answer is None or sitting is None or sitting.state is not SittingState.SITTING:
-        return facts
-    ahead = sitting.began_at is not None and answer.at < sitting.began_at
-    return replace(facts, ratification=None) if ahead else facts
+def compute_follow_up_time(terms: Terms, meeting: Meeting) -> datetime:
+    """Return the first working morning after a meeting, when a missing answer on a ratification is asked for."""
+    zone = ZoneInfo(terms.time_zone)
+    day_after = meeting.held_at.astimezone(zone).date() + DAY
+    return morning(working_day(day_after, days_off(terms, meeting.held_at), back=False), zone)
+
+
+def is_meeting_over(tx: Transaction, terms: Terms, meeting: Meeting) -> bool:
+    """Return whether a meeting was closed, or its time is so long past that it must have ended."""
+    sitting = tx.sitting(meeting.id)
+    is_closed = sitting is not None and sitting.state is SittingState.CLOSED
+    return is_closed or tx.now() >= compute_follow_up_time(terms, meeting)
 
 
 def answer_at(tx: Transaction, meeting: str, facts: DecisionFacts) -> Ratification | None:

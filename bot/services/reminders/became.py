@@ -31,6 +31,7 @@ class Became(StrEnum):
     DONE = "done"
     MISSED = "missed"
     NOT_NEEDED = "not-needed"
+    NOT_RATIFIED = "not-ratified"
     WITH_OTHERS = "with-others"
     """It is owed still, and the reader has nothing more to do with it."""
 
@@ -68,7 +69,8 @@ def _on_decision(tx: Transaction, line: ToldLine, about: str, more: Iterable[str
     if decision is None or decision.state is DecisionState.WITHDRAWN:
         return NOT_NEEDED
     if line.name == "ratification":
-        return DONE if ratified_since(tx, decision) is not None else MISSED
+        answer = ratified_since(tx, decision)
+        return MISSED if answer is None else DONE if answer.ratified else Ended(became=Became.NOT_RATIFIED)
     facts = load_facts(tx, decision)
     if line.name == "signature":
         signed = facts.signature is not None and facts.signature.signed

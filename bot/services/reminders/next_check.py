@@ -28,6 +28,7 @@ from bot.services.meetings.ratification import PromptRatification, ratification_
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.checkpoints import check_daily, next_check
+from bot.services.record.ratification_meetings import compute_follow_up_time
 from bot.services.reminders.redrawn_digests import told_changes
 from bot.services.reminders.reminders import owed_now, reminders_coming
 from bot.services.reminders.tomorrow import mornings_before
@@ -46,6 +47,8 @@ MAX_CHECK_INTERVAL = timedelta(hours=24)
 RETRY_DELAY = timedelta(minutes=1)
 """The delay before checking again after a failure, or while a message that needs refreshing is being sent."""
 OPEN_LIMIT = 10_000
+RECENT = timedelta(days=14)
+"""The first working morning after a meeting comes within this time."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -190,6 +193,8 @@ def _list_check_times(
     yield from (decision.veto_until for decision in tx.unsettled(body.id))
     yield from (meeting.held_at for meeting in tx.meetings(body.id, after=now)[:1])
     yield from (meeting.held_at + TOGETHER + JUST_AFTER for meeting in tx.meetings(body.id, after=now - TOGETHER)[:1])
+    recent = (meeting for meeting in tx.meetings(body.id, after=now - RECENT) if meeting.held_at <= now)
+    yield from (compute_follow_up_time(tx.terms(body.terms), meeting) for meeting in recent)
     yield from (at for at, _ in mornings_before(tx, body, now))
     yield from (version.holds_from for version in tx.versions(body.id))
     yield from beginnings(tx, body.id)

@@ -78,6 +78,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("result-notice", "result", "withdrawn", "casting-given", "signature-given", "ratified"),
     ),
     Told(
+        what="A meeting refused to ratify a decision",
+        who="every member, the secretariat and the signatories",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("not-ratified",),
+    ),
+    Told(
         what="One person decided urgently, alone",
         who="every member",
         when=AT_ONCE,

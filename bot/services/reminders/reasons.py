@@ -53,7 +53,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "signature-given": (ACTED, "signature"),
     "committed-request": (OWED, "ratification"),
     "ratification-prompt": (OWED, "ratification"),
-    "ratified": (ACTED, "ratification"),
+    **dict.fromkeys(("ratified", "not-ratified"), (ACTED, "ratification")),
     **dict.fromkeys(("consensus-receipt", "concern-raised", "vote-opened"), (ACTED, "consensus")),
     "vote-asked": (OWED, "consensus"),
     **dict.fromkeys(("money-said", "rule-changed", "matter-told"), (ACTED, "")),

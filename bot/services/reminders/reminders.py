@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.calendar.yearly import duty_of
 from bot.rules.days.dates import DAY
 from bot.rules.days.hours import morning, next_morning, working_day
-from bot.rules.days.ladder import RungKind, rungs, said_again
+from bot.rules.days.ladder import RungKind, list_chasers, rungs, said_again
 from bot.rules.terms.interests import Confirms
 from bot.services.duties.duty import line_of
 from bot.services.duties.owed import owed_by
@@ -40,6 +40,8 @@ SETTLING = timedelta(minutes=1)
 VOTES = frozenset({"vote", "consent", "consent-or-block", "vote-proxy"})
 ASKED_ONCE = frozenset({"begin", "held", "no-meeting"})
 """Questions to whoever presides: nobody else is asked them."""
+CHASED = "signature"
+"""Nothing can be spent without it, so its owner is reminded until they sign or decline, whatever the ladder says."""
 ITEMS, ASKED_APART = "items-asked", frozenset({"declarations", "accuracy"})
 """What each member is asked in the notice; the day before the meeting, and with the draft of its minutes."""
 _ASKED_YEARLY = frozenset(duty_of(confirms) for confirms in Confirms)
@@ -178,7 +180,8 @@ def _calls(tx: Transaction, body: Body, owing: Sequence[Duty], since: datetime, 
     first, last = since.date() - DAY, now.date() + AHEAD
     moved = first - timedelta(days=_SHIFTED)
     for owed in owing:
-        for rung in (*rungs(owed.on, owed.ladder), *said_again(owed.on, owed.ladder, moved, last)):
+        chasers = list_chasers(owed.on, moved, last) if owed.name == CHASED else ()
+        for rung in (*rungs(owed.on, owed.ladder), *chasers, *said_again(owed.on, owed.ladder, moved, last)):
             day = working_day(rung.on, off, back=rung.kind is RungKind.OWNER and rung.on <= owed.on)
             if not first <= day <= last or _told_elsewhere(tx, owed, rung):
                 continue

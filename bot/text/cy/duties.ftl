@@ -224,6 +224,7 @@ digest-became-done = Wedi’i wneud: { $duty }
 digest-became-done-by = Mae { $who } wedi gwneud hyn: { $duty }
 digest-became-missed = Heb ei wneud erbyn { $day }: { $duty }
 digest-became-not-needed = Nid oes ei angen mwyach: { $duty }
+digest-became-not-ratified = Heb ei gadarnhau, felly nid oes angen hyn mwyach: { $duty }
 digest-became-with-others = Nid gyda chi mwyach, yn aros am { $who }: { $duty }
 
 ## Penderfyniad brys nad oes neb wedi’i lofnodi

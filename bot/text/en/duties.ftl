@@ -224,6 +224,7 @@ digest-became-done = Done: { $duty }
 digest-became-done-by = Done by { $who }: { $duty }
 digest-became-missed = Missed, not done by { $day }: { $duty }
 digest-became-not-needed = No longer needed: { $duty }
+digest-became-not-ratified = Not ratified, so no longer needed: { $duty }
 digest-became-with-others = Not with you any longer, waiting for { $who }: { $duty }
 
 ## An urgent decision that nobody has signed

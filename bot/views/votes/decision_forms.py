@@ -155,7 +155,7 @@ def _meeting(brief: DecisionBrief, words: Words, asked: MeetingAsked, *, ratifie
     ]
     there = question("present", "ratify-present", words, own=body_words(brief.terms))
     everybody = (EVERYBODY, words.say("ratify-everybody"))
-    said = [] if asked.noted else [form.several(there, [everybody, *members])]
+    said = [] if asked.noted else [form.several(there, [everybody, *members], entered=asked.vote.present)]
     if ratified:
         said += [form.several(question(name, f"ratify-{name}", words, optional=True), members) for name in NOT_AGREED]
     return said if members else []

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
@@ -20,6 +20,7 @@ from bot.views.components.blocks import (
     quote,
     rich,
 )
+from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import declared_line
 from bot.views.decisions.hindrances import in_dispute, nobody_signs, objections
@@ -52,7 +53,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         return _signature_settled(brief, brief.signature, words)
     if not waits or (brief.reader is not None and not brief.reader.is_signatory):
         return note([words.say("signature-not-now", decision=named(brief, words))])
-    asked = _please_sign(brief, words)
+    asked = _please_sign(brief, text_of(_data, "asked_at"), words)
     counts = tally(brief, brief.outcome, words) if brief.outcome else ""
     counts = f"{counts} {objections(brief, words)}".strip()
     if (member := said_by(brief)) is not None:
@@ -76,7 +77,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
     return message([asked, text, *after], [shown, row])
 
 
-def _please_sign(brief: DecisionBrief, words: Words) -> str:
+def _please_sign(brief: DecisionBrief, asked_at: str, words: Words) -> str:
     """What is to be signed, for how much and by when; of an urgent decision, that it cannot wait, and why."""
     facts = {"decision": in_short(brief, words), "who": person(brief.opened_by)}
     if brief.periods.veto_until is not None:
@@ -84,7 +85,8 @@ def _please_sign(brief: DecisionBrief, words: Words) -> str:
     if brief.terms.channels[brief.channel].alone:
         reason = words.say("signature-urgent-why", reason=own(brief.reason, 500)) if brief.reason else ""
         return f"{words.say('signature-urgent', **facts)} {reason}".strip()
-    due = (brief.closed_at or brief.opened_at) + timedelta(days=brief.terms.ladder.within)
+    since = datetime.fromisoformat(asked_at) if asked_at else brief.closed_at or brief.opened_at
+    due = since + timedelta(days=brief.terms.ladder.within)
     return words.say("signature-asked", date=words.date(due, brief.zone), **facts)
 
 

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.rules.facts.record import Choice, Ruling
+from bot.rules.facts.record import Ruling
 from bot.services.decisions.closing import Closed
 from bot.services.decisions.money import MoneySaid, TakeMoneyBack, take_money_back
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
@@ -199,7 +199,6 @@ async def test_what_is_not_in_the_plan_needs_what_money_needs_once_a_member_says
     await says(world, said, reason="There is no line 99.")
     for decision in (said, unsaid):
         await world.votes(decision, SEATS[:7])
-        await world.votes(decision, SEATS[7:], Choice.AGAINST)
     assert [(await world.close(one)).result for one in (said, unsaid)] == ["lost", "carried"]
 
 

@@ -1,4 +1,4 @@
-"""What somebody says that a meeting has answered does not keep that meeting from answering."""
+"""A meeting has one attendance list and one answer on a ratification, whichever screen is used first."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
@@ -18,20 +19,49 @@ from tests.services.meetings.test_following import carried, ratifies, state
 from tests.services.world import MEETING, SEATS, refused
 
 
-@pytest.mark.parametrize(("ahead", "answer"), [(True, False), (False, True), (True, True)])
-async def test_a_meeting_answers_what_somebody_answered_for_it_before_it_began(either, ahead, answer):
+async def first_meeting(world):
+    return (await world.look(lambda tx: tx.meetings(world.body)))[0].id
+
+
+async def attendance(world, meeting):
+    return set(await world.look(lambda tx: tx.present_seats(meeting)))
+
+
+@pytest.mark.parametrize("ratified", [True, False])
+async def test_an_answer_recorded_before_the_meeting_is_started_settles_its_item(either, ratified):
     decision = await carried(either, decision_class="ordinary", amount="")
-    either.now = MEETING
-    assert (await ratifies(either, decision, ratified=ahead, present=SEATS)).ratified is ahead
-    meeting = (await either.look(lambda tx: tx.meetings(either.body)))[0].id
-    await sits(either, meeting, at=MEETING + timedelta(minutes=5))
+    either.now, meeting = MEETING, await first_meeting(either)
+    await ratifies(either, decision, ratified=ratified, present=SEATS[:7])
+    either.now += timedelta(minutes=5)
+    assert (await either.do(begin, Begin, LEAD, meeting=meeting)).there == 7
     (item,) = [one for one in (await look(either, meeting)).items if one.item.kind is ItemKind.RATIFICATION]
-    assert (item.item.state, item.ratification) == ("accepted", None)
-    assert (await ratifies(either, decision, ratified=answer)).ratified is answer
-    assert ((await state(either, decision))[0] == "carried") is answer
-    refused(await ratifies(either, decision, ratified=not answer), "no-ratification-wanted")
-    assert len([p for p in await either.parcels("ratified") if p["to"] == "C0CLUSTER"]) == 2
+    assert (item.item.state, item.answer.ratified) == ("done", ratified)
+    refused(await ratifies(either, decision, ratified=not ratified), "no-ratification-wanted")
+    await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    assert await attendance(either, meeting) == set(SEATS[:7])
+    assert (await state(either, decision))[0] == ("carried" if ratified else "not-ratified")
     assert (await either.ask(verify, VerifyQuery)).problems == ()
+
+
+async def test_the_form_for_a_second_ratification_starts_from_the_same_attendance(world):
+    first, second = [await world.opened(title=title, text=f"That we fund {title}.") for title in ("Vans", "Posters")]
+    for decision in (first, second):
+        await world.votes(decision, SEATS)
+    for decision in (first, second):
+        await world.close(decision)
+    world.now, meeting = MEETING, await first_meeting(world)
+    await ratifies(world, first, present=SEATS[:7])
+    assert (await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=second)).vote.present == SEATS[:7]
+    await ratifies(world, second, present=(*SEATS[:6], SEATS[8]))
+    states = {row.seat: row.state for row in await world.look(lambda tx: tx.presences(meeting))}
+    assert states == {**dict.fromkeys((*SEATS[:6], SEATS[8]), "present"), SEATS[6]: "left"}
+
+
+async def test_an_answer_that_is_not_accepted_records_no_attendance(world):
+    decision = await carried(world)
+    world.now = MEETING
+    assert (await ratifies(world, decision, present=SEATS[:5])).errors
+    assert await attendance(world, await first_meeting(world)) == set()
 
 
 @pytest.mark.parametrize("ahead", [True, False])

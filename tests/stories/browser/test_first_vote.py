@@ -112,6 +112,8 @@ async def _ratify(demo, window):
     await window.picture("before-meeting")
     await window.move(meeting)
     await window.go(MESSAGES)
+    await window.sees(TITLE, "is due to start")
+    await demo.move(seconds=4 * 24 * 3600)
     prompt = await window.sees(TITLE, "Did the meeting on")
     await window.picture("ratification-asked")
     await window.tap(prompt, "ratification.ratified")

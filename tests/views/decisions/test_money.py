@@ -60,11 +60,15 @@ def test_the_signatory_reads_that_nobody_has_named_a_sum_and_what_the_member_sai
     assert "At most £40,000." in said
 
 
-def test_a_vote_in_favour_of_what_the_plan_agreed_is_asked_about_first():
-    """Without any vote it is carried; one alone would put it to all the members anew, and lose it."""
-    planned = b.opened(decision_class="planned", opened_as="planned")
-    asked = {one["action_id"]: "confirm" in one for one in buttons(card(planned, SAY).blocks)}
-    assert (asked["vote.for"], asked["vote.abstain"], asked["vote.against"]) == (True, True, False)
+@pytest.mark.parametrize("needs_no_vote", [True, False])
+def test_the_card_of_what_the_plan_agreed_has_voting_buttons_only_once_a_vote_is_called(needs_no_vote):
+    planned = b.opened(decision_class="planned", opened_as="planned", needs_no_vote=needs_no_vote)
+    shown = card(planned, SAY)
+    confirms = {button["action_id"]: "confirm" in button for button in buttons(shown.blocks)}
+    assert (confirms.get("plan.call-vote"), confirms.get("vote.for")) == (
+        (True, None) if needs_no_vote else (None, False)
+    )
+    assert ("without a vote" in shown.text) is needs_no_vote
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,40 @@
+"""Keep the attendance given in the ratification form as the meeting's own, if the meeting was not run in Quorate."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.meetings.attendance import note
+from bot.services.people.at_meeting import change, load_meeting
+from storage.facts import PresenceState
+
+if TYPE_CHECKING:
+    from bot.rules.facts.record import MeetingVote
+    from bot.services.record.ratification_votes import MeetingAsked
+    from storage.transaction import Transaction
+
+
+def list_reported_seats(tx: Transaction, asked: MeetingAsked) -> tuple[str, ...]:
+    """Return the seats that count on this ratification and are already on the meeting's attendance list."""
+    present = tx.present_seats(asked.meeting.id)
+    return tuple(seat for seat in asked.people if seat in present)
+
+
+def record_reported_attendance(tx: Transaction, asked: MeetingAsked, vote: MeetingVote, *, everyone: bool) -> None:
+    """Update the attendance list from the form. Someone who was listed for an earlier item, and is not now, has left.
+
+    The form does not offer recused members, so they are added only if `everyone` was reported as present.
+    """
+    meeting = None if asked.noted else load_meeting(tx, asked.meeting.id)
+    if meeting is None:
+        return
+    now = tx.now()
+    if not meeting.stored:
+        meeting = change(tx, meeting, called_at=now)
+    for seat, person in asked.people.items():
+        if (seat in vote.present) != (seat in meeting.there):
+            note(tx, meeting, seat, person, PresenceState.PRESENT if seat in vote.present else PresenceState.LEFT, now)
+    absent = {presence.seat for presence in tx.presences(asked.meeting.id) if presence.state is PresenceState.APOLOGIES}
+    for seat in vote.recused if everyone else ():
+        if (holder := meeting.holders.get(seat)) is not None and seat not in {*absent, *meeting.there}:
+            note(tx, meeting, seat, holder, PresenceState.PRESENT, now)
