@@ -98,6 +98,16 @@ def facts_in_words(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue
     return said
 
 
+def name_roles(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue) -> dict[str, object]:
+    """Return the facts `seat` and `seats` as the titles of the roles, not the names of their holders."""
+    titles: dict[str, object] = {}
+    if isinstance(seat := facts.get("seat"), str):
+        titles["seat"] = title_of(terms, seat)
+    if isinstance(seats := facts.get("seats"), tuple):
+        titles["seats"] = _listed(titles_of(terms, seats), words)
+    return titles
+
+
 def sum_in_words(facts: Mapping[str, Fact], words: Tongue) -> str:
     """Three quarters of 11 is 8.25, rounded up; more than half of 12, which is 6."""
     exact = str(facts["exact"])

@@ -14,7 +14,7 @@ from bot.rules.facts.sets import SUM
 from bot.rules.terms.parts import Terms
 from bot.text.catalogue import ENGLISH, CatalogueError, languages
 from bot.text.marks import own, plainly
-from bot.text.naming import facts_in_words
+from bot.text.naming import facts_in_words, name_roles
 from bot.text.readings import reading_of
 from bot.text.tongue import ENGLAND, Tongue
 
@@ -25,6 +25,20 @@ BOTH = "both"
 """What a body sets whose channel reads Welsh and English."""
 _WITH_A_SUM = frozenset({"majority", "share"})
 """Findings that show a sum; of a root, or of a share without its fraction, there is none to show."""
+_ABOUT_A_ROLE = frozenset(
+    {
+        "seat-left",
+        "predecessor-has-voted",
+        "several-seats",
+        "one-person-one-vote",
+        "seat-vacant",
+        "presider-not-there",
+        "alternate-at-the-meeting",
+        "doubled",
+        "vacancies",
+    }
+)
+"""Findings whose sentence speaks of a role itself, so the name of its holder would be wrong there."""
 _ORDER = (Waiting.MEMBER, Waiting.RULING, Waiting.CASTING_VOTE, Waiting.SIGNATURE, Waiting.RATIFICATION)
 
 
@@ -59,6 +73,9 @@ class Words(Tongue):
         facts = facts_in_words(finding.facts, terms, self)
         facts["met"] = "unknown" if finding.met is None else "yes" if finding.met else "no"
         facts["may_change"] = "yes" if terms is None or terms.ballots.may_change else "no"
+        facts["has_proxies"] = "yes" if terms is not None and terms.proxies is not None else "no"
+        if finding.code in _ABOUT_A_ROLE:
+            facts |= name_roles(finding.facts, terms, self)
         facts |= DEFAULT_WHO_COUNTS if terms is None else describe_who_counts(terms)
         if finding.code in {"floor", "ceiling"}:
             facts["of"] = of = str(finding.facts["of"])

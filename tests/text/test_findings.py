@@ -21,7 +21,7 @@ from bot.text.catalogue import catalogue
 from tests.text.written import parsed
 
 CASES = sorted((Path(__file__).parent.parent / "rules" / "cases").glob("*.yaml"))
-DERIVED = {"sets", "alternate", "chair", "may_change", "met", "sum", *DEFAULT_WHO_COUNTS}
+DERIVED = {"sets", "alternate", "chair", "may_change", "has_proxies", "met", "sum", *DEFAULT_WHO_COUNTS}
 ENDINGS = ("-together", "-sum", "-seated", "-yours", "-presided")
 NAMES = [name for name, _ in catalogue("en").beginning("finding-")]
 AT_A_FIELD = re.compile(

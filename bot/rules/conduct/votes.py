@@ -5,7 +5,7 @@ Each check returns a finding, which is `IN_ORDER` if the act is allowed. Other m
 
 from __future__ import annotations
 
-from collections.abc import Collection, Container, Mapping
+from collections.abc import Collection, Container, Iterable, Mapping
 from datetime import date, datetime
 
 from bot.rules.conduct.actors import IN_ORDER, is_one_of, named, not_met, outsider
@@ -218,6 +218,22 @@ def may_give_proxy(
     return IN_ORDER
 
 
+def may_deputise_from(terms: Terms, own_seat: str, seat: str) -> bool:
+    """Return whether the holder of `own_seat` may deputise for `seat`.
+
+    Only a non-voting member may, and only for a voting member of their own organisation.
+    """
+    own, other = terms.seat_by_id.get(own_seat), terms.seat_by_id.get(seat)
+    if own is None or other is None:
+        return False
+    return not own.votes and other.votes and not set(own.organisations).isdisjoint(other.organisations)
+
+
+def find_barring_seat(terms: Terms, held: Iterable[str], seat: str) -> str | None:
+    """Return the first of a person's `held` seats that stops them deputising for `seat`, or None."""
+    return next((own_seat for own_seat in held if not may_deputise_from(terms, own_seat, seat)), None)
+
+
 def may_nominate_alternate(
     terms: Terms,
     *,
@@ -229,8 +245,8 @@ def may_nominate_alternate(
 ) -> Finding:
     """Check whether the holder of the seat `by` may name `person` as their alternate.
 
-    `holds_seat` is any seat that the person holds, and `acts_for` lists the seats for which they are already an
-    alternate.
+    `holds_seat` is a seat that the person holds, a voting one if they have any. `acts_for` lists the seats for which
+    they are already an alternate.
     """
     rule = terms.alternates
     if (stranger := outsider(terms, by)) is not None:
@@ -241,7 +257,7 @@ def may_nominate_alternate(
         return not_met("alternate-of-an-alternate", rule, by=by or "")
     if not person.strip():
         return not_met("person-needed", rule)
-    if holds_seat is not None:
+    if holds_seat is not None and not may_deputise_from(terms, holds_seat, by or ""):
         return not_met("already-a-member", rule, person=person, seat=holds_seat)
     others = tuple(sorted(seat for seat in acts_for if seat != by))
     if others:

@@ -184,5 +184,6 @@ def declarations_first(
 def seat_at(tx: Transaction, house: MeetingFacts, person: str) -> str | None:
     """The seat that somebody holds, or in which they act."""
     there = (seat for seat, who in house.there.items() if who == person and seat in house.holders)
-    seats = (*house.seats_of(person), *there, *acting_in(tx, house.body).get(person, ()))
+    deputising = (seat for seat in there if house.holders[seat] != person)
+    seats = (*deputising, *house.seats_of(person), *acting_in(tx, house.body).get(person, ()))
     return seats[0] if seats else None

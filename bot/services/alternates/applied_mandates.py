@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.votes import may_give_proxy
+from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import nominations_for, proxies_of
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -153,7 +153,10 @@ def _alternates(
     carried = []
     for mandate in sorted(lasting, key=lambda one: one.rank):
         known = tx.person(mandate.person)
-        if known is None or known.kind is not PersonKind.MEMBER or mandate.person in {*sitting.values(), *asked}:
+        if known is None or known.kind is not PersonKind.MEMBER or mandate.person in asked:
+            continue
+        own_seats = (seat for seat, holder in sitting.items() if holder == mandate.person)
+        if find_barring_seat(tx.terms_on(decision), own_seats, mandate.seat) is not None:
             continue
         if taken.setdefault(mandate.person, mandate.seat) != mandate.seat:
             continue

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import may_send
-from bot.rules.conduct.votes import may_nominate_alternate
+from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.offers import end_nomination, nominations_for
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -37,8 +37,8 @@ def may_act_here(tx: Transaction, house: MeetingFacts, seat: str, person: str) -
         house.terms,
         by=seat,
         person=person,
-        holds_seat=next(iter(house.seats_of(person)), None),
-        acts_for=[other for other in elsewhere if other in house.holders],
+        holds_seat=find_barring_seat(house.terms, house.seats_of(person), seat),
+        acts_for=[other for other in elsewhere if other in house.holders and house.holders[other] != person],
     )
     if not finding.met:
         return finding

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.votes import may_nominate_alternate
+from bot.rules.conduct.votes import may_deputise_from, may_nominate_alternate
 from bot.rules.facts.findings import Finding
 from bot.services.alternates.nominations import seat_settled
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -54,7 +54,7 @@ def who_can_be_sent(tx: Transaction, query: CandidatesQuery) -> People | Finding
 
 
 def candidates(tx: Transaction, body: str, seat: str, busy: Collection[str | None] = ()) -> People:
-    """Everybody of the workspace but the body's members and those who are `busy`.
+    """List the people who could deputise for a seat, leaving out those who are `busy`.
 
     Whoever acted in the seat before comes first, then whoever acted for another member, then everybody by name; those
     who have another part in the body (a signatory signs nothing on which they voted) come last.
@@ -66,7 +66,10 @@ def candidates(tx: Transaction, body: str, seat: str, busy: Collection[str | Non
     named += [(one.seat, one.person) for one in tx.mandates(body, MandateKind.ALTERNATE)]
     here = {person for of, person in named if of == seat}
     before = {person for _, person in named}
-    left_out = {*tx.holders(body).values(), *busy}
+    terms = tx.terms(found.terms) if found else None
+    holders = tx.holders(body).items()
+    members = {who for own_seat, who in holders if terms is None or not may_deputise_from(terms, own_seat, seat)}
+    left_out = {*members, *busy}
     free = [one for one in tx.everybody() if one.kind is PersonKind.MEMBER and one.id not in left_out]
     free.sort(key=lambda one: (one.id not in here, one.id not in before, one.id in part, plain_name(one.name)))
     return tuple((one.id, one.name) for one in free)
@@ -74,6 +77,7 @@ def candidates(tx: Transaction, body: str, seat: str, busy: Collection[str | Non
 
 def _busy(tx: Transaction, decision: Decision, terms: Terms, seat: str) -> set[str | None]:
     """Who sat here at the opening, acts for another member, or is to rule on a conflict of this seat."""
-    sat = {one.person for one in tx.electorate(decision.id) if one.seat in terms.seat_by_id}
+    electors = (elector for elector in tx.electorate(decision.id) if elector.seat in terms.seat_by_id)
+    sat = {elector.person for elector in electors if not may_deputise_from(terms, elector.seat, seat)}
     acting = {n.person for n in tx.nominations(decision=decision.id) if n.seat != seat and n.state in LIVE_OFFER_STATES}
     return sat | acting | {one.asked for one in tx.conflicts(decision.id) if one.seat == seat}

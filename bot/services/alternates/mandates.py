@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority, may_be_free, may_send, named_until
 from bot.rules.conduct.actors import outsider
-from bot.rules.conduct.votes import may_give_proxy, may_nominate_alternate
+from bot.rules.conduct.votes import find_barring_seat, may_give_proxy, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_messages import on_record, tell_mandate
@@ -180,7 +180,8 @@ def cannot_act(tx: Transaction, body: Body, seat: str, person: str, span: Span, 
     known = tx.person(person)
     if known is None or known.kind is not PersonKind.MEMBER:
         return not_met(terms, "not-in-workspace", "alternates", person=person)
-    held = next((name for name, holder in sorted(tx.holders(body.id).items()) if holder == person), None)
+    own_seats = (name for name, holder in sorted(tx.holders(body.id).items()) if holder == person)
+    held = find_barring_seat(terms, own_seats, seat)
     alike = (m for m in tx.mandates(body.id, MandateKind.ALTERNATE) if m.person == person and m.id != but)
     named = [m for m in alike if meet(tx, span_of(m), span)]
     others = tuple(m.seat for m in named if m.seat != seat)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
-from bot.rules.conduct.votes import may_nominate_alternate
+from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
 from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
@@ -132,7 +132,7 @@ def _unsuitable(tx: Transaction, decision: Decision, terms: Terms, nomination: N
     if (barred := _conflicted(tx, decision, terms, nomination)) is not None:
         return barred
     finding = may_nominate_alternate(
-        terms, by=seat, person=person, holds_seat=next(iter((*held, *now_held)), None), acts_for=others
+        terms, by=seat, person=person, holds_seat=find_barring_seat(terms, (*held, *now_held), seat), acts_for=others
     )
     return None if finding.met else finding
 

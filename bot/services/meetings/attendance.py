@@ -18,6 +18,7 @@ from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_
 from bot.services.people.at_meeting import (
     after_votes,
     change,
+    lasts,
     load_meeting,
     named_for,
     open_at,
@@ -29,7 +30,7 @@ from bot.services.people.at_meeting import (
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.meeting_notices import redraw_invited
-from storage.facts import Act, Presence, PresenceState, SittingState
+from storage.facts import Act, MandateKind, Presence, PresenceState, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -106,11 +107,36 @@ def note_self(tx: Transaction, command: NoteSelf) -> Noted | Refusal:
         ask_absent(tx, house, seat, person)
     if seat and back:
         welcome_back(tx, house, seat, person)
-    if state is PresenceState.ACTING:
-        named_since(tx, house, seat, person, now)
-        take_seat(tx, house, seat, person, now)
+    _start_deputising(tx, house, seat, state, now)
     redraw_invited(tx, house, person)
     return noted(tx, house)
+
+
+def _start_deputising(tx: Transaction, meeting: MeetingFacts, seat: str, state: PresenceState, now: datetime) -> None:
+    """Give the person who has just arrived in `seat` the vote of the member for whom they deputise, if any."""
+    person = tx.act.person
+    if state is PresenceState.PRESENT and (covered := _find_seat_to_cover(tx, meeting, person)):
+        seat, state = covered, PresenceState.ACTING
+        note(tx, meeting, seat, person, state, now)
+    if state is PresenceState.ACTING:
+        named_since(tx, meeting, seat, person, now)
+        take_seat(tx, meeting, seat, person, now)
+
+
+def _find_seat_to_cover(tx: Transaction, meeting: MeetingFacts, person: str) -> str:
+    """Return the seat in which a non-voting member who arrives also deputises, or "".
+
+    They would attend anyway, so a standing nomination applies only if the voting member has sent apologies.
+    """
+    free = [seat for seat in named_for(tx, meeting, person) if seat not in meeting.there]
+    away = {
+        mandate.seat
+        for mandate in (tx.mandates(meeting.body.id, MandateKind.ALTERNATE) if free else ())
+        if mandate.person == person
+        and lasts(mandate, meeting.meeting.held_at, meeting.meeting.id)
+        and (mandate.meeting or mandate.ends_at or sent_apologies(tx, meeting, mandate.given_by))
+    }
+    return next((seat for seat in free if seat in away), "")
 
 
 def _not_now(house: MeetingFacts, state: PresenceState, now: datetime) -> Finding | None:
@@ -235,6 +261,14 @@ def note(tx: Transaction, house: MeetingFacts, seat: str, person: str, state: Pr
     tx.add_presence(fact)
     data = {"meeting": house.meeting.id, "of_seat": seat, "person": person, "state": state.value}
     tx.log(house.body.id, "slack:meeting:presence", data)
+    other_seats = [other for other, who in house.there.items() if who == person and other != seat]
+    if state is PresenceState.LEFT and len(other_seats) == 1 and _is_member_and_deputy(house, person):
+        note(tx, replace(house, there={}), other_seats[0], person, state, now)
+
+
+def _is_member_and_deputy(meeting: MeetingFacts, person: str) -> bool:
+    holders = [meeting.holders.get(seat) for seat, who in meeting.there.items() if who == person]
+    return person in holders and any(holder not in {person, None} for holder in holders)
 
 
 def noted(tx: Transaction, house: MeetingFacts) -> Noted:

@@ -99,15 +99,18 @@ def had_quorum(
     needs = terms.quorum_of(terms.decision_class(of), Channel.MEETING)
     came = {one.seat for one in tx.presences(meeting, until=until) if one.state in _CAME and one.seat in holders}
     there: dict[str, PresenceState] = {}
+    people: dict[str, str] = {}
     for one in tx.comings(meeting):
         if one.seat not in came or (until is not None and one.at > until):
             continue
-        there[one.seat] = one.state
+        there[one.seat], people[one.seat] = one.state, one.person
+        deputies = {people[seat] for seat, state in there.items() if state is PresenceState.ACTING}
+        members = (seat for seat, state in there.items() if state is PresenceState.PRESENT)
         record = Record(
             decision_class=of,
             channel=Channel.MEETING,
             vacant=frozenset(seat for seat, person in holders.items() if person is None),
-            present=frozenset(seat for seat, state in there.items() if state is PresenceState.PRESENT),
+            present=frozenset(seat for seat in members if people[seat] not in deputies),
             alternates=tuple(Alternate(seat=seat) for seat, state in there.items() if state is PresenceState.ACTING),
         )
         if evaluate_quorum(build_sets(terms, build_roll(terms, record)), needs, record.edition).met:

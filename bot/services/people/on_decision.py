@@ -45,6 +45,8 @@ def right_to_vote(tx: Transaction, decision: Decision, terms: Terms, person: str
     `seat` selects one for someone who has several.
     """
     held = seats_of(tx, decision, person)
+    if held and terms.voters.isdisjoint(held) and _is_deputising(tx, decision, person):
+        held = ()
     seats = held or acting_for(tx, decision, person)
     capacity = Capacity.SELF if held else Capacity.ALTERNATE
     if not seats:
@@ -56,6 +58,13 @@ def right_to_vote(tx: Transaction, decision: Decision, terms: Terms, person: str
             return not_met(terms, "several-seats", "membership", seats=(*held, chosen_seat))
         return not_met(terms, "not-your-seat", "membership", seat=chosen_seat)
     return Right(seat=chosen_seat, capacity=capacity)
+
+
+def _is_deputising(tx: Transaction, decision: Decision, person: str) -> bool:
+    """Return whether a member is also a deputy on this decision. At a meeting, they must be marked as one."""
+    seats = acting_for(tx, decision, person)
+    room = room_of(tx, decision) if seats else None
+    return any(room is None or room.there.get(seat) == person for seat in seats)
 
 
 def seat_held(tx: Transaction, decision: Decision, terms: Terms, person: str) -> str | Finding:

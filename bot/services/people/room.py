@@ -49,6 +49,12 @@ class Room:
         """Seats whose own holder is there: whoever held it when the decision was opened, or a successor."""
         return frozenset(seat for seat in self.there if seat not in self.sent and holders.get(seat) is not None)
 
+    @property
+    def deputising(self) -> frozenset[str]:
+        """The own seats of non-voting members who are present as deputies, and so count only as deputies."""
+        deputies = {self.there[seat] for seat in self.sent if seat in self.there}
+        return frozenset(seat for seat, person in self.there.items() if person in deputies) - self.sent
+
     def acting(self, holders: Mapping[str, str | None]) -> frozenset[str]:
         """Seats in which an alternate is there."""
         return self.sent.intersection(holders)

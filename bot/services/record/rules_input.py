@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.terms.parts import Terms
+    from bot.services.people.room import Room
     from storage.facts import Conflict, Decision, Statement, Step
     from storage.transaction import Transaction
 
@@ -93,7 +94,7 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         vacant=frozenset(seat for seat, person in seats.items() if person is None) | doubled,
         doubled=doubled,
         seconds=facts.acted_in_second_seat - doubled,
-        present=frozenset() if room is None else room.present(seats),
+        present=frozenset() if room is None else room.present(seats) - _find_deputising(room, decision),
         vouched=facts.vouched,
         unsure=facts.presence_unsure,
         alternates=alternates,
@@ -117,6 +118,11 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         vote_called=facts.vote_called,
     )
     return exclude_lapsed(record, facts.lapses)
+
+
+def _find_deputising(room: Room, decision: Decision) -> frozenset[str]:
+    """Return the seats that do not count as present, because their holder counts as a deputy in another."""
+    return room.deputising if decision.edition > THIRD_EDITION else frozenset()
 
 
 def _find_acting(

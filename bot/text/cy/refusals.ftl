@@ -569,7 +569,10 @@ finding-holder-recused = Ni all { $holder } ddal procsi: dyfarnwyd bod gwrthdaro
     .next = Dewiswch aelod arall.
 finding-person-needed = Dewiswch berson
 finding-already-a-member = Mae gan { $person } sedd yn y corff hwn eisoes
-    .next = Dewiswch rywun nad yw’n aelod, neu rhowch brocsi i’r aelod hwnnw.
+    .next = { $has_proxies ->
+        [yes] Dewiswch rywun nad yw’n aelod, neu rhowch brocsi i’r aelod hwnnw.
+       *[no] Dewiswch rywun nad yw’n aelod. Dim ond dros aelod â phleidlais o’i sefydliad ei hun y gall aelod heb bleidlais ddirprwyo.
+     }
 finding-acts-for-another = { $person } sydd eisoes yn gweithredu yn lle aelod arall: { $seats }
     .next = Dewiswch rywun arall.
 finding-rules-on-the-seat = { $person } sydd i ddyfarnu ar wrthdaro buddiannau { $seat }, felly ni all weithredu yn lle’r aelod

@@ -583,7 +583,10 @@ finding-holder-recused = { $holder } was ruled to have a conflict, so cannot car
     .next = Please choose another member.
 finding-person-needed = Please choose a person
 finding-already-a-member = { $person } is a member of this body already
-    .next = Please choose somebody who is not a member, or give that member a proxy.
+    .next = { $has_proxies ->
+        [yes] Please choose somebody who is not a member, or give that member a proxy.
+       *[no] Choose someone who isn’t a member. A non-voting member can deputise only for their own organisation’s voting member.
+     }
 finding-acts-for-another = { $person } already acts for another member: { $seats }
     .next = Please choose somebody else.
 finding-rules-on-the-seat = { $person } has been asked to rule on a conflict of { $seat }, and so cannot act for them

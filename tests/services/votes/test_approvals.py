@@ -12,11 +12,12 @@ from bot.services.votes.approvals import NeedApproval, need_approval
 from bot.services.votes.statements import LackAuthority, lack_authority
 from bot.text import words
 from bot.views.decisions.result import result
+from tests.services.alternates.naming import appoint
 from tests.services.duties.conftest import PMG_FILL, PMG_SEATS
 from tests.services.duties.owing import CCG, COUNCIL
 from tests.services.meeting_world import HELD, called, close, matters, put
 from tests.services.planning import CHAIR, PCPG, planning_group
-from tests.services.world import SECRETARY, refused, terms_data
+from tests.services.world import COLLEAGUE, SECRETARY, refused, terms_data
 
 COUNTY = PCPG["county-director"]
 TOGETHER = {"consensus": "agreed", "title": "One team", "text": "That we work as one team."}
@@ -91,3 +92,10 @@ async def test_whoever_lacks_the_authority_seeks_it_until_the_matter_is_taken_ag
     assert "Until then, these members ask their organisations for authority" in await following(
         world, decision, COUNCIL
     )
+
+
+async def test_the_approval_is_owed_by_the_successor_of_the_member_who_said_it_was_needed(world):
+    _, decision = await agreed(world)
+    await world.do(need_approval, NeedApproval, COUNTY, decision=decision)
+    await appoint(world, "county-director", COLLEAGUE)
+    assert await owed(world) == [(f"approval:{decision}:county-director", (COLLEAGUE,), "4")]
