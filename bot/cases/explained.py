@@ -88,7 +88,7 @@ def _missed(file: Path, which: str, cases: tuple[Case, ...], found: list[int]) -
 def _lines(picked: Picked, verdict: Verdict, said: Words) -> Iterator[str]:
     terms, case = picked.terms, picked.case
     yield said.say("case-heading", name=case.name, number=picked.number)
-    yield said.say("case-of", body=terms.title, source=terms.source)
+    yield said.say("case-of", body=terms.title, source=terms.source) if terms.source else terms.title
     yield ""
     if isinstance(case, DecisionCase):
         record = record_of(case, terms)

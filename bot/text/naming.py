@@ -93,9 +93,26 @@ def facts_in_words(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue
         else:
             said[name] = _listed(_names(fact, value, terms, words), words)
             said[f"{name}_count"] = len(value)
-    if facts.get("share") and facts.get("exact"):
+    if facts.get("share") and facts.get("exact") and not is_empty_share(facts):
         said["sum"] = sum_in_words(facts, words)
+    if "group" in facts:
+        said["group"] = _name_group(facts, terms, words)
     return said
+
+
+def is_empty_share(facts: Mapping[str, Fact]) -> bool:
+    """Return whether a share's arithmetic would explain nothing: it is of no one, or it comes to nothing."""
+    return bool(facts.get("exact")) and (facts.get("base") == 0 or Fraction(str(facts["exact"])) <= 0)
+
+
+def _name_group(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue) -> str:
+    """Name a group by its classes of seat, by the titles of its organisations or seats, or by both."""
+    classes, members = facts.get("group_classes"), facts["group"]
+    titles = _listed(titles_of(terms, members), words) if isinstance(members, tuple) and members else ""
+    if not (isinstance(classes, tuple) and classes):
+        return titles
+    names = words.listing(words.say("quoted", text=own(re.sub("[-_]", " ", name), 60)) for name in classes)
+    return words.say("group-classes-of" if titles else "group-classes", classes=names, organisations=titles)
 
 
 def name_roles(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue) -> dict[str, object]:
@@ -109,7 +126,7 @@ def name_roles(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue) ->
 
 
 def sum_in_words(facts: Mapping[str, Fact], words: Tongue) -> str:
-    """Three quarters of 11 is 8.25, rounded up; more than half of 12, which is 6."""
+    """Explain a threshold, for example "three quarters of 11 is 8.25, rounded up"."""
     exact = str(facts["exact"])
     whole = exact.isdigit()
     said = {
@@ -117,6 +134,9 @@ def sum_in_words(facts: Mapping[str, Fact], words: Tongue) -> str:
         "base": facts.get("base", 0),
         "exact": exact if whole or "/" not in exact else _mixed(exact, words),
     }
+    added = Fraction(exact) - Fraction(str(facts["share"])) * int(str(said["base"]))
+    if added and added.denominator == 1:
+        said["base"] = words.say("sum-plus" if added > 0 else "sum-minus", base=said["base"], count=abs(int(added)))
     if facts["share"] == "1/1":
         return words.say("sum-all", **said)
     if whole:

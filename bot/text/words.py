@@ -89,10 +89,22 @@ class Words(Tongue):
             key = f"finding-{code}.{part}"
             key = key if self.has(key) else f"otherwise-{part}"
         try:
-            return self.say(key, **facts)
+            return self.say(key, **facts) if part else self._say_with_names(key, finding, facts)
         except CatalogueError:
             log.exception("a finding of %s lacks a fact that its sentence asks for", finding.code)
             return self.say(f"otherwise-{part}" if part else f"finding-{UNKNOWN}")
+
+    def _say_with_names(self, key: str, finding: Finding, facts: Mapping[str, object]) -> str:
+        """Render a finding, naming the group that it counted and whoever blocked the proposal."""
+        if "blocked_by" in facts and finding.code == "ceiling":
+            return self.say("vetoed-by-group" if "group" in facts else "vetoed-by", **facts)
+        if "group" in facts and finding.code in {"quorum-some", "votes-of-some"}:
+            sentence = self.say(f"group-{finding.code}", **facts)
+            return self.say("colon", label=sentence, said=facts["sum"]) if "sum" in facts else sentence
+        sentence = self.say(key, **facts)
+        if "group" in facts:
+            return self.say("group-only", sentence=sentence, group=facts["group"])
+        return self.say("not-unanimous", sentence=sentence, **facts) if "blocked_by" in facts else sentence
 
     def sets(self, name: str) -> str:
         """What is counted together: votes for and abstentions."""
@@ -107,6 +119,8 @@ class Words(Tongue):
         """The sentence of a code; a fuller one where the facts come to a sum, or tell of a seat or of who presides."""
         if code in {*_WITH_A_SUM, "unanimity"} and finding.facts.get("of") == "against":
             return "votes-to-against"
+        if code in {*_WITH_A_SUM, "unanimity"} and _needs_more_than_all(finding):
+            return "finding-votes"
         if code == "unanimity" and finding.facts.get("of") in {"votes_cast", "responded", "present"}:
             return "votes-of-all-there"
         key = f"finding-{code}" if "sum" in facts or code not in _WITH_A_SUM else "finding-votes"
@@ -149,6 +163,12 @@ class Words(Tongue):
     def waits(self, waiting: frozenset[Waiting]) -> tuple[str, ...]:
         """What is waited for, in the order in which it comes."""
         return tuple(self.say(f"waits-{what}") for what in _ORDER if what in waiting)
+
+
+def _needs_more_than_all(finding: Finding) -> bool:
+    """Return whether more votes are needed than the share is taken of, as when everyone abstains."""
+    needed, base = finding.facts.get("needed"), finding.facts.get("base")
+    return isinstance(needed, int) and isinstance(base, int) and needed > base
 
 
 def _ended(outcome: Outcome) -> str:

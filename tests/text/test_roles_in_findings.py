@@ -28,7 +28,7 @@ def render(code, language):
 @pytest.mark.parametrize("language", languages())
 @pytest.mark.parametrize("code", ABOUT_A_ROLE)
 def test_a_sentence_about_a_role_gives_its_title(code, language):
-    assert terms().seat("dental").title in render(code, language)
+    assert {"en": "Dental Collaborative Lead", "cy": "Cydweithredol Deintyddol"}[language] in render(code, language)
     assert "Priya" not in render(code, language)
 
 

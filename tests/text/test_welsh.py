@@ -63,9 +63,12 @@ def test_a_refusal_in_welsh_gives_the_clause_what_was_recorded_and_the_next_step
 def test_a_sum_in_welsh_mutates_what_follows_than():
     facts = {"present": 5, "needed": 9, "base": 12, "share": "2/3", "exact": "8", "of": "in_post"}
     said = SAY.finding(Finding(code="quorum-heads", facts=facts), terms())
-    assert said == "Cymerodd 5 ran, ac mae angen 9 ar gyfer cworwm: mwy na dwy ran o dair o 12, sef 8."
+    assert (
+        said
+        == "Cymerodd 5 ran, ac mae angen 9 ar gyfer cworwm: dwy ran o dair o 12 yw 8, ac mae angen mwy na dwy ran o dair."
+    )
     facts |= {"share": "1/3", "exact": "4", "needed": 5}
-    assert "mwy na thraean o 12, sef 4." in SAY.finding(Finding(code="quorum-heads", facts=facts), terms())
+    assert "o 12 yw 4, ac mae angen mwy na thraean." in SAY.finding(Finding(code="quorum-heads", facts=facts), terms())
 
 
 @pytest.mark.parametrize("result", list(Result))

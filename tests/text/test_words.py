@@ -96,7 +96,7 @@ def test_a_finding_names_seats_by_their_titles_and_shows_the_sum():
     ("exact", "needed", "said"),
     [
         ("6", 6, "half of 12 is 6"),
-        ("6", 7, "more than half of 12, which is 6"),
+        ("6", 7, "half of 12 is 6, and it takes more than that"),
         ("5.5", 6, "half of 12 is 5.5, rounded up"),
         ("11/3", 4, "half of 12 is 3 2/3, rounded up"),
     ],

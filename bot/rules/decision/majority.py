@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import NamedTuple
 
+from bot.rules.decision.naming import name_blockers, name_group
 from bot.rules.decision.quorum import describe_share, explain_other_count, select_explanation
 from bot.rules.facts.comparing import Count, Op, Weighed
 from bot.rules.facts.conditions import weigh
@@ -39,7 +40,7 @@ def evaluate_majority(
     answer = weigh(rule.condition, sets, "for")
     findings = [
         _explain_per_organisation(comparison, rule, edition)
-        or _explain_comparison(terms, comparison, rule, sets, minimum)
+        or _add_names(terms, _explain_comparison(terms, comparison, rule, sets, minimum), comparison, sets, edition)
         for comparison in select_explanation(answer, edition)
     ]
     if edition != FIRST_EDITION:
@@ -58,6 +59,11 @@ def evaluate_majority(
         base=None if deciding is None else deciding.base,
         findings=tuple(findings),
     )
+
+
+def _add_names(terms: Terms, finding: Finding, comparison: Weighed, sets: Sets, edition: int) -> Finding:
+    finding = name_group(finding, comparison.of, edition)
+    return finding if terms.ballots.shown == "never" else name_blockers(finding, comparison, sets, edition)
 
 
 def _reconcile_with_numbers(finding: Finding) -> Finding:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from bot.rules.decision.naming import name_group
 from bot.rules.facts.comparing import Count, Weighed, written
 from bot.rules.facts.conditions import Answer, all_of, counts, weigh
 from bot.rules.facts.findings import Fact, Finding
@@ -127,7 +128,7 @@ def _explain_comparison(comparison: Weighed, rule: Rule, sets: Sets, edition: in
     if comparison.limit is None:
         return Finding(code="blank-open", clause=clause, facts={"blank": count.blank}, reading=reading)
     if edition != FIRST_EDITION and (count.what != "present" or not count.is_floor) and count.groups is None:
-        return explain_other_count(comparison, clause, reading)
+        return name_group(explain_other_count(comparison, clause, reading), count, edition)
     facts: dict[str, Fact] = {"present": comparison.counted, "needed": comparison.needed}
     if count.groups is not None:
         facts |= {"each": comparison.limit, "missing": comparison.lacking}
@@ -143,7 +144,9 @@ def _explain_comparison(comparison: Weighed, rule: Rule, sets: Sets, edition: in
     else:
         code = "quorum-some" if count.narrowed else "quorum-heads"
         facts |= describe_share(comparison)
-    return Finding(code=code, clause=clause, met=comparison.met, facts=facts, reading=reading)
+    return name_group(
+        Finding(code=code, clause=clause, met=comparison.met, facts=facts, reading=reading), count, edition
+    )
 
 
 def explain_other_count(one: Weighed, clause: str, reading: str) -> Finding:

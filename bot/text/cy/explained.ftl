@@ -121,6 +121,14 @@ finding-quorum-missed = { $then ->
 finding-too-many-recused = Ni all { $recused } o { $in_post } bleidleisio oherwydd gwrthdaro buddiannau, ac nid yw’r cylch gorchwyl yn caniatáu penderfyniad os oes mwy na hyn: { $most }
 finding-votes-of-some = Pleidleisiau o blaid, o’r rhai y mae’r cymal hwn yn eu cyfrif: { $count }. Roedd angen { $needed }
 finding-votes-of-some-sum = Pleidleisiau o blaid, o’r rhai y mae’r cymal hwn yn eu cyfrif: { $count }. Roedd angen { $needed }: { $sum }
+group-classes = aelodau’r grŵp { $classes }
+group-classes-of = aelodau’r grŵp { $classes } ({ $organisations })
+group-quorum-some = O blith { $group }, cymerodd { $present } ran, ac mae angen { $needed } ar gyfer cworwm
+group-votes-of-some = O blith { $group }, pleidleisiodd { $count } o blaid, ac roedd angen { $needed }
+group-only = { $sentence }, gan gyfrif { $group } yn unig
+vetoed-by = Rhoddwyd feto gan { $blocked_by }. Mae un bleidlais yn erbyn yn ddigon i’w drechu
+vetoed-by-group = Rhoddwyd feto gan { $blocked_by }. Mae un bleidlais yn erbyn o blith { $group } yn ddigon i’w drechu
+not-unanimous = { $sentence }. Ni chafwyd pleidlais o blaid gan { $blocked_by }
 finding-votes-weighed = Mae’r pleidleisiau o blaid yn dod i { $count } { $by ->
     [organisation] o fewn y terfyn i bob sefydliad
    *[other] yn ôl { $by }

@@ -307,7 +307,9 @@ finding-place-taken = { $person } sydd yn y lle hwnnw eisoes
 
 sum-at-least = { $share } o { $base } yw { $exact }
 sum-rounded = { $share } o { $base } yw { $exact }, wedi’i dalgrynnu i fyny
-sum-more-than = mwy na { LLAES($share) } o { $base }, sef { $exact }
+sum-more-than = { $share } o { $base } yw { $exact }, ac mae angen mwy na { LLAES($share) }
+sum-plus = { $base } plws { $count }
+sum-minus = { $base } minws { $count }
 sum-all = pob un o’r { $base }
 mixed = { $whole } { $rest }
 

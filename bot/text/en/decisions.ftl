@@ -180,7 +180,10 @@ card-closed-early = Voting closed early, on { $moment }: { $why ->
    *[outcome-certain] nothing could change the result any longer
  }{ $cited }.
 card-votes = For { $for }, against { $against }, abstained { $abstain }.
-card-votes-needed = { $tally } { $needed } of { $base } were needed.
+card-votes-needed = { $tally } { $needed } of { $base } { $needed ->
+    [one] was
+   *[other] were
+ } needed.
 
 declared-label = Interests declared:
 declared = { $seat } ({ $ruling })

@@ -127,16 +127,42 @@ finding-quorum-missed = { $then ->
    *[other] Without a quorum it is neither accepted nor rejected, and can be put again
  }
 finding-too-many-recused = { $recused } of { $in_post } may not vote because of a conflict, and the terms allow no decision if there are more than { $most }
-finding-votes-of-some = { $count } of those whose votes this clause counts voted for, and { $needed } were needed
-finding-votes-of-some-sum = { $count } of those whose votes this clause counts voted for, and { $needed } were needed: { $sum }
+finding-votes-of-some = { $count } of those whose votes this clause counts voted for, and { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed
+finding-votes-of-some-sum = { $count } of those whose votes this clause counts voted for, and { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed: { $sum }
+group-classes = the { $classes } members
+group-classes-of = the { $classes } members from { $organisations }
+group-quorum-some = From { $group }, { $present } took part, and { $needed } { $needed ->
+    [one] is
+   *[other] are
+ } needed for a quorum
+group-votes-of-some = From { $group }, { $count } voted for, and { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed
+group-only = { $sentence }, counting only { $group }
+vetoed-by = Vetoed by { $blocked_by }. One vote against is enough to defeat it
+vetoed-by-group = Vetoed by { $blocked_by }. One vote against from { $group } is enough to defeat it
+not-unanimous = { $sentence }. No vote in favour came from { $blocked_by }
 finding-votes-weighed = The votes for come to { $count } { $by ->
     [organisation] within the limit for each organisation
    *[other] by { $by }
- }, and { $needed } were needed
+ }, and { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed
 finding-votes-weighed-sum = The votes for come to { $count } { $by ->
     [organisation] within the limit for each organisation
    *[other] by { $by }
- }, and { $needed } were needed: { $sum }
+ }, and { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed: { $sum }
 finding-floor = { $of ->
     [for] Votes for
     [against] Votes against

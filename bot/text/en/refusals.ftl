@@ -307,7 +307,9 @@ finding-place-taken = { $person } holds that place already
 
 sum-at-least = { $share } of { $base } is { $exact }
 sum-rounded = { $share } of { $base } is { $exact }, rounded up
-sum-more-than = more than { $share } of { $base }, which is { $exact }
+sum-more-than = { $share } of { $base } is { $exact }, and it takes more than that
+sum-plus = { $base } plus { $count }
+sum-minus = { $base } minus { $count }
 sum-all = all { $base }
 mixed = { $whole } { $rest }
 
@@ -467,28 +469,40 @@ finding-share = { $unit ->
        *[other] { $for } organisations voted for
      }
    *[other] { $for } voted for
- }, and { $needed } of { $base } were needed: { $sum }
+ }, and { $needed } of { $base } { $needed ->
+    [one] was
+   *[other] were
+ } needed: { $sum }
 finding-majority = { $unit ->
     [organisation] { $for ->
         [one] One organisation voted for
        *[other] { $for } organisations voted for
      }
    *[other] { $for } voted for
- }, and { $needed } of { $base } were needed: { $sum }
+ }, and { $needed } of { $base } { $needed ->
+    [one] was
+   *[other] were
+ } needed: { $sum }
 finding-unanimity = { $unit ->
     [organisation] { $for ->
         [one] One organisation voted for
        *[other] { $for } organisations voted for
      }
    *[other] { $for } voted for
- }, and all { $needed } with a vote had to
+ }, and { $needed ->
+    [one] the only one
+   *[other] all { $needed }
+ } with a vote had to
 finding-votes = { $unit ->
     [organisation] { $for ->
         [one] One organisation voted for
        *[other] { $for } organisations voted for
      }
    *[other] { $for } voted for
- }, and { $needed } were needed
+ }, and { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed
 finding-ceiling = { $of ->
     [for] Votes for
     [against] Votes against

@@ -18,4 +18,7 @@ site-foot = { $body }: published from its record
 site-home = Decisions
 site-other = English
 site-skip = Skip to the content
-site-votes = For { $for }, against { $against }, abstained { $abstained }, no answer { $silent }. { $needed } of { $base } were needed.
+site-votes = For { $for }, against { $against }, abstained { $abstained }, no answer { $silent }. { $needed } of { $base } { $needed ->
+    [one] was
+   *[other] were
+ } needed.

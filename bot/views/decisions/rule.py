@@ -31,7 +31,7 @@ def _carries(brief: DecisionBrief, words: Words) -> str:
     outlook = brief.outlook
     fewer = outlook is not None and outlook.base is not None and outlook.base < len(brief.terms.units)
     said = share_of(rule.condition, brief.terms, words, fewer=fewer)
-    if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base is not None:
+    if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base:
         said = words.say("carries-number", needed=outlook.needed, base=outlook.base, share=said)
     planned = kind.ratification_only and (brief.needs_no_vote or _was_not_voted_on(brief))
     if planned:
@@ -53,7 +53,7 @@ def must(brief: DecisionBrief, words: Words) -> str:
     if brief.needs_no_vote:
         return words.say("must-plan")
     unit = brief.terms.ballots.unit
-    if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base is not None:
+    if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base:
         key = "must-all" if outlook.needed == outlook.base else "must-number"
         return words.say(key, needed=outlook.needed, base=outlook.base, unit=unit)
     condition = kind.vote_in(brief.channel).condition

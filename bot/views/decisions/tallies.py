@@ -62,7 +62,7 @@ def votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
 
 def with_needed(said: str, outcome: Outcome, words: Words) -> str:
     """How it was voted on, and how many votes for were needed."""
-    if not said or outcome.needed is None or outcome.base is None:
+    if not said or outcome.needed is None or outcome.base is None or outcome.needed > outcome.base:
         return said
     if any(
         one.code == "votes-in-each" or (one.facts.get("of") == "against" and "for" in one.facts)

@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.papers.paper import Paper, Part, Runs
+    from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.services.read_models.meeting import MeetingBrief
@@ -44,6 +45,7 @@ PLACES = {"there": "present", "discussed": "items"}
 """What a letterhead calls the places of these sections."""
 
 TITLE, LOOKED_AT = 150, 500
+_NAMING_FACTS = ("group", "group_classes", "blocked_by", "missing", "lacking")
 
 
 def minutes(brief: MeetingBrief, words: Words) -> Paper:
@@ -321,9 +323,18 @@ def _how(put: PutBrief, dispute: Dispute | None, terms: Terms, words: Words) -> 
 
 
 def _its_own(put: PutBrief, terms: Terms, words: Words) -> list[str]:
-    """The quorum of this very decision, whoever left after it; and who gave the casting vote."""
+    """Return the decision's own quorum, any casting vote, and who was missing or defeated the motion."""
     found = put.outcome.findings if put.outcome is not None else ()
-    return [words.finding(one, terms) for one in told_once(found) if one.code in ("quorum-heads", "casting-vote")]
+    return [
+        words.finding(one, terms)
+        for one in told_once(found)
+        if one.code in ("quorum-heads", "casting-vote") or _names_the_cause(one)
+    ]
+
+
+def _names_the_cause(finding: Finding) -> bool:
+    """Return whether a finding names the group, partner or member that was missing or that defeated the motion."""
+    return finding.met is False and any(finding.facts.get(name) for name in _NAMING_FACTS)
 
 
 def actions(brief: MeetingBrief, words: Words) -> list[Part]:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Paper, Para, Run, Table
+from bot.rules.decision.naming import hide_blockers
 from bot.services.common.visibility import Readers
 from bot.text import body_words, holder_of, own, plainly, title_of
 from bot.views.decisions.card import history
@@ -107,7 +108,8 @@ def _told(found: NoticeBrief, outcome: Outcome) -> Outcome:
         hidden = SAYS_CHOICES
     if found.asked.readers is Readers.PUBLIC:
         hidden |= SAYS_CONFLICTS
-    return replace(outcome, findings=tuple(one for one in outcome.findings if one.code not in hidden))
+    findings = [finding for finding in outcome.findings if finding.code not in hidden]
+    return replace(outcome, findings=tuple(findings if found.asked.within else map(hide_blockers, findings)))
 
 
 def _listed(lines: list[str], brief: DecisionBrief, words: Words) -> Bullets:

@@ -6,16 +6,17 @@ import pytest
 
 from bot.rules.facts.record import Capacity
 from bot.services.alternates.candidates import candidates
+from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record.rules_input import build_record, load_facts
 from bot.text import words
-from storage.facts import PresenceState
+from storage.facts import Person, PresenceState
 from tests.services.alternates.naming import answer, appoint, name
 from tests.services.alternates.test_acting_here import acts
 from tests.services.meeting_world import HELD, add, close, here, put
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.services.world import COLLEAGUE, OTHER, PEOPLE, refused
+from tests.services.world import COLLEAGUE, OTHER, PEOPLE, TEAM, refused
 
 S151, QUALITY = COLLEAGUE, OTHER
 SEAT = "council-chief-executive"
@@ -24,6 +25,8 @@ SEAT = "council-chief-executive"
 @pytest.fixture
 async def meeting(world):
     meeting, _ = await partners(world)
+    for person in (CHIEF, COUNCIL, FINANCE):
+        await world.do(remember_person, RememberPerson, person, person=Person(team=TEAM, id=person, name=person))
     await appoint(world, "council-s151-officer", S151)
     await appoint(world, "director-of-quality", QUALITY)
     return meeting

@@ -1,0 +1,35 @@
+"""The explanation in Slack and the minutes both name the partner that kept a motion from being carried."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.rules.facts.record import Choice
+from bot.services.meetings.beginning import Begin, begin
+from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.text import words
+from bot.views.papers.minutes import minutes
+from bot.views.votes.explanation import explanation
+from tests.services.meeting_world import HELD, add, close, here, look, put
+from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, partners
+from tests.views.reading import read
+
+
+@pytest.mark.parametrize(
+    ("language", "expected"),
+    [("en", "No vote in favour came from City Council"), ("cy", "Ni chafwyd pleidlais o blaid gan ")],
+)
+async def test_the_partner_that_voted_against_is_named(world, language, expected):
+    meeting, _ = await partners(world)
+    item = (await add(world, meeting, CHIEF, title="Pooled budget")).item
+    world.now = HELD
+    await world.do(begin, Begin, CHIEF, meeting=meeting)
+    for person in (COUNCIL, FINANCE):
+        await here(world, meeting, person)
+    decision = (await put(world, meeting, by=CHIEF, item=item)).decision
+    await world.vote(decision, FINANCE)
+    await world.vote(decision, COUNCIL, Choice.AGAINST)
+    await close(world, decision, CHIEF)
+    assert expected in "\n".join(read(explanation(await world.brief(decision, CHIEF), words(language))["blocks"]))
+    assert expected in repr(minutes(await look(world, meeting, CHIEF), words(language)))
+    assert (await world.ask(verify, VerifyQuery, "")).problems == ()
