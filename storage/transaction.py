@@ -15,14 +15,14 @@ from storage.queries.digests import DigestQueries
 from storage.queries.duties import DutyQueries
 from storage.queries.feeds import FeedQueries
 from storage.queries.interests import InterestQueries
-from storage.queries.matters import MatterQueries
+from storage.queries.matter_questions import MatterQuestionQueries
 from storage.queries.petitions import PetitionQueries
 from storage.queries.stating import StatementQueries
 
 
 class Transaction(
     FeedQueries,
-    MatterQueries,
+    MatterQuestionQueries,
     StatementQueries,
     BudgetQueries,
     PetitionQueries,

@@ -35,6 +35,7 @@ TYPED = {
     "interests": ("nature", "organisation"),
     "item_conflicts": ("nature",),
     "marks": ("title", "whom", "note"),
+    "matterquestions": ("form",),
     "matterrulings": ("reason",),
     "minutescopies": ("recipient",),
     "money_words": ("words",),

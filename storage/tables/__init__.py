@@ -38,6 +38,7 @@ from storage.tables.installed import Installations, InstallStates
 from storage.tables.interests import Asked, Confirmations, Interests, ItemConflicts, MatterRulings, Rounds
 from storage.tables.issued import IssuedFiles, Letterheads
 from storage.tables.ledger import Checkpoints, Erasing, Events, Heads, Inbox, Instance, Outbox, Texts, Witnesses
+from storage.tables.matter_questions import MatterQuestions
 from storage.tables.matters import Marks, SubGroups
 from storage.tables.meetings import (
     ActionPoints,
@@ -102,6 +103,7 @@ __all__ = [
     "Letterheads",
     "Mandates",
     "Marks",
+    "MatterQuestions",
     "MatterRulings",
     "Meetings",
     "MinutesCopies",

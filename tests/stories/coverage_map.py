@@ -88,6 +88,7 @@ _STORIES = {
     "test_a_member_proposes_a_decision_and_the_lead_takes_it_up": """
         decision.propose+ proposal.decline proposal.decline+ proposal.take
     """,
+    "test_the_lead_says_whether_two_matters_are_the_same": "matter.same matter.different",
     "test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up": """
         decision.disclose
     """,

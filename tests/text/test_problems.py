@@ -73,7 +73,7 @@ def test_the_body_calls_its_chair_by_its_own_word_in_every_sentence():
     before_there_is_a_body = ("asked-", "finding-asked-")
     for entry in re.split(r"^(?=[a-z])", source("en"), flags=re.MULTILINE):
         said = re.sub(
-            r"\{[^{}]*\}|\(chair\)|vice-chairs?|(takes?|[Ii]n|[Hh]and over) the chair",
+            r"\{[^{}]*\}|\(chair\)|vice-chairs?|(takes?|[Ii]n|[Hh]and over) the chair|chair’s action",
             "",
             "\n".join(line for line in entry.partition("=")[2].splitlines() if not line.startswith("#")),
         )

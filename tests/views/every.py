@@ -113,6 +113,14 @@ def data(own: str) -> dict[str, dict[str, object]]:
             "proposal": "P1",
             "person": "U0GP",
         },
+        "matter-question": {
+            "question": "Q1",
+            "earlier": {"title": own, "held_at": "2026-12-10T14:00:00+00:00", "zone": "Europe/London"},
+            "later": {"title": own},
+            "text": own,
+            "person": "U0LEAD",
+            "held": True,
+        },
         "proposal-answered": {"title": own, "reason": own, "by": "U0LEAD"},
         "withdrawn": {"by": "U0LEAD", "reason": own},
         "practice-card": {

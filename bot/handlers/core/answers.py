@@ -12,9 +12,11 @@ from bot.services.common.fields import FieldErrors
 from bot.services.people.seated import Seated, SeatedQuery, seated
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.register import BriefQuery, brief
+from bot.services.record.matter_links import FIELD_PREFIX
 from bot.text import Words
 from bot.views.components import pages
 from bot.views.decisions.money import MONEY, asking
+from bot.views.decisions.same_matter import add_questions
 from bot.views.decisions.translation import read_in
 from bot.views.votes import decision_forms, refused
 from bot.views.votes.refused import knowing
@@ -62,6 +64,23 @@ async def ask_about_spending(desk: HandlerContext, tap: Interaction, result: obj
     if errors:
         return {"response_action": "errors", "errors": decision_forms.field_errors(errors, tap.view, words)}
     return {"response_action": "update", "view": asking(tap.view, question, words)}
+
+
+def read_matter_answers(tap: Interaction) -> dict[str, str]:
+    """Return the form's answers to "is this the same matter?", by the ID of the earlier matter."""
+    entered = tap.all_entered.items()
+    return {
+        name.removeprefix(FIELD_PREFIX): value for name, value in entered if name.startswith(FIELD_PREFIX) and value
+    }
+
+
+async def ask_about_matters(desk: HandlerContext, tap: Interaction, result: object) -> Answer:
+    """Add the service's questions about earlier matters to the form. Returns None if it has them all already."""
+    errors = result.errors if isinstance(result, FieldErrors) else {}
+    questions = {name: errors[name] for name in errors if name.startswith(FIELD_PREFIX) and name not in tap.all_entered}
+    if not questions:
+        return None
+    return {"response_action": "update", "view": add_questions(tap.view, questions, await desk.words(tap))}
 
 
 async def read_refusal_context(desk: HandlerContext, tap: Interaction) -> DecisionBrief | Seated | None:

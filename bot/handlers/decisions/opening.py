@@ -4,7 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.core.answers import ask_about_spending, make_modal_handler, respond_to_form
+from bot.handlers.core.answers import (
+    ask_about_matters,
+    ask_about_spending,
+    make_modal_handler,
+    read_matter_answers,
+    respond_to_form,
+)
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import show_result_page
@@ -12,13 +18,17 @@ from bot.handlers.core.naming import make_decision_command, no_extension
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
+from bot.services.decisions.chairs_action import ActionHeld
 from bot.services.decisions.disclosure import Disclose, disclose
+from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.decisions.opening import WithdrawDecision, check_opening, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.read_models.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
 from bot.services.votes.seconding import ToBeSeconded
+from bot.text import person
 from bot.views.components import pages
 from bot.views.decisions import opening_form
+from bot.views.decisions.same_matter import keep_questions
 from bot.views.votes import decision_forms, filling, proposals
 
 _FORMS = {
@@ -68,6 +78,8 @@ def _command(tap: Interaction) -> OpenDecision:
         money=tap.entered("money"),
         after="" if tap.view.get("callback_id") == "decision.correct" else earlier,
         proposal=proposal,
+        same_matter=read_matter_answers(tap),
+        can_ask=True,
     )
 
 
@@ -124,9 +136,8 @@ async def correct(desk: HandlerContext, tap: Interaction) -> Answer:
         about = await desk.read(brief, BriefQuery(act=tap.act, decision=earlier, reader=tap.act.person, outlook=False))
         return {"response_action": "update", "view": filling.too_late(result.finding, about, said)}
     facts = {"ref": result.ref, "was": result.was} if isinstance(result, MistakeCorrected) else {}
-    return await ask_about_spending(desk, tap, result) or await respond_to_form(
-        desk, tap, result, "corrected-done", **facts
-    )
+    asked = await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)
+    return asked or await respond_to_form(desk, tap, result, "corrected-done", **facts)
 
 
 async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -148,13 +159,15 @@ async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
     form = opening_form.opening(
         bodies, said, entered=entered, errors=chosen, form_of=kind, after=earlier, proposal=proposal
     )
-    await desk.update_modal(tap, form)
+    await desk.update_modal(tap, keep_questions(tap.view, form))
     return None
 
 
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(open_decision, _command(tap))
-    asked = await ask_about_spending(desk, tap, result)
+    if isinstance(result, ActionHeld):
+        return await respond_to_form(desk, tap, result, "same-matter-held-done", who=person(result.asked))
+    asked = await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)
     done = "petition-vote-done" if isinstance(result, ToBeSeconded) else _DONE.get(tap.name, "decision-opened-done")
     return asked or await respond_to_form(desk, tap, result, done)
 
@@ -171,6 +184,12 @@ async def open_up(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def answer_about_matter(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = AnswerMatterQuestion(act=tap.act, question=tap.value, same=tap.name == "matter.same")
+    await desk.run(answer_matter_question, command)
+    return None
+
+
 ask_withdrawal = make_modal_handler(decision_forms.withdraw)
 
 ACTIONS = {
@@ -180,6 +199,8 @@ ACTIONS = {
     "decision.withdraw": ask_withdrawal,
     "decision.correct": put_right,
     "decision.disclose": open_up,
+    "matter.same": answer_about_matter,
+    "matter.different": answer_about_matter,
     **dict.fromkeys(("open.body", "open.class", "open.date", "open.time"), redraw),
 }
 VIEWS = {**dict.fromkeys(_FORMS, send), "decision.withdraw": withdraw, "decision.correct": correct}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import ask_about_spending
+from bot.handlers.core.answers import ask_about_matters, ask_about_spending, read_matter_answers
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
@@ -52,9 +52,11 @@ async def item(desk: HandlerContext, tap: Interaction) -> Answer:
         words=tap.entered("words"),
         papers=tap.entered("papers"),
         confidential=tap.entered("confidential"),
+        same_matter=read_matter_answers(tap),
+        can_ask=True,
     )
     result = await desk.run(add_item, command)
-    return await respond_to_meeting_form(
+    return await ask_about_matters(desk, tap, result) or await respond_to_meeting_form(
         desk, tap, result, "item-late-done" if getattr(result, "late", False) else "item-added-done"
     )
 
@@ -112,9 +114,11 @@ async def put(desk: HandlerContext, tap: Interaction) -> Answer:
         looked_at=tap.entered("looked_at"),
         replaces=tap.entered("replaces"),
         supported_by=(tap.entered("proposed_by"), *filter(None, tap.entered("seconded_by").split(","))),
+        same_matter=read_matter_answers(tap),
+        can_ask=True,
     )
     result = await desk.run(put_decision, command)
-    if (asked := await ask_about_spending(desk, tap, result)) is not None:
+    if (asked := await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)) is not None:
         return asked
     key = "put-decided-done" if getattr(result, "result", "") else "put-open-done"
     return await respond_to_meeting_form(desk, tap, result, key, await _meeting(desk, tap))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
@@ -13,11 +13,12 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.declarations import ask_to_declare
 from bot.services.agenda.invitations import retell_invited
 from bot.services.agenda.items import is_late
-from bot.services.agenda.leftovers import bring
+from bot.services.agenda.typed_items import add_linked_item, find_item_links
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
+from bot.services.matters.resemblance import Wording
 from bot.services.people.at_meeting import (
     actors_at,
     change,
@@ -31,10 +32,12 @@ from bot.services.people.at_meeting import (
     unfit_at,
 )
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.record.matter_links import NewBusiness
 from storage.facts import Act, Agreement, Consent, ItemKind, ItemState, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
     from datetime import datetime
 
     from storage.transaction import Transaction
@@ -52,6 +55,9 @@ class AddItem:
     words: str = ""
     papers: str = ""
     confidential: str = ""
+    same_matter: Mapping[str, str] = field(default_factory=dict)
+    can_ask: bool = False
+    """This and `same_matter` are as in `OpenDecision`."""
 
 
 @service_result
@@ -113,12 +119,22 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
     }
     if (wrong := wrong_fields(errors)) is not None:
         return wrong
+    new = NewBusiness(
+        body=house.body.id,
+        person=command.act.person,
+        wording=Wording(title, words),
+        answers=command.same_matter,
+        can_ask=command.can_ask,
+    )
+    links = find_item_links(tx, new)
+    if links.questions is not None:
+        return links.questions
 
     now = tx.now()
     house = prepared(tx, house, now)
     late = is_late(house, now)
     why = confidential or None
-    item = bring(tx, house, now, title=title, words=words, papers=papers, late=late, confidential=why)
+    item = add_linked_item(tx, house, now, links, title=title, words=words, papers=papers, late=late, confidential=why)
     tx.log(house.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(title)})
     update_agendas(tx, house.body.id, revived=house.meeting.id)
     if late:

@@ -11,12 +11,15 @@ from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Result
 from bot.rules.parsing.letters import beginning
 from bot.services.agenda.items import enter_item, is_late, is_withdrawn
+from bot.services.agenda.typed_items import find_links_unasked
 from bot.services.agenda.unfinished import is_unfinished
 from bot.services.common.fields import TITLE_LIMIT
 from bot.services.common.messages import notify_about_body
 from bot.services.people.parents import children, goes_up
 from bot.services.people.places import in_charge
 from bot.services.people.terms_days import days_of_terms
+from bot.services.record.matter_links import NO_LINKS
+from bot.services.record.matter_questions import record_links
 from bot.services.record.outcomes import A_WORD, SETTLED, ended
 from storage.facts import DecisionState, ItemState, SittingState
 from storage.facts.between import Asks, Became, SentUp
@@ -45,7 +48,12 @@ def take_from_below(tx: Transaction, house: MeetingFacts, now: datetime) -> None
             continue
         title, words, matter = _titled(tx, sent), sent.words, earlier.matter if earlier else ""
         item = there.get((title, words))
-        item = item or enter_item(tx, house, now, title=title, words=words, late=is_late(house, now), matter=matter)
+        if item is None:
+            is_new_request = sent.asks is Asks.APPROVE and not matter
+            links = find_links_unasked(tx, house, sent.title, words) if is_new_request else NO_LINKS
+            matter = matter or links.matter
+            item = enter_item(tx, house, now, title=title, words=words, late=is_late(house, now), matter=matter)
+            record_links(tx, house.body, links, item, sent.sent_by)
         tx.update_sent_up(sent.id, item=item.id)
 
 

@@ -13,6 +13,7 @@ from bot.services.record.outcomes import led_to
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Collection
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
@@ -48,9 +49,20 @@ def bring(
     papers: str = "",
     late: bool = False,
     confidential: str | None = None,
+    matter: str = "",
+    different: Collection[str] = (),
 ) -> AgendaItem:
-    """Enter an item that someone proposes. If an unfinished item has the same title, this one continues its matter."""
-    namesake = _find_namesake(tx, house, title)
+    """Enter an item that someone proposes, in `matter` if that is given.
+
+    Otherwise it continues an unfinished item with the same title, unless that is in one of the `different` matters.
+    """
+
+    def is_same(item: AgendaItem) -> bool:
+        if matter:
+            return item.matter == matter
+        return item.title.casefold() == title.casefold() and item.matter not in different
+
+    namesake = _find_namesake(tx, house, is_same)
     return enter_item(
         tx,
         house,
@@ -61,19 +73,19 @@ def bring(
         late=late,
         decision="" if namesake is None else last_tried(tx, namesake),
         confidential=confidential,
-        matter="" if namesake is None else namesake.matter,
+        matter=matter if namesake is None else namesake.matter,
     )
 
 
-def _find_namesake(tx: Transaction, house: MeetingFacts, title: str) -> AgendaItem | None:
-    """Return the item with this title that is in dispute, on this agenda, or waiting for a meeting."""
+def _find_namesake(tx: Transaction, house: MeetingFacts, is_same: Callable[[AgendaItem], bool]) -> AgendaItem | None:
+    """Return the same item, if it is in dispute, on this agenda, or waiting for a meeting."""
     schedule = Schedule(tx, house.body)
     in_dispute = filter(None, (_put_under(tx, decision) for decision in disputed(tx, house.body.id)))
     recent = [item for entry in schedule.list_recent() for item in tx.items(entry.meeting.id)]
     namesakes = [
         item
         for item in (*recent, *in_dispute)
-        if item.kind is ItemKind.MATTER and item.title.casefold() == title.casefold() and not is_withdrawn(item)
+        if item.kind is ItemKind.MATTER and is_same(item) and not is_withdrawn(item)
     ]
     # An older item that was deferred is no longer waiting if a later one has dealt with its matter.
     for item in reversed({item.matter: item for item in namesakes}.values()):

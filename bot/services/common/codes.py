@@ -221,6 +221,11 @@ CODES: Mapping[str, str] = {
     "not-the-signatory": "Only an authorised signatory may sign.",
     "not-the-recorder": "Only whoever presides, a chair or the secretariat records what a meeting decided.",
     "not-the-opener": "Only whoever opened the decision, or the chair, may withdraw it.",
+    "recused-on-agenda-item": "No one takes chair's action on an agenda item from which they were ruled out.",
+    "no-one-to-confirm": "No one who is free of the conflict can confirm that a chair's action is a different matter.",
+    "not-the-reviewer": "Only someone who rules on interests, and has none in either matter, says if two are the same.",
+    "matter-answered": "Someone has already said whether the two matters are the same.",
+    "same-matter-unanswered": "The form must say whether it continues an earlier matter. Facts: title, ref or held_at.",
     "recused-on-matter": "Nobody decides alone a matter on which they were ruled to have a conflict. Facts: ref.",
     # --- ballots -------------------------------------------------------------------------------------
     "alternate-has-voted": "The seat's alternate has voted; that ballot stands. Facts: seat, alternate (person).",

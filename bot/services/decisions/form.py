@@ -24,7 +24,6 @@ from bot.services.common.fields import (
 from bot.services.decisions.amounts import Before, class_and_amount, garbled, pounds_named
 from bot.services.decisions.funding import budget_named, sum_written
 from bot.services.decisions.proposal import Draft
-from bot.services.decisions.urgent import same_matter
 from bot.services.people.clocks import clocks_of
 from bot.services.people.on_decision import actor_without_seat
 from bot.services.people.seats import seated_under
@@ -79,9 +78,10 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     _note(errors, "plan_line", check_words(plan_line, name="plan-line", limit=TITLE_LIMIT, required=False))
     besides = _besides(form, errors)
     _note(errors, "consulted", unconsulted(terms, form.decision_class, form.channel, besides["consulted"]))
-    amount = class_and_amount(terms, form, _said_before(tx, body, form, now), errors)
+    amount = class_and_amount(terms, form, _said_before(tx, body, form), errors)
     under_item = form.channel is Channel.MEETING  # other words under the same item are another motion
-    _note(errors, "class", not_its_turn(tx, body, form.decision_class, text, "" if under_item else form.after))
+    after = "" if under_item else form.after
+    _note(errors, "class", not_its_turn(tx, body, form.decision_class, text, after, matter=form.matter))
     budget = budget_named(tx, body, form, amount)
     _note(errors, "budget", budget if isinstance(budget, Finding) else None)
     zone = form.zone or zone_of(tx, terms, form.act.person)
@@ -121,16 +121,16 @@ def _besides(form: OpenDecision, errors: dict[str, Finding]) -> dict[str, str]:
     return said
 
 
-def _said_before(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -> Before:
+def _said_before(tx: Transaction, body: Body, form: OpenDecision) -> Before:
     """The agenda item under which it is put, and the decision that it opens again, with its amount.
 
-    What one person decides alone is asked about everything that the group had of the matter. Where all agree at once a
+    A member's word on money counts on whichever occasion of the matter it was given. Where all agree at once a
     member's word on money counts even if it was taken back: nobody else could say so any more.
     """
     earlier = tx.decision(form.after) if form.after else None
     if earlier is None or earlier.body != body.id:
         earlier = None
-    had = (*([earlier] if earlier else []), *same_matter(tx, body.id, form, form.after, now))
+    had = (*([earlier] if earlier else []), *reversed(tx.matter_decisions(form.matter) if form.matter else ()))
     ref = next((one.ref for one in had if one.said_money or (form.agreed and one.money_class)), "")
     if earlier is None:
         return Before(words=form.under, said_of=ref)

@@ -14,10 +14,12 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.messages import announce, refresh_card, send_confidential_copies
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_in, refuse_unknown
+from bot.services.decisions.chairs_action import ActionHeld, attach_confirmations, check_not_ruled_out, hold_action
 from bot.services.decisions.closing import close_and_announce
 from bot.services.decisions.discussing import ask_members, with_discussion
 from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.funding import keep_funding
+from bot.services.decisions.linking import join_linked, link_form
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.money import carry_spending
 from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
@@ -30,12 +32,15 @@ from bot.services.decisions.reopening import (
     tell_those_who_acted,
 )
 from bot.services.decisions.retired_messages import retire
-from bot.services.decisions.urgent import bring_own, kept_from, same_matter, told_before
+from bot.services.decisions.urgent import declare_registered_interests, told_before
 from bot.services.interests.suggestions import suggest_on
 from bot.services.people.on_decision import offices
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.frozen import build_opening_log_entry, electorate_digest, text_digest
+from bot.services.record.matter_links import NO_LINKS, Links
+from bot.services.record.matter_questions import record_links
 from bot.services.record.rules_input import load_facts
+from bot.services.record.similar_matters import get_start
 from bot.services.votes.calling import start_as_vote_if_contested
 from bot.services.votes.seconding import ToBeSeconded, await_seconders
 from storage.facts import Act, Decision, DecisionState, Elector
@@ -76,11 +81,14 @@ class Withdrawn:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ready:
-    """A form that is in order. `before`: what the group had of a matter that one person decides alone."""
+    """A form that is in order. `before`: the earlier decisions of a chair's action's matter, newest first."""
 
     body: Body
     draft: Draft
     before: tuple[Decision, ...]
+    links: Links = NO_LINKS
+    after: str = ""
+    """The ID of the decision that it replaces or puts again."""
 
 
 def check_opening(tx: Transaction, command: OpenDecision) -> FieldErrors | None:
@@ -96,7 +104,7 @@ def check_opening(tx: Transaction, command: OpenDecision) -> FieldErrors | None:
     return None if finding.met else FieldErrors(errors={FIELD_OF.get(finding.code, "body"): finding})
 
 
-def open_decision(tx: Transaction, command: OpenDecision) -> Opened | ToBeSeconded | Refusal | FieldErrors:
+def open_decision(tx: Transaction, command: OpenDecision) -> Opened | ToBeSeconded | ActionHeld | Refusal | FieldErrors:
     """Open a decision: terms, text and electorate are frozen and hashed, and the card is owed to the channel.
 
     Where the terms let one person decide alone, it closes at once. Where others must support it first, it waits.
@@ -104,7 +112,8 @@ def open_decision(tx: Transaction, command: OpenDecision) -> Opened | ToBeSecond
     found = ready_to_open(tx, command)
     if isinstance(found, Refusal | FieldErrors):
         return found
-    waits = await_seconders(tx, found.body, command.channel, found.draft.title, as_kept(command))
+    held = hold_action(tx, found.body, command, found.links)
+    waits = held or await_seconders(tx, found.body, command.channel, found.draft.title, as_kept(command))
     return waits or open_ready(tx, command, found)
 
 
@@ -114,6 +123,7 @@ def ready_to_open(tx: Transaction, command: OpenDecision) -> Ready | Refusal | F
     if body is None:
         return refuse_unknown("no-such-body")
     now = tx.now()
+    command, links = link_form(tx, command)
     draft = read_draft(tx, body, command, now)
     if isinstance(draft, FieldErrors):
         return draft
@@ -124,20 +134,29 @@ def ready_to_open(tx: Transaction, command: OpenDecision) -> Ready | Refusal | F
         return refuse_in(tx, "decision", finding, body=body.id)
     if command.channel is Channel.MEETING:
         return refuse_in(tx, "decision", not_met(tx.terms(body.terms), "meeting-not-begun", "meeting"), body=body.id)
-    before = same_matter(tx, body.id, draft, command.after, now)
-    if (barred := kept_from(tx, before) or still_in_dispute(tx, command.after)) is not None:
+    matters = {command.matter, *(earlier.id for earlier in links.same)} - {""}
+    own = sorted(matters) if command.channel is Channel.URGENT else []
+    barred = check_not_ruled_out(tx, body, own, command.act.person) or still_in_dispute(tx, command.after)
+    if barred is not None:
         return refuse_in(tx, "decision", barred, body=body.id)
-    return Ready(body=body, draft=draft, before=before)
+    before = sorted((decision for matter in own for decision in tx.matter_decisions(matter)), key=get_start)
+    draft = replace(draft, matter=command.matter)
+    return links.questions or Ready(
+        body=body, draft=draft, before=tuple(before[::-1]), links=links, after=command.after
+    )
 
 
 def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
     """Open what is in order."""
-    now, draft = tx.now(), replace(found.draft, matter=found.draft.matter or command.matter)
-    decision = enter(tx, found.body, draft, now, after=command.after)
+    matter = join_linked(tx, found.links, found.draft.matter or command.matter)
+    now, draft = tx.now(), replace(found.draft, matter=matter)
+    decision = enter(tx, found.body, draft, now, after=found.after or command.after)
+    record_links(tx, found.body, found.links, decision, command.act.person)
+    attach_confirmations(tx, command, decision)
     take_up(tx, command.proposal, decision)
     ask_members(tx, decision)
     if draft.closes_at is None:
-        bring_own(tx, decision, found.before, now)
+        declare_registered_interests(tx, decision, now)
         close_and_announce(tx, decision, now)
         told = told_before(tx, found.before)
         if told or decision.confidential is None:  # of a confidential one each member has its card already

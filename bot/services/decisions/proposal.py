@@ -95,6 +95,12 @@ class OpenDecision:
     text_there: str = ""
     matter: str = ""
     """The ID of the matter that it continues, if that does not follow from `after`."""
+    same_matter: Mapping[str, str] = field(default_factory=dict)
+    """By the ID of an earlier matter, the answer to whether this is the same: `same`, `replaces` or `different`."""
+    can_ask: bool = False
+    """Whether a missing answer is a field error. If not, the Chair is asked."""
+    confirmed: tuple[str, ...] = ()
+    """The IDs of the questions in which someone else confirmed that a chair's action is a different matter."""
 
     @property
     def opened_by(self) -> str:
@@ -108,8 +114,9 @@ def as_kept(form: OpenDecision) -> dict[str, object]:
 
 
 def as_typed(kept: Mapping[str, Any], act: Act) -> OpenDecision:
-    """The form that was kept, for whoever `act` names."""
-    return OpenDecision(**{**kept, "act": act, "channel": Channel(kept["channel"])})
+    """Return a stored form, in the name of the person in `act`. They are no longer there to be asked anything."""
+    restored = {"channel": Channel(kept["channel"]), "confirmed": tuple(kept.get("confirmed", ()))}
+    return OpenDecision(**{**kept, **restored, "act": act, "can_ask": False})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

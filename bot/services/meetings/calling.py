@@ -11,7 +11,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import matters_of
-from bot.services.agenda.leftovers import bring
+from bot.services.agenda.typed_items import add_linked_item, find_links_unasked
 from bot.services.common.fields import (
     CLOCKS_CHANGE,
     TITLE_LIMIT,
@@ -241,7 +241,7 @@ def _notify(tx: Transaction, meeting: Meeting, now: datetime, *, matters: str, p
     house = change(tx, house, called_by=tx.act.person, called_at=now, matters=matters, place=place, lasts=lasts)
     house = prepared(tx, house, now)
     for line in matters_of(matters):
-        bring(tx, house, now, title=line)
+        add_linked_item(tx, house, now, find_links_unasked(tx, house, line), title=line)
     update_agendas(tx, house.body.id)
     data = {"meeting": meeting.id, "kind": meeting.kind, "held_at": meeting.held_at.isoformat(), "lasts": lasts}
     tx.log(house.body.id, "slack:meeting:called", {**data, "matters": tx.text(matters) if matters else None})

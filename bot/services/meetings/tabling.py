@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, fields, replace
+from dataclasses import dataclass, field, fields, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.calendar.notice import short_notice
@@ -22,24 +22,38 @@ from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.form import FIELD_OF, read_draft
+from bot.services.decisions.linking import join_linked
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
+from bot.services.matters.resemblance import Wording
 from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.quorum import inquorate
 from bot.services.meetings.replacing import check_replaces, find_repeated
-from bot.services.people.at_meeting import actors_at, days_off, first_met, load_meeting, open_at, refuse_at, unfit_at
+from bot.services.people.at_meeting import (
+    actors_at,
+    days_off,
+    first_met,
+    load_meeting,
+    open_at,
+    refresh_panel,
+    refuse_at,
+    unfit_at,
+)
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import not_the_hour
 from bot.services.record.dispute_stage import led_to_dispute, still_in_dispute
+from bot.services.record.matter_links import SAME, Links, NewBusiness, find_links
+from bot.services.record.matter_questions import record_links
 from bot.services.record.outcomes import put_before
 from bot.services.record.roll import MeetingRoll, take_roll
 from storage.facts import Act, ItemKind, ItemState, Tabled
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
     from datetime import datetime
 
     from storage.facts import AgendaItem
@@ -74,6 +88,9 @@ class PutDecision:
     supported_by: tuple[str, ...] = ("",)
     replaces: str = ""
     """The ID of the decision in force that this motion replaces if it is carried."""
+    same_matter: Mapping[str, str] = field(default_factory=dict)
+    can_ask: bool = False
+    """This and `same_matter` are as in `OpenDecision`."""
 
 
 @service_result
@@ -109,6 +126,10 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
         return FieldErrors(errors={**errors, "consensus": unsaid})
     if isinstance(draft, FieldErrors):
         return draft
+    links = _find_links(tx, item, draft, command)
+    if links.questions is not None or any(earlier.id != item.matter for earlier in links.same):
+        return links.questions or _link_and_put(tx, house, item, links, command)
+    command = replace(command, replaces=command.replaces or links.replaces)
     agreed = sought is not None and command.consensus == AGREED
     wrong = out_of_order(tx, house, item, draft.decision_class, command.supported_by)
     wrong = wrong or check_replaces(tx, item, command.replaces)
@@ -120,12 +141,38 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
             return FieldErrors(errors={FIELD_OF[finding.code]: finding})
         return refuse_at(tx, "decision", finding, house)
     note_asked(tx, house, command.declared)
-    return _put(tx, house.at_item(item.id), item, draft, agreed=agreed, form=command)
+    motion = _put(tx, house.at_item(item.id), item, draft, agreed=agreed, form=command)
+    record_links(tx, house.body, replace(links, same=()), tx.decision(motion.decision) or item, command.act.person)
+    return motion
+
+
+def _find_links(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> Links:
+    motion = NewBusiness(
+        body=item.body,
+        person=command.act.person,
+        wording=Wording(draft.title, draft.text),
+        answers=command.same_matter,
+        can_ask=command.can_ask,
+        matter=item.matter,
+        can_replace=not command.replaces,
+    )
+    return find_links(tx, motion)
+
+
+def _link_and_put(
+    tx: Transaction, house: MeetingFacts, item: AgendaItem, links: Links, command: PutDecision
+) -> DecisionPut | Refusal | FieldErrors:
+    """Join the item to the earlier matter, then check the motion again, because rulings affect the chair and quorum."""
+    matter = join_linked(tx, links, item.matter)
+    record_links(tx, house.body, replace(links, doubts=()), item, command.act.person)
+    refresh_panel(tx, house)
+    answers = {matter: SAME, **command.same_matter}
+    return put_decision(tx, replace(command, same_matter=answers, replaces=command.replaces or links.replaces))
 
 
 def _as_opened(tx: Transaction, house: MeetingFacts, item: AgendaItem, command: PutDecision) -> OpenDecision:
     """Convert a motion to the form for a vote between meetings, so that both are validated by the same code."""
-    shared = {field.name for field in fields(command)} & {field.name for field in fields(OpenDecision)}
+    shared = {own.name for own in fields(command)} & {other.name for other in fields(OpenDecision)}
     return OpenDecision(
         **{name: getattr(command, name) for name in shared},
         body=house.body.id,
@@ -134,6 +181,7 @@ def _as_opened(tx: Transaction, house: MeetingFacts, item: AgendaItem, command: 
         agreed=command.consensus == AGREED,
         confidential=item.confidential or "",
         after=put_before(tx, item),
+        matter=item.matter if item.matter in command.same_matter else "",
     )
 
 
@@ -236,9 +284,9 @@ def _unsupported(
         return {}
     taking_part = (house.there.keys() & terms.seat_ids) - take_roll(tx, house, item).ruled_out
     seat_of = {house.there[seat]: seat for seat in sorted(taking_part, key=lambda one: (one in terms.voters, one))}
-    for field, named in (("proposed_by", people[:1]), ("seconded_by", people[1:])):
+    for name, named in (("proposed_by", people[:1]), ("seconded_by", people[1:])):
         if not seat_of.keys() >= set(named):
-            return {field: Finding(code="supporter-not-there", met=False, reading="entry")}
+            return {name: Finding(code="supporter-not-there", met=False, reading="entry")}
     vacant = [seat for seat in terms.seat_ids if house.holders.get(seat) is None]
     found = None if rule is None else enough_ask(terms, rule, [seat_of[one] for one in people], vacant)
     return {} if found is None or found.met else {"seconded_by": found}

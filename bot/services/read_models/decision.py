@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.record import Channel, Choice, Ruling
     from bot.rules.forecast.standing import Outlook
     from bot.rules.terms.parts import Terms
+    from bot.services.decisions.chairs_action import DeniedLink
     from bot.services.decisions.money import MoneyBrief
     from bot.services.people.room import Room
     from bot.services.read_models.readers import ReaderBrief
@@ -208,6 +209,8 @@ class DecisionBrief:
     """The budgets that a member can choose from when they say that it involves spending."""
     needs_no_vote: bool = False
     """It is open and agreed in the plan, and no one has called a vote."""
+    denied_links: tuple[DeniedLink, ...] = ()
+    """For a chair's action: the other matters in which the person who took it has a conflict."""
 
     @property
     def held(self) -> Mapping[str, str]:

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Capacity, Channel
 from bot.rules.forecast.standing import outlook
 from bot.services.common.messages import get_body
+from bot.services.decisions.chairs_action import list_denied_links
 from bot.services.decisions.money import money_brief
 from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
@@ -163,6 +164,7 @@ def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, A
         "check": words_at_close(tx, decision.id) if decision.state is DecisionState.CLOSED else "",
         "terms": terms,
         "in_place_of": _in_place_of(tx, decision),
+        "denied_links": list_denied_links(tx, decision),
     }
 
 
@@ -225,6 +227,7 @@ def _names(
     acted += [facts.decision.opened_by, *(one.declared_by for one in facts.conflicts)]
     acted += [one.recorded_by for one in recorded]
     acted += signing["unsigned"].people if "unsigned" in signing else signing.get("signatories", ())
+    acted += [link.reviewed_by for link in list_denied_links(tx, facts.decision) if link.reviewed_by]
     known, closed = tx.people([*sitting, *acted]), facts.decision.closed_at
     return {ident: one.name if closed is None else tx.name_at(one, closed) for ident, one in known.items()}
 

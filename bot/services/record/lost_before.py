@@ -21,8 +21,10 @@ LOOKED_THROUGH = 200
 """The newest decisions of a body among which the same matter is looked for."""
 
 
-def not_its_turn(tx: Transaction, body: Body, decision_class: str, text: str, after: str) -> Finding | None:
-    """Why these words are not put under this class now. `after`: the decision (its id) that they open again."""
+def not_its_turn(
+    tx: Transaction, body: Body, decision_class: str, text: str, after: str, *, matter: str = ""
+) -> Finding | None:
+    """Return why these words cannot be put under this class now. They continue `matter`, or the decision `after`."""
     terms = tx.terms(body.terms)
     kind = terms.classes.get(decision_class)
     if kind is None or (kind.not_again is None and kind.only_after is None):
@@ -30,19 +32,19 @@ def not_its_turn(tx: Transaction, body: Body, decision_class: str, text: str, af
     zone = ZoneInfo(terms.time_zone)
     lost = [
         Lost(day_of(one.closed_at, zone), one.decision_class)
-        for one in _before(tx, body, text, after)
+        for one in _list_earlier(tx, body, text, after, matter)
         if one.closed_at and (outcome := ended(tx, one)) and outcome.result is Result.LOST
     ]
     return out_of_turn(kind, lost, day_of(tx.now(), zone))
 
 
-def _before(tx: Transaction, body: Body, text: str, after: str) -> Iterator[Decision]:
-    """What had the same words, and all that it opens again."""
+def _list_earlier(tx: Transaction, body: Body, text: str, after: str, matter: str) -> Iterator[Decision]:
+    """Yield the decisions of the matter, and any with the same words, whatever their proposer says of them."""
     words = bare(text)
     yield from (one for one in tx.decisions(body=body.id, limit=LOOKED_THROUGH) if bare(one.text) == words)
-    while after and (earlier := tx.decision(after)) is not None and earlier.body == body.id:
-        yield earlier
-        after = earlier.again_of or ""
+    if not matter and after and (earlier := tx.decision(after)) is not None:
+        matter = earlier.matter
+    yield from (decision for decision in (tx.matter_decisions(matter) if matter else ()) if decision.body == body.id)
 
 
 def bare(text: str) -> str:

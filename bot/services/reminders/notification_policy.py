@@ -92,6 +92,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("urgent-decided",),
     ),
     Told(
+        what="A new proposal, item or chair's action may be an earlier matter",
+        who="the first who can rule on it; then whoever waits to take chair's action",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("matter-question",),
+    ),
+    Told(
         what="Nobody has signed it yet",
         who="whoever decided it",
         when="the same day",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from bot.text import Words, clean, cut, one_line
 from bot.views.components.blocks import (
@@ -20,6 +21,8 @@ from bot.views.components.blocks import (
 from bot.views.components.shortened import in_pieces
 
 MAX_TYPED = 3000
+_SENT = ("type", "callback_id", "title", "submit", "close", "private_metadata", "external_id")
+_BEGINS = {"value": "initial_value", "selected_date": "initial_date", "selected_time": "initial_time"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -184,6 +187,27 @@ def conversation(field: Field, *, entered: str = "") -> Block:
     if entered:
         element["initial_conversation"] = entered
     return _input(field, element)
+
+
+def list_filled_blocks(view: Mapping[str, Any]) -> list[Block]:
+    """Return the blocks of a submitted form, with each field set to what was entered."""
+    entered = view["state"]["values"]
+    return [_as_entered(block, entered) if block["type"] == "input" else block for block in view["blocks"]]
+
+
+def replace_blocks(view: Mapping[str, Any], blocks: Sequence[Block]) -> Block:
+    return {name: view[name] for name in _SENT if view.get(name)} | {"blocks": list(blocks)}
+
+
+def _as_entered(block: Block, entered: Mapping[str, Any]) -> Block:
+    """A question with its answer: what was typed, the day, the time, or the option chosen."""
+    element = {name: it for name, it in block["element"].items() if not name.startswith("initial_")}
+    answer: Mapping[str, Any] = next(iter(entered.get(block["block_id"], {}).values()), {})
+    element |= {begins: answer[name] for name, begins in _BEGINS.items() if answer.get(name)}
+    chosen = (answer.get("selected_option") or {}).get("value")
+    if (option := next((one for one in element.get("options", ()) if one["value"] == chosen), None)) is not None:
+        element["initial_option"] = option
+    return {**block, "element": element}
 
 
 def _action(field: Field) -> str:

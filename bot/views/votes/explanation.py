@@ -17,6 +17,7 @@ from bot.views.decisions.prospects import lacking, prospects, rulings
 from bot.views.decisions.readers import by_proxy, what_you_can_do
 from bot.views.decisions.result import parts, readings, told_once
 from bot.views.decisions.rule import carries, must
+from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.titles import MAX_NAMES, by_names, heading, listed, some
 from bot.views.decisions.wording import quorum_so_far, running, when_closed, withdrawn
 from bot.views.votes.further_buttons import acts, acts_after
@@ -92,6 +93,7 @@ def explanation(brief: DecisionBrief, words: Words) -> Block:
         blocks.append(rich(paragraph(withdrawn(brief, words))))
     else:
         blocks.append(rich(paragraph(f"{ending(brief, outcome, words)}.", bold=True)))
+        blocks += [rich(paragraph(line)) for line in describe_denied_links(brief, words)]
         blocks += _told(words, "explained-since", [*history(brief, words), *_ratified_by(brief, words)])
         blocks += parts(brief, outcome, words)
         blocks += _told(words, "explained-clauses", clauses(brief, outcome, words))

@@ -27,6 +27,7 @@ from bot.views.decisions.hindrances import in_dispute, nobody_signs, objections
 from bot.views.decisions.money import how_much, said_by
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import on_word
+from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.tallies import tally
 from bot.views.decisions.titles import in_short
 from bot.views.decisions.wording import clause_of, kind, named
@@ -64,7 +65,8 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         "veto-why" if brief.periods.veto_until else "signature-why", cited=words.cited(clause_of(brief, "signature"))
     )
     text = own_lines(brief.text, NATURE, words.say("cut-here-closed"))
-    after = [line for line in (counts, on_word(brief, words), declared_line(brief, words), why) if line]
+    interests = (declared_line(brief, words), *describe_denied_links(brief, words))
+    after = [line for line in (counts, on_word(brief, words), *interests, why) if line]
     shown = rich(paragraph(f"{asked}\n"), quote(text), paragraph("\n".join(after)))
     row = actions(
         "signature",

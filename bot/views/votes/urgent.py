@@ -11,6 +11,7 @@ from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.card import card, history
 from bot.views.decisions.details import to_read
+from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.wording import named, reason_kept, what_follows
 from bot.views.votes.naming import by_name
 
@@ -39,8 +40,11 @@ def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Me
     )
     why = _why(brief, words)
     text = own_lines(brief.text, TEXT, words.say("cut-here-closed"))
+    denied = describe_denied_links(brief, words)
     after = [
-        line for line in (to_read(brief, words), _kept(brief, words), _before(data, words), *_now(brief, words)) if line
+        line
+        for line in (to_read(brief, words), _kept(brief, words), _before(data, words), *denied, *_now(brief, words))
+        if line
     ]
     shown = rich(
         paragraph(f"{lead}\n", bold=True),

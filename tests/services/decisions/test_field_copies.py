@@ -27,7 +27,7 @@ SAMPLE = {name: f"Sample {name}" for name in (*TEXT_FIELDS, "project")}
 OTHER_FIELDS = {
     OpenDecision: """
         act body decision_class channel amount date time which zone budget project money under agreed after proposal
-        elsewhere title_there text_there matter
+        elsewhere title_there text_there matter same_matter can_ask confirmed
     """,
     Draft: "decision_class channel amount_pence closes_at entered zone budget project opened_by holders matter",
     Decision: """

@@ -150,6 +150,7 @@ async def follow_up_votes(world, tie, lost, ignored):
     text = "That prescriptions are delivered weekly."
     again = await world.opened(title=PUT_AGAIN, text=text, **ORDINARY, **LATER, after=lost)
     await world.votes(again, ("lead", "gp"))
+    await world.opened(title=f"{PUT_AGAIN} (revised)", text="That it is tried for a month.", **ORDINARY, **LATER)
     return again
 
 

@@ -70,3 +70,17 @@ async def test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up(d
 
 async def test_a_member_proposes_a_decision_and_the_lead_takes_it_up(demo, visit):
     await play(await visit(), PROPOSED)
+
+
+async def test_the_lead_says_whether_two_matters_are_the_same(demo, visit):
+    day = (datetime.fromisoformat((await demo.move(seconds=1))["now"]) + timedelta(days=10)).date().isoformat()
+    vote = {**FRIDGE, "class": "Financial", "date": day, "time": "17:00"}
+    notice = {"kind": "dditional", "date": day, "time": "14:00", "matters": "Second fridges\nFridge repairs"}
+    asked = "Are these the same matter?"
+    steps = (
+        Step(who=LEAD, types="/quorate open", fills=vote, shows=("Opened.",)),
+        Step(who=LEAD, types="/quorate meeting new", fills=notice, shows=("Notice is on its way",)),
+        Step(who=LEAD, at=MESSAGES, on=(asked, "Second fridges"), taps="matter.same", sees=("it’s the same matter",)),
+        Step(who=LEAD, at=MESSAGES, on=(asked, "repairs"), taps="matter.different", sees=("a different matter",)),
+    )
+    await play(await visit(), steps)

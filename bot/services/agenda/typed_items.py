@@ -1,0 +1,41 @@
+"""Link a newly typed agenda item to the earlier matter that it continues, or ask the Chair about it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.agenda.leftovers import bring
+from bot.services.matters.resemblance import Wording
+from bot.services.record.matter_links import Doubt, NewBusiness, find_links
+from bot.services.record.matter_questions import record_links
+
+if TYPE_CHECKING:
+    from datetime import datetime
+    from typing import Any
+
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.matter_links import Links
+    from storage.facts import AgendaItem
+    from storage.transaction import Transaction
+
+
+def add_linked_item(tx: Transaction, meeting: MeetingFacts, now: datetime, links: Links, **fields: Any) -> AgendaItem:
+    """Enter an item in the matter that `links` gives it. `fields` are passed to `bring`."""
+    denied = {doubt.earlier.id for doubt in links.doubts if doubt.denied}
+    item = bring(tx, meeting, now, matter=links.matter, different=denied, **fields)
+    record_links(tx, meeting.body, links, item, tx.act.person)
+    return item
+
+
+def find_links_unasked(tx: Transaction, meeting: MeetingFacts, title: str, words: str = "") -> Links:
+    """Return the links of an item that arrives without a form in which to ask about them."""
+    return find_item_links(tx, NewBusiness(body=meeting.body.id, person=tx.act.person, wording=Wording(title, words)))
+
+
+def find_item_links(tx: Transaction, new: NewBusiness) -> Links:
+    """Link an item to at most one matter, preferring one with interests. The Chair is asked about any others."""
+    links = find_links(tx, new)
+    same = sorted(links.same, key=lambda earlier: not earlier.interests)
+    others = (Doubt(earlier=earlier, denied=False, conflicted=False) for earlier in same[1:])
+    return replace(links, same=tuple(same[:1]), doubts=(*links.doubts, *others))

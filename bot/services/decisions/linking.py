@@ -1,0 +1,53 @@
+"""Put a new vote, motion or chair's action into the earlier matters that it continues."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Channel
+from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, clean_text
+from bot.services.decisions.form import in_both
+from bot.services.decisions.matter_interests import join_matters
+from bot.services.matters.resemblance import Wording
+from bot.services.record.matter_links import Links, NewBusiness, find_in_force, find_links
+from storage.facts import DecisionState
+
+if TYPE_CHECKING:
+    from bot.services.decisions.proposal import OpenDecision
+    from storage.transaction import Transaction
+
+
+def link_form(tx: Transaction, form: OpenDecision) -> tuple[OpenDecision, Links]:
+    """Return the form of a vote or chair's action with its matter and the decision that it replaces, and its links."""
+    earlier = tx.decision(form.after) if form.after else None
+    matter = form.matter or (earlier.matter if earlier is not None and earlier.body == form.body else "")
+    title, text = in_both(form, clean_text(form.title)[:TITLE_LIMIT], clean_text(form.text)[:TEXT_LIMIT], {})
+    new = NewBusiness(
+        body=form.body,
+        person=form.act.person,
+        wording=Wording(title, text),
+        answers=form.same_matter,
+        can_ask=form.can_ask,
+        matter=matter,
+        can_replace=not form.after,
+        is_chairs_action=form.channel is Channel.URGENT,
+    )
+    links = find_links(tx, new)
+    after = form.after or links.replaces or (_find_last_attempt(tx, links) if links.matter in form.same_matter else "")
+    return replace(form, matter=matter or links.matter, after=after), links
+
+
+def _find_last_attempt(tx: Transaction, links: Links) -> str:
+    """Return the ID of the decision that a linked proposal puts again, unless something was carried in the matter."""
+    decisions = links.same[0].decisions if links.same else ()
+    closed = [decision.id for decision in decisions if decision.state is DecisionState.CLOSED]
+    return closed[-1] if closed and find_in_force(tx, decisions) is None else ""
+
+
+def join_linked(tx: Transaction, links: Links, matter: str = "") -> str:
+    """Make one matter of `matter` and those that are linked, and return its ID."""
+    for source in dict.fromkeys((*(earlier.id for earlier in links.same), matter)):
+        if links.matter and source not in ("", links.matter):
+            join_matters(tx, source, links.matter)
+    return links.matter or matter

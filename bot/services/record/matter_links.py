@@ -1,0 +1,138 @@
+"""Work out from a form's answers which earlier matters it continues, and what is still to be asked. Writes nothing."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding
+from bot.services.common.fields import FieldErrors
+from bot.services.matters.resemblance import Wording
+from bot.services.record.disputes import is_in_force
+from bot.services.record.similar_matters import (
+    can_read,
+    describe_occasion,
+    find_earlier_matters,
+    find_occasion,
+    get_wording,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.services.record.similar_matters import EarlierMatter, Occasion
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+FIELD_PREFIX = "same."
+"""The form's field for each question is named by this and the ID of the earlier matter."""
+SAME, REPLACES, DIFFERENT = "same", "replaces", "different"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewBusiness:
+    """What someone typed, with their answers so far."""
+
+    body: str
+    person: str
+    wording: Wording
+    answers: Mapping[str, str] = field(default_factory=dict)
+    """`SAME`, `REPLACES` or `DIFFERENT`, by the ID of the earlier matter."""
+    can_ask: bool = False
+    """Whether there is a form in which to ask the person."""
+    matter: str = ""
+    """The matter that it is already known to belong to."""
+    can_replace: bool = False
+    """Whether it is a decision that could take the place of an earlier one."""
+    is_chairs_action: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Doubt:
+    """An earlier matter that is not linked. The fields are those of `MatterQuestion`."""
+
+    earlier: EarlierMatter
+    denied: bool
+    conflicted: bool
+
+    @property
+    def needs_confirming(self) -> bool:
+        return self.conflicted and self.earlier.resembles
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Links:
+    same: tuple[EarlierMatter, ...] = ()
+    replaces: str = ""
+    """The ID of the carried decision that it replaces."""
+    doubts: tuple[Doubt, ...] = ()
+    questions: FieldErrors | None = None
+    """What the form must ask before anything is recorded."""
+
+    @property
+    def matter(self) -> str:
+        return self.same[0].id if self.same else ""
+
+
+NO_LINKS = Links()
+
+
+def find_links(tx: Transaction, new: NewBusiness) -> Links:
+    same, doubts, questions, replaces = [], [], {}, ""
+    decider = new.person if new.is_chairs_action else ""
+    for earlier in find_earlier_matters(tx, new.body, new.wording, decider=decider, named=new.answers):
+        conflicted = earlier.conflicts(decider)
+        # Someone with an interest in a confidential matter already knows of it, so they are asked by its reference.
+        may_answer = conflicted or can_read(tx, earlier.occasion, new.person)
+        answer = new.answers.get(earlier.id) if may_answer else None
+        carried = find_in_force(tx, earlier.decisions) if new.can_replace else None
+        if answer in (SAME, REPLACES):
+            same.append(earlier)
+            replaces = replaces or (carried.id if carried and answer == REPLACES else "")
+        elif earlier.id == new.matter or (not conflicted and _was_denied(tx, new, earlier)):
+            continue
+        elif answer == DIFFERENT:
+            doubts.append(Doubt(earlier=earlier, denied=True, conflicted=conflicted))
+        elif new.can_ask and may_answer:
+            questions[FIELD_PREFIX + earlier.id] = _build_question(tx, earlier.occasion, new.person, carried)
+        elif not new.can_ask and _is_obvious(earlier, new):
+            same.append(earlier)
+        elif earlier.resembles:
+            doubts.append(Doubt(earlier=earlier, denied=False, conflicted=conflicted))
+    unanswered = FieldErrors(errors=questions) if questions else None
+    return Links(same=tuple(same), replaces=replaces, doubts=tuple(doubts), questions=unanswered)
+
+
+def _is_obvious(earlier: EarlierMatter, new: NewBusiness) -> bool:
+    """Return whether to link a matter without asking anyone, where there is no form to ask in."""
+    has_ruling = any(interest.ruling is not None for interest in earlier.interests)
+    return earlier.identical and (has_ruling or new.is_chairs_action)
+
+
+def _was_denied(tx: Transaction, new: NewBusiness, earlier: EarlierMatter) -> bool:
+    """Return whether the question was answered "No" on an earlier occasion of this matter, under the same title."""
+    if not new.matter:
+        return False
+    occasions: tuple[Occasion, ...] = (*tx.matter_items(new.matter), *tx.matter_decisions(new.matter))
+    return any(
+        (question.denied or question.same is False)
+        and (about := find_occasion(tx, question.earlier)) is not None
+        and about.matter == earlier.id
+        for occasion in occasions
+        if new.wording.has_title_of(get_wording(occasion))
+        for question in tx.matter_questions(new.body, occasion.id)
+    )
+
+
+def find_in_force(tx: Transaction, decisions: tuple[Decision, ...]) -> Decision | None:
+    """Return the latest of these decisions that was carried and is still in force."""
+    return next((decision for decision in reversed(decisions) if is_in_force(tx, decision)), None)
+
+
+def _build_question(tx: Transaction, occasion: Occasion, person: str, carried: Decision | None) -> Finding:
+    """Build the finding from which a form renders its question."""
+    facts: dict[str, str | int] = {**describe_occasion(tx, occasion, person)}
+    if carried is not None:
+        pence = carried.amount_pence if can_read(tx, carried, person) else None
+        facts |= {"carried": carried.ref, "pence": pence or 0}
+    return Finding(code="same-matter-unanswered", met=False, facts=facts, reading="entry")

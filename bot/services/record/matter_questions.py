@@ -1,0 +1,109 @@
+"""Record the links that a form made or denied, and put the open questions to the Chair."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.common.messages import notify_about_body
+from bot.services.matters.interests import list_interests
+from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.seats import seated_under
+from bot.services.record.similar_matters import can_read, describe_occasion, find_occasion, has_conflict
+from storage.facts import Decision
+from storage.facts.matter_questions import MatterQuestion
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.services.record.matter_links import Doubt, Links
+    from bot.services.record.similar_matters import Occasion
+    from storage.facts import Body
+    from storage.transaction import Transaction
+
+
+def record_links(tx: Transaction, body: Body, links: Links, later: Occasion, person: str) -> None:
+    """Log what `person` linked a new decision or item to, and tell the Chair of what they did not link it to."""
+    for earlier in links.same:
+        data = {"earlier": earlier.occasion.id, "later": later.id, "by": person}
+        tx.log(body.id, "slack:matter:linked", data, decision=_get_decision_id(later))
+    for doubt in links.doubts:
+        if not doubt.needs_confirming and doubt.earlier.id != later.matter:
+            raise_question(tx, body, doubt, person, later=later)
+
+
+def raise_question(
+    tx: Transaction,
+    body: Body,
+    doubt: Doubt,
+    person: str,
+    *,
+    later: Occasion | None = None,
+    form: Mapping[str, object] | None = None,
+) -> MatterQuestion:
+    """Store a question about `later`, or about the chair's action in `form`, and send it to the first reviewer."""
+    earlier = doubt.earlier.occasion
+    reviewers = list_reviewers(tx, body, earlier, later)
+    question = MatterQuestion(
+        team=tx.team,
+        id=tx.new_id(),
+        body=body.id,
+        earlier=earlier.id,
+        later=later.id if later else "",
+        typed_by=person,
+        typed_at=tx.now(),
+        denied=doubt.denied,
+        conflicted=doubt.conflicted,
+        asked=next(iter(reviewers), ""),
+        form=form,
+    )
+    tx.add_matter_question(question)
+    data = {"question": question.id, "earlier": earlier.id, "later": question.later, "by": person}
+    event = "slack:matter:denied" if doubt.denied else "slack:matter:questioned"
+    tx.log(body.id, event, {**data, "asked": question.asked}, decision=_get_decision_id(later))
+    send_question(tx, body, question, question.asked)
+    return question
+
+
+def list_reviewers(tx: Transaction, body: Body, earlier: Occasion, later: Occasion | None = None) -> list[str]:
+    """Return who may say whether two matters are the same, in the order in which they rule on interests.
+
+    They must be free of any conflict in either matter, and able to read both.
+    """
+    terms = tx.terms(body.terms)
+    holders = seated_under(tx, body.id, terms)
+    people = (*(holders.get(seat) for seat in terms.may_preside), *tx.officers(body.id, SECRETARIAT))
+    occasions = (earlier, later) if later else (earlier,)
+    interests = [interest for occasion in occasions for interest in list_interests(tx, occasion.matter)]
+    return [
+        person
+        for person in dict.fromkeys(people)
+        if person
+        and not has_conflict(interests, person)
+        and all(can_read(tx, occasion, person) for occasion in occasions)
+    ]
+
+
+def send_question(tx: Transaction, body: Body, question: MatterQuestion, person: str, *, outcome: str = "") -> None:
+    """Send or refresh a person's message about a question. `outcome` says what became of a chair's action."""
+    earlier, later = find_occasion(tx, question.earlier), find_occasion(tx, question.later)
+    if not person or earlier is None:
+        return
+    form = question.form or {}
+    data = {
+        "question": question.id,
+        "earlier": describe_occasion(tx, earlier, person),
+        "later": describe_occasion(tx, later, person) if later else {"title": form.get("title", "")},
+        "text": form.get("text", ""),
+        "person": question.typed_by,
+        "denied": question.denied,
+        "held": question.form is not None,
+        "same": question.same,
+        "by": question.answered_by or "",
+        "outcome": outcome,
+    }
+    is_answered = question.answered_at is not None
+    notify_about_body(tx, "matter-question", body, person, question.id, data=data, anew=is_answered)
+
+
+def _get_decision_id(occasion: Occasion | None) -> str | None:
+    return occasion.id if isinstance(occasion, Decision) else None

@@ -1,0 +1,82 @@
+"""The question in a form whether it is the same matter as an earlier one, and a Chair's answer as members see it."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import TYPE_CHECKING, Any
+
+from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX, REPLACES, SAME
+from bot.text import own
+from bot.views.components import form
+from bot.views.components.blocks import paragraph, rich
+from bot.views.components.form import Field
+from bot.views.components.message_data import text_of
+from bot.views.decisions.titles import by_names
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.rules.facts.findings import Finding
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.text import Words
+    from bot.views.components.blocks import Block
+
+TITLE = 150
+
+
+def name_occasion(occasion: Mapping[str, object], words: Words) -> str:
+    """Return the title of a decision or agenda item, with its reference or the date of its meeting."""
+    title = own(text_of(occasion, "title"), TITLE)
+    if ref := text_of(occasion, "ref"):
+        return words.say("same-matter-decision", title=title, ref=own(ref, TITLE))
+    if held_at := text_of(occasion, "held_at"):
+        date = words.date(datetime.fromisoformat(held_at), text_of(occasion, "zone"))
+        return words.say("same-matter-item", title=title, date=date)
+    return title
+
+
+def add_questions(view: Mapping[str, Any], questions: Mapping[str, Finding], words: Words) -> Block:
+    """Return a form as it was filled in, with the questions at the top."""
+    blocks = [block for name, finding in questions.items() for block in _render_question(name, finding, words)]
+    return form.replace_blocks(view, [*blocks, *form.list_filled_blocks(view)])
+
+
+def keep_questions(before: Mapping[str, Any], view: Block) -> Block:
+    """Return a form that was rendered again, with the questions and answers that it had before."""
+    kept = [block for block in form.list_filled_blocks(before) if block.get("block_id", "").startswith(FIELD_PREFIX)]
+    return {**view, "blocks": [*kept, *view["blocks"]]} if "submit" in view else view
+
+
+def _render_question(name: str, finding: Finding, words: Words) -> list[Block]:
+    facts = finding.facts
+    heading = rich(
+        paragraph(f"{words.say('same-matter-earlier')}\n"), paragraph(name_occasion(facts, words), bold=True)
+    )
+    choices = [(SAME, words.say("same-matter-yes"), words.say("same-matter-yes.gloss"))]
+    if carried := text_of(facts, "carried"):
+        pence = int(str(facts["pence"]))
+        gloss, amount = "money" if pence else "gloss", words.money(pence)
+        choices = [
+            (
+                answer,
+                words.say(f"same-matter-{key}", ref=own(carried, TITLE)),
+                words.say(f"same-matter-{key}.{gloss}", amount=amount),
+            )
+            for answer, key in ((REPLACES, "replaces"), (SAME, "adds"))
+        ]
+    choices.append((DIFFERENT, words.say("same-matter-no"), words.say("same-matter-no.gloss")))
+    field = Field(name=name, label=words.say("same-matter-question"))
+    return [{**heading, "block_id": f"{name}.title"}, form.picked(field, choices)]
+
+
+def describe_denied_links(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say which other matters the person who took a chair's action has a conflict in, and who says that they differ."""
+    lines = []
+    for link in brief.denied_links:
+        key = "same-matter-denied" if link.denied else "same-matter-conflict"
+        line = words.say(key, who=by_names(brief, [brief.opened_by], words), earlier=name_occasion(link.earlier, words))
+        if link.reviewed_by:
+            key = "same-matter-reviewed-same" if link.same else "same-matter-reviewed-different"
+            line = f"{line} {words.say(key, who=by_names(brief, [link.reviewed_by], words))}"
+        lines.append(line)
+    return lines

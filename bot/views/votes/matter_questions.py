@@ -1,0 +1,52 @@
+"""The message that asks the Chair, or whoever rules in their place, whether two matters are the same."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+from bot.text import own_lines, person
+from bot.views.components.blocks import actions, button, label_and, message, paragraph, quote, rich
+from bot.views.components.message_data import text_of
+from bot.views.decisions.same_matter import name_occasion
+
+if TYPE_CHECKING:
+    from bot.text import Words
+    from bot.views.components.blocks import Message
+    from bot.views.components.message_data import Data
+
+TEXT = 2900
+
+
+def render_question(_brief: object, data: Data, words: Words) -> Message:
+    """Render the question with its buttons, or its answer. Titles may be confidential, so they come second."""
+    lead = _describe_answer(data, words) if text_of(data, "by") else _describe_question(data, words)
+    text = own_lines(text_of(data, "text"), TEXT)
+    titles = rich(
+        label_and(words.say("same-matter-label-earlier"), _name(data["earlier"], words)),
+        label_and(words.say("same-matter-label-new"), _name(data["later"], words), last=True),
+        quote(text) if text else None,
+    )
+    blocks = [rich(paragraph(lead)), titles]
+    if not text_of(data, "by"):
+        question = text_of(data, "question")
+        same = button("matter.same", words.say("button-same-matter"), question)
+        different = button("matter.different", words.say("button-different-matter"), question)
+        blocks.append(actions("matter", same, different))
+    return message([lead], blocks)
+
+
+def _describe_question(data: Data, words: Words) -> str:
+    key = "held" if data.get("held") else "denied" if data.get("denied") else "open"
+    return words.say(f"same-matter-ask-{key}", who=person(text_of(data, "person"), words.say("somebody")))
+
+
+def _describe_answer(data: Data, words: Words) -> str:
+    key = "same" if data.get("same") else "different"
+    answer = words.say(f"same-matter-reviewed-{key}", who=person(text_of(data, "by"), words.say("somebody")))
+    outcome = text_of(data, "outcome") or ("joined" if data.get("same") else "")
+    return f"{answer} {words.say(f'same-matter-{outcome}')}" if outcome else answer
+
+
+def _name(occasion: object, words: Words) -> str:
+    return name_occasion(occasion if isinstance(occasion, Mapping) else {}, words)

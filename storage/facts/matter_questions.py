@@ -1,0 +1,33 @@
+"""The question whether a new proposal or agenda item is the same business as an earlier one."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MatterQuestion:
+    """A possible link between two matters that was not made when the second was typed."""
+
+    team: str
+    id: str
+    body: str
+    earlier: str
+    """The ID of a decision or agenda item. A matter's own ID is not stored, because it changes when two are joined."""
+    later: str
+    """The ID of the new decision or agenda item. Empty for a chair's action that has not been taken."""
+    typed_by: str
+    typed_at: datetime
+    denied: bool
+    """Whether the person who typed it said that it is a different matter. If not, they were not asked."""
+    conflicted: bool
+    """Whether it is a chair's action by someone who was ruled out of the earlier matter, or awaits a ruling on it."""
+    asked: str
+    """Who was asked, or shown the answer. Empty if there was no one to ask."""
+    form: Mapping[str, object] | None = None
+    """The form of a chair's action that waits for the answer."""
+    same: bool | None = None
+    answered_by: str | None = None
+    answered_at: datetime | None = None

@@ -1,0 +1,67 @@
+"""Queries for finding a matter that comes back in other words, and for the questions that are asked about it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import bindparam, func
+
+from storage import tables as t
+from storage.database.connection import Prepared
+from storage.facts.matter_questions import MatterQuestion
+from storage.queries.decisions import DECISIONS
+from storage.queries.matters import MatterQueries
+from storage.queries.meetings import ITEMS
+from storage.queries.row_mapper import RowMapper
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from storage.facts import AgendaItem, Decision
+
+QUESTIONS = RowMapper(MatterQuestion, t.MatterQuestions)
+_decisions, _items, _questions = DECISIONS.table.c, ITEMS.table.c, QUESTIONS.table.c
+_meetings = t.table_of(t.Meetings)
+_since = bindparam("since", type_=_decisions.opened_at.type)
+
+_RECENT_DECISIONS = Prepared(
+    DECISIONS.select().where(
+        _decisions.body == bindparam("body"),
+        func.coalesce(_decisions.closed_at, _decisions.closes_at, _decisions.opened_at) >= _since,
+    )
+)
+_RECENT_ITEMS = Prepared(
+    ITEMS.select()
+    .join(_meetings, (_meetings.c.team == _items.team) & (_meetings.c.id == _items.meeting))
+    .where(_meetings.c.body == bindparam("body"), _meetings.c.held_at >= _since)
+)
+_ABOUT = Prepared(
+    QUESTIONS.select()
+    .where(_questions.body == bindparam("body"), _questions.later == bindparam("later"))
+    .order_by(_questions.typed_at, _questions.id)
+)
+
+
+class MatterQuestionQueries(MatterQueries):
+    """Transaction methods for questions about matters."""
+
+    def decisions_since(self, body: str, since: datetime) -> tuple[Decision, ...]:
+        """Return a body's decisions that were open at or after a moment, in no particular order."""
+        return self._in_languages(self._all(DECISIONS, _RECENT_DECISIONS, body=body, since=since))
+
+    def items_since(self, body: str, since: datetime) -> tuple[AgendaItem, ...]:
+        """Return the agenda items of a body's meetings at or after a moment, in no particular order."""
+        return self._noted(self._all(ITEMS, _RECENT_ITEMS, body=body, since=since))
+
+    def add_matter_question(self, question: MatterQuestion) -> None:
+        self._add(QUESTIONS, question)
+
+    def matter_question(self, question: str) -> MatterQuestion | None:
+        return self._find(QUESTIONS, question)
+
+    def matter_questions(self, body: str, later: str) -> tuple[MatterQuestion, ...]:
+        """Return the questions about a decision or agenda item, oldest first."""
+        return self._all(QUESTIONS, _ABOUT, body=body, later=later)
+
+    def update_matter_question(self, question: str, **changes: Any) -> None:
+        QUESTIONS.update(self._link, self.team, question, changes)

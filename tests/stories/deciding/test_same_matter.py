@@ -1,0 +1,81 @@
+"""Each form asks whether new business is an earlier matter, and keeps what was filled in."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.clauses.room import Room
+from tests.stories.meetings.running import begun, workspace
+from tests.stories.workspace import CHANNEL
+
+__all__ = ["workspace"]
+QUESTION = "Is this the same matter?"
+VAN = {"title": "Dental van", "text": "That we borrow a dental van.", "class": "ordinary"}
+REVISED = {**VAN, "title": "The dental van (revised)", "text": "That one be borrowed from Bevan Motors."}
+
+
+@pytest.fixture
+def room(workspace):
+    return Room(workspace, CHANNEL, workspace.now)
+
+
+async def rule_out(room, who, by):
+    await room.types("LEAD", "/quorate open")
+    await room.sends("LEAD", **VAN, date=room.day(20).isoformat(), time="12:00")
+    await room.leaves("LEAD")
+    await room.taps(who, "conflict.declare", on="Dental van")
+    await room.sends(who, kind="financial", nature="I own the van")
+    await room.leaves(who)
+    await room.taps(by, "conflict.rule.withdraw", on="I own the van")
+
+
+async def answer(room, who, label):
+    (field,) = [block["block_id"] for block in room.slack.view(f"U0{who}")["blocks"] if QUESTION in str(block)]
+    return await room.sends(who, **{field: room.choice(who, label)})
+
+
+async def test_a_proposal_that_is_taken_up_is_asked_about_and_the_question_survives_a_change_of_date(room):
+    await rule_out(room, "DENTAL", "LEAD")
+    await room.types("GP", "/quorate open")
+    await room.sends("GP", title=REVISED["title"], text=REVISED["text"])
+    await room.taps("LEAD", "proposal.take", on="proposes a decision for")
+    asked = await room.sends("LEAD", **{"class": "ordinary"}, date=room.day(5).isoformat(), time="12:00")
+    assert "Dental van (cluster-2026-" in asked
+    assert QUESTION in await room.taps("LEAD", "open.date", room.day(6).isoformat())
+    assert "Opened." in await answer(room, "LEAD", "Yes")
+    assert "6 of the 11 members" in await room.said("Bevan Motors")
+
+
+async def test_a_members_no_on_an_agenda_item_reaches_the_chair(room):
+    await rule_out(room, "DENTAL", "LEAD")
+    await room.types("DENTAL", "/quorate agenda")
+    await room.taps("DENTAL", "agenda.add")
+    assert QUESTION in await room.sends("DENTAL", title="Purchase of a dental van")
+    await answer(room, "DENTAL", "No")
+    await room.told("LEAD", "says these are different matters")
+    await room.taps("LEAD", "matter.same", on="says these are different matters")
+    await room.told("LEAD", "The earlier rulings apply from now on")
+
+
+async def test_a_motion_under_another_item_is_asked_about(room):
+    await rule_out(room, "DENTAL", "LEAD")
+    await begun(room.workspace)
+    await room.taps("LEAD", "meeting.settle")
+    await room.sends("LEAD")
+    await room.taps("LEAD", "meeting.put")
+    assert QUESTION in await room.sends("LEAD", **REVISED, consensus="vote")
+    await answer(room, "LEAD", "Yes")
+    assert "6 of the 11 members" in await room.said("Bevan Motors")
+
+
+async def test_chairs_action_on_a_similar_matter_waits_for_the_secretary(room):
+    await rule_out(room, "LEAD", "SECRETARY")
+    await room.types("LEAD", "/quorate urgent")
+    urgent = {**REVISED, "class": "financial", "amount": "900", "reason": "The offer ends at midday."}
+    assert QUESTION in await room.sends("LEAD", **urgent)
+    assert "This is not decided yet" in await answer(room, "LEAD", "No")
+    await room.told("SECRETARY", "wants to take chair’s action")
+    await room.taps("SECRETARY", "matter.different", on="wants to take chair’s action")
+    await room.told("LEAD", "The chair’s action has been taken")
+    await room.told("GP", "confirmed that it’s a different matter")
+    await room.told("SIGNATORY", "says this is a different matter")
