@@ -43,6 +43,17 @@ async def test_an_answer_recorded_before_the_meeting_is_started_settles_its_item
     assert (await either.ask(verify, VerifyQuery)).problems == ()
 
 
+async def test_starting_the_meeting_settles_an_item_that_an_earlier_version_left_open(world, monkeypatch):
+    decision = await carried(world)
+    world.now, meeting = MEETING, await first_meeting(world)
+    with monkeypatch.context() as earlier_version:
+        earlier_version.setattr("bot.services.decisions.ratification.tick", lambda *_: None)
+        await ratifies(world, decision)
+    await world.do(begin, Begin, LEAD, meeting=meeting)
+    items = await world.look(lambda tx: tx.items(meeting))
+    assert [item.state for item in items if item.kind is ItemKind.RATIFICATION] == ["done"]
+
+
 async def test_the_form_for_a_second_ratification_starts_from_the_same_attendance(world):
     first, second = [await world.opened(title=title, text=f"That we fund {title}.") for title in ("Vans", "Posters")]
     for decision in (first, second):
