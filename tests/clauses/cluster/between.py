@@ -78,8 +78,7 @@ async def minutes_are_approved_at_the_next_meeting(room):
 @clause("5.1")
 async def remote_decisions_are_ratified(room):
     """What was decided outside a meeting stands on the next agenda by itself, and is ratified there by a quorum."""
-    await room.types("LEAD", "/quorate run")
-    await room.taps("LEAD", "meeting.take", room.choice("LEAD", "To ratify: “Flu posters”"))
+    assert "To ratify: “Flu posters”" in await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "ratification.ratified")
     assert "Recorded as ratified" in await room.sends("LEAD")
     await room.said("Flu posters")
