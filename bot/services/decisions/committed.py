@@ -45,8 +45,12 @@ class CommittedRecorded:
 def ask_committed(tx: Transaction, decision: Decision) -> None:
     """Ask the chair, or the secretary if there is none, how much was committed before ratification was refused."""
     if is_committed_amount_due(tx, decision):
-        for person in those_presiding(tx, get_body(tx, decision)) or tx.officers(decision.body, SECRETARIAT):
+        for person in _list_asked(tx, decision):
             notify(tx, REQUEST, decision, person, decision.id)
+
+
+def _list_asked(tx: Transaction, decision: Decision) -> tuple[str, ...]:
+    return those_presiding(tx, get_body(tx, decision)) or tx.officers(decision.body, SECRETARIAT)
 
 
 def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedRecorded | Refusal | FieldErrors:
@@ -69,5 +73,6 @@ def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedReco
         return FieldErrors(errors={"amount": too_much})
     tx.update_decision(decision.id, committed_pence=pence, committed_at=tx.now())
     tx.log(decision.body, "slack:money:committed", {"amount_pence": pence}, decision=decision.id)
-    tx.redraw(decision=decision.id)
+    for person in {command.act.person, *_list_asked(tx, decision)}:
+        tx.redraw(key=f"{REQUEST}:{decision.id}:{person}")
     return CommittedRecorded(decision=decision.id, pence=pence)

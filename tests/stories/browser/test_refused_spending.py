@@ -9,11 +9,15 @@ from tests.stories.browser.test_first_vote import THERE
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
 LEAD = "Carys Llewellyn"
+VOTERS = (
+    *("U0LEAD", "U0GP", "U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MEDICINES"),
+    *("U0THIRDSECTOR", "U0MENTALHEALTH", "U0SENIORMANAGER"),
+)
 REQUEST = ("Record how much was already committed",)
 
 
 async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit):
-    for person in ("U0LEAD", "U0GP", "U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MEDICINES"):
+    for person in VOTERS:
         await demo.tap(person, "vote.for")
     await demo.move(moment=next(moment for moment in await demo.moments() if moment.endswith(":close")))
     await demo.said("Carried, not yet final")
@@ -24,7 +28,7 @@ async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit)
     await play(
         window, [Step(who=LEAD, at=MESSAGES, on=("Did the meeting on",), taps="ratification.refused", keeps=True)]
     )
-    await window.fill(present=THERE, against=THERE)
+    await window.fill(present=THERE)
     await window.send()
     await window.close()
     steps = (
