@@ -24,6 +24,7 @@ from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force
 from bot.services.deadlines.due_votes import close_due
 from bot.services.deadlines.referring import settle_and_refer
 from bot.services.deadlines.vetoes import EndVeto, end_veto
+from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.closing import CloseDecision, CloseEarly, close_early
 from bot.services.decisions.discussing import BeginVoting, begin_voting
 from bot.services.decisions.urgent_signature import AskAgain, ask_again
@@ -120,6 +121,7 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
     done += [await _run_step(store, call_due_vote, CallVote(act=act, decision=vote)) for vote in work.opposed]
     done += [await _run_step(store, begin_voting, BeginVoting(act=act, decision=vote)) for vote in work.discussed]
     done += [await _run_step(store, end_veto, EndVeto(act=act, decision=vote)) for vote in work.unopposed]
+    done += [await _run_step(store, end_due_tie, EndTie(act=act, decision=vote)) for vote in work.ties]
     done += [await _run_step(store, remind, Remind(act=act, decision=vote)) for vote in work.remind]
     done += [await _run_step(store, ask_again, AskAgain(act=act, decision=vote)) for vote in work.unsigned]
     if work.agendas:

@@ -26,6 +26,7 @@ from bot.text import Words, words
 from bot.text.clean import cut
 from bot.text.naming import body_words, title_of, titles_of
 from bot.views.decisions.result import told_once
+from bot.views.decisions.ties import explain_tie, word_tie_reason
 
 MAX_VALUE_LENGTH = 900
 """Of what a case expects and what was found, in one sentence."""
@@ -117,13 +118,14 @@ def _result(terms: Terms, outcome: Outcome, said: Words) -> Iterator[str]:
         counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
         yield said.say("card-votes", **counts)
     yield ""
-    yield from _part("result-why", (reason(terms, one, said) for one in told_once(outcome.findings)), said)
+    findings = told_once(explain_tie(terms, outcome))
+    yield from _part("result-why", (reason(terms, finding, said) for finding in findings), said)
 
 
 def reason(terms: Terms, finding: Finding, said: Words) -> str:
     """What one rule found; a rule that is not met says so first."""
     line = said.finding(finding, terms)
-    return said.say("not-met", said=line) if finding.met is False else line
+    return word_tie_reason(finding, line, said) or (said.say("not-met", said=line) if finding.met is False else line)
 
 
 def _grounds(terms: Terms, findings: Iterable[Finding], said: Words) -> Iterator[str]:
@@ -218,6 +220,8 @@ def _votes(terms: Terms, record: Record, said: Words) -> Iterator[str]:
             yield said.say("case-voted", seats=_listed(terms, seats, said), **voted)
     if record.casting is not None:
         yield said.say("case-casting", choice=said.say(f"choice-{record.casting}"))
+    if record.casting_ended is not None:
+        yield said.say("case-casting-ended", why=record.casting_ended.value)
 
 
 def _in_order(terms: Terms, seats: Iterable[str]) -> list[str]:

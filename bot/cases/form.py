@@ -231,7 +231,7 @@ class DecisionCase(Case):
     had_quorum: bool = False
     objects: tuple[Seat, ...] | None = None
     ballots: dict[Seat, Choice] = Field(default_factory=dict)
-    casting: Choice | None = None
+    casting: Choice | Literal["declined", "lapsed"] | None = None
     signed: bool | None = None
     unopposed: bool = False
     ratified: bool | None = None

@@ -12,7 +12,7 @@ from bot.rules.conduct.votes import check_voting_period
 from bot.rules.decision.missed import Missed, exclude_lapsed, find_lapses
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result
-from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Proxy, Record
+from bot.rules.facts.record import Alternate, Ballot, Capacity, CastingEnd, Channel, Choice, Proxy, Record
 from bot.rules.forecast.early import may_close_early
 from bot.rules.terms.parts import Terms
 from bot.terms.bank_holidays import bank_holidays
@@ -85,14 +85,19 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         unreasoned=frozenset(case.without_reason),
         had_quorum=case.had_quorum,
         objections=None if case.objects is None else frozenset(case.objects),
-        ballots=tuple(
-            Ballot(seat=seat, choice=choice, capacity=Capacity.ALTERNATE if seat in case.alternates else Capacity.SELF)
-            for seat, choice in case.ballots.items()
-        ),
-        casting=case.casting,
+        ballots=_build_ballots(case),
+        casting=case.casting if isinstance(case.casting, Choice) else None,
+        casting_ended=None if case.casting is None or isinstance(case.casting, Choice) else CastingEnd(case.casting),
         signed=case.signed,
         unopposed=case.unopposed,
         ratified=case.ratified,
     )
     missed = {seat: Missed(**one.model_dump()) for seat, one in case.missed.items()}
     return told if terms is None else exclude_lapsed(told, find_lapses(terms, missed))
+
+
+def _build_ballots(case: DecisionCase) -> tuple[Ballot, ...]:
+    return tuple(
+        Ballot(seat=seat, choice=choice, capacity=Capacity.ALTERNATE if seat in case.alternates else Capacity.SELF)
+        for seat, choice in case.ballots.items()
+    )

@@ -149,6 +149,9 @@ class Words(Tongue):
         waits = self.waits(outcome.waiting_for)
         if any(one.code == "veto" for one in outcome.findings):
             waits = tuple(self.say("waits-veto") if one == self.say("waits-signature") else one for one in waits)
+        why = _find_casting_end(outcome)
+        if why and outcome.result == "lost":
+            return self.say("result-tied-ended", why=why)
         if not waits:
             return self.say(_ended(outcome))
         return self.say(f"result-{outcome.result}-waiting", waits=self.listing(waits))
@@ -177,8 +180,15 @@ def _ended(outcome: Outcome) -> str:
         return "not-to-be-taken-so"
     if outcome.result == "undetermined" and any(one.code.startswith("open-") for one in outcome.findings):
         return "not-open-as-it-must"
+    if outcome.result == "lost" and _find_casting_end(outcome):
+        return "result-tied"
     tied = bool(outcome.findings) and outcome.findings[-1].code in {"tie", "tie-of-some"}
     return "referred-on-a-tie" if tied and outcome.result == "referred" else f"result-{outcome.result}"
+
+
+def _find_casting_end(outcome: Outcome) -> str:
+    """Return why a tie ended without a casting vote, or "" if it did not."""
+    return next((str(finding.facts["why"]) for finding in outcome.findings if finding.code == "casting-not-given"), "")
 
 
 @lru_cache(maxsize=16)

@@ -143,6 +143,8 @@ class Decision:
     """How much stays spent although ratification was refused. None means all of it, until someone says otherwise."""
     committed_at: datetime | None = None
     """When that amount was recorded, or None if no one has recorded it."""
+    casting_until: datetime | None = None
+    """When the casting vote on its tie lapses. None if there is no tie, or it arose before casting votes lapsed."""
 
     def discussed_at(self, now: datetime) -> bool:
         """Whether it is still being discussed, so that nobody votes yet."""

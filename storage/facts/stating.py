@@ -31,6 +31,9 @@ class StepKind(StrEnum):
     CASTING = "casting"
     CONFIRMED = "confirmed"
     MONEY = "money"
+    CASTING_DECLINED = "casting-declined"
+    CASTING_LAPSED = "casting-lapsed"
+    CASTING_NO_VOTER = "casting-no-voter"
 
 
 class ReceivedBy(StrEnum):

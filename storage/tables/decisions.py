@@ -60,6 +60,7 @@ class Decisions(Row, table=True):
     matter: str | None = None
     committed_pence: int | None = column(Number, nullable=True)
     committed_at: datetime | None = column(Instant(), nullable=True)
+    casting_until: datetime | None = column(Instant(), nullable=True)
     unsettled: bool = flag(default=True)
     """Something of it may still be open; False only once somebody has looked, and until something is done about it."""
     __table_args__ = (

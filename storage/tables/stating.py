@@ -50,7 +50,11 @@ class Steps(Row, table=True):
     words: str = column(Text())
     __table_args__ = (
         owned("decisions", "decision"),
-        holds("kind", "kind IN ('vote', 'casting', 'confirmed', 'money')"),
+        holds(
+            "kind",
+            "kind IN ('vote', 'casting', 'confirmed', 'money',"
+            " 'casting-declined', 'casting-lapsed', 'casting-no-voter')",
+        ),
         holds("choice", "choice IN ('for', 'against')"),
         holds("casting", "(kind = 'casting') = (choice IS NOT NULL)"),
     )

@@ -6,7 +6,7 @@ import json
 from dataclasses import asdict, replace
 from datetime import UTC, datetime, timedelta
 
-from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
+from bot.rules.facts.record import Alternate, Ballot, Capacity, CastingEnd, Channel, Choice, Proxy, Record
 from storage.canonical import canonical
 
 CLOSES = datetime(2026, 12, 1, 17, 0, tzinfo=UTC)
@@ -74,6 +74,7 @@ def record(draw, terms):
         objections=draw.choice([None, None, None, frozenset(), some(draw, seats, 0.1)]),
         ballots=draw.choice([ballots, ballots, ballots, ()]),
         casting=draw.choice([None, None, *Choice]),
+        casting_ended=draw.choice([None, None, None, *CastingEnd]),
         signed=draw.choice([None, True, False]),
         ratified=draw.choice([None, True, False]),
         opened_at=CLOSES - timedelta(days=draw.choice([1, 5, 30])),

@@ -108,7 +108,7 @@ def test_at_most_six_duties_are_shown_with_their_buttons():
         ("waits:at_meeting", "action", ["action.done"]),
         ("home:of_interests", "declare-first", ["interest.declare", "interest.nothing"]),
         ("home:of_interests", "confirm-membership", ["confirm.member", "confirm.open"]),
-        ("waits:settled_here", "casting", ["casting.for", "casting.against"]),
+        ("waits:settled_here", "casting", ["casting.for", "casting.against", "casting.decline"]),
         ("waits:settled_here", "confirm", ["result.confirm"]),
         ("waits:settled_here", "vote", []),
     ],

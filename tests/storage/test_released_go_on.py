@@ -16,6 +16,7 @@ from pydantic import TypeAdapter
 from sqlalchemy import select
 from structlog.testing import capture_logs
 
+from bot import jobs
 from bot.cli.command import main
 from bot.delivery.facts import load_message_data
 from bot.delivery.files import make_file
@@ -30,7 +31,12 @@ from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandat
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
 from bot.services.common.files import FILE
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
+from bot.services.decisions.casting_vote import (
+    DeclineCastingVote,
+    GiveCastingVote,
+    decline_casting_vote,
+    give_casting_vote,
+)
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
@@ -226,6 +232,18 @@ async def test_the_chair_breaks_a_tie(world):
     assert await state(world, tie) == ("tied", {"casting-vote"})
     await world.do(give_casting_vote, GiveCastingVote, LEAD, decision=tie, choice=Choice.FOR)
     assert await state(world, tie) == ("carried", {"signature", "ratification"})
+
+
+@since_0062("world")
+async def test_a_tie_that_was_waiting_does_not_lapse_and_can_be_declined(world):
+    world.body = await body(world, "valley")
+    tie = await any_decision(world, TIED)
+    world.now += timedelta(days=60)
+    await jobs.sweep(world.store)
+    assert await state(world, tie) == ("tied", {"casting-vote"})
+
+    await world.do(decline_casting_vote, DeclineCastingVote, LEAD, decision=tie)
+    assert await state(world, tie) == ("lost", set())
 
 
 @since_0062("world")

@@ -17,7 +17,7 @@ _STORIES = {
     """,
     "test_every_act_around_a_decision_is_done_on_the_page": """
         /again /agree /attest /authorised /authority /block /casting /concern /decisions /extend /money /move-on
-        /object /position /record /views /vote /votes /withdraw authority.given authority.lack casting.for
+        /object /position /record /views /vote /votes /withdraw authority.given authority.lack casting.for casting.decline
         consensus.block+ decision.again decision.again+ decision.chosen decision.needed decision.open
         decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ objection.withdraw open.body position.state position.state+
         result.confirm result.confirm+

@@ -179,7 +179,7 @@ def tied(count: Count, vote: Any, sets: dict[str, frozenset[str]]) -> str:
     if terms.asks(vote, {**sets, **more}) is not True:
         return ""
     if record["casting"] in (None, "abstain") or not may_cast(count):
-        return "tied"
+        return "lost" if record.get("casting_ended") else "tied"
     return "carried" if record["casting"] == "for" else "lost"
 
 
@@ -188,6 +188,9 @@ def may_cast(count: Count) -> bool:
     presiding = count.record["presiding"] or count.terms.chair
     acting = next((one for one in count.record["alternates"] if one["seat"] == presiding), None)
     if presiding not in count.in_post or (acting is not None and presiding not in count.acting):
+        return False
+    at_meeting = count.record["channel"] == "meeting"
+    if at_meeting and presiding in count.ruled_out and count.record.get("edition", 1) not in (1, 2, 3):
         return False
     return presiding not in count.barred or bool(acting and acting["cleared"])
 

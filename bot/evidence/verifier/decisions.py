@@ -14,6 +14,12 @@ from bot.evidence.verifier.people import Count
 from bot.evidence.verifier.terms import Terms
 
 CAST = ("slack:ballot:cast", "slack:ballot:recorded")
+CASTING_ENDS = {
+    "slack:casting:declined": "declined",
+    "clock:casting:lapsed": "lapsed",
+    "clock:casting:no-voter": "no-voter",
+}
+"""The log entries that end a tie without a casting vote."""
 UNREADABLE = (KeyError, TypeError, ValueError, IndexError, AttributeError, StopIteration, RecursionError)
 """What comes of counting where a fact is missing, or is not what it should be."""
 SECRET, DOUBTS = "the votes are not in this file", "too much was never said or ruled on"
@@ -56,6 +62,8 @@ class Decisions:
             self.problems.append(f"{self.closed[ident]['ref']}: something was entered after it had closed.")
         elif kind == "slack:casting:given":
             self.cast(ident)
+        elif kind in CASTING_ENDS and ident in self.closed:
+            self.end_tie(self.closed[ident], CASTING_ENDS[kind], data)
         elif kind == "slack:ratification:recorded" and ident in self.closed:
             self.ratify(self.closed[ident], data)
 
@@ -120,6 +128,8 @@ class Decisions:
         if ended._replace(quorate=True) != told:
             self.problems.append(f"{ref}: announced as {said(told)}, but counted again it is {said(ended)}.")
         self.closed[ident]["result"] = ended.result
+        if ended.result == "tied":
+            self.closed[ident]["tie"] = record
         if "ratification" in ended.waiting or ended.result == "undetermined":
             self.closed[ident]["record"] = record
 
@@ -133,6 +143,19 @@ class Decisions:
         known = self.closed.get(ident, {})
         if known.get("result", "tied") not in ("tied", "undetermined"):
             self.problems.append(f"{known['ref']}: a casting vote was given, and there was no tie.")
+        if "casting_ended" in known:
+            self.problems.append(f"{known['ref']}: a casting vote was given after the tie had ended without one.")
+
+    def end_tie(self, known: Any, why: str, data: Any) -> None:
+        """Check that there was a tie to end without a casting vote, and that the logged result follows."""
+        ref = known["ref"]
+        if known.get("result", "tied") not in ("tied", "undetermined") or "casting_ended" in known:
+            self.problems.append(f"{ref}: a tie is said to have ended without a casting vote, and there was no tie.")
+        elif "tie" in known:
+            result = decided(self.terms(known["terms"]), {**known["tie"], "casting_ended": why}).result
+            if result != data.get("result"):
+                self.problems.append(f"{ref}: without a casting vote it is {result}, and not {data.get('result')}.")
+        known["casting_ended"] = why
 
     def ratify(self, known: Any, data: Any) -> None:
         """Whether a meeting that voted so could ratify, by the terms of its day."""

@@ -10,9 +10,11 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import (
     ConfirmResult,
+    DeclineCastingVote,
     GiveCastingVote,
     PresiderQuery,
     confirm_result,
+    decline_casting_vote,
     give_casting_vote,
     not_asked,
 )
@@ -26,6 +28,11 @@ _CHOICES = {f"casting.{choice.value}": choice for choice in (Choice.FOR, Choice.
 async def give(desk: HandlerContext, tap: Interaction) -> Answer:
     command = GiveCastingVote(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name])
     await desk.run(give_casting_vote, command)
+    return None
+
+
+async def decline(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(decline_casting_vote, DeclineCastingVote(act=tap.act, decision=tap.value))
     return None
 
 
@@ -49,7 +56,7 @@ def _if_asked(kind: StepKind, handler: Handler) -> Handler:
 
 ask_confirmation = make_modal_handler(statement_forms.confirm_result)
 
-ACTIONS = {**dict.fromkeys(_CHOICES, give), "result.confirm": ask_confirmation}
+ACTIONS = {**dict.fromkeys(_CHOICES, give), "casting.decline": decline, "result.confirm": ask_confirmation}
 VIEWS = {"result.confirm": confirm}
 VERBS = {
     "casting": _if_asked(StepKind.CASTING, make_message_handler("casting-request")),

@@ -200,6 +200,6 @@ def _decide_by_vote(case: _Case, majority: Majority) -> _Verdict:
     findings = (*majority.findings, *tie.findings)
     if not terms.tie.casting_vote:
         return Result.CARRIED if terms.tie.otherwise == "carried" else Result.REFERRED, findings
-    if tie.casting is None:
+    if tie.casting is None and record.casting_ended is None:
         return Result.TIED, findings
     return Result.CARRIED if tie.casting is Choice.FOR else Result.LOST, findings

@@ -9,7 +9,7 @@ from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT, NOT_NOTIFIED, is_rec
 from bot.rules.facts.comparing import Count
 from bot.rules.facts.conditions import AllOf, AnyOf, Condition, NotOf, counts, weigh
 from bot.rules.facts.findings import Fact, Finding
-from bot.rules.facts.record import EDITION, FIRST_EDITION, SECOND_EDITION, Choice, Record
+from bot.rules.facts.record import EDITION, FIRST_EDITION, SECOND_EDITION, THIRD_EDITION, Channel, Choice, Record
 from bot.rules.facts.sets import HEADS, SUM, VOTES, Sets
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.requirements import Rule
@@ -46,21 +46,27 @@ def evaluate_tie(terms: Terms, record: Record, sets: Sets, rule: Rule) -> Tie | 
     presiding = record.presiding or terms.chair
     if not _carries_with_one_more(add_casting_vote(terms, rule.condition, presiding, record.edition), sets):
         return None
-    if record.casting is None or not section.casting_vote:
+    if not section.casting_vote:
         return Tie(casting=None, findings=tuple(findings))
-    reason = _find_casting_refusal_reason(terms, record, presiding)
-    casting_facts: dict[str, Fact] = {"presiding": presiding or "", "choice": record.casting.value}
-    if reason:
-        findings.append(
-            Finding(code="casting-not-counted", clause=section.clause, facts={**casting_facts, "why": reason})
-        )
-        return Tie(casting=None, findings=tuple(findings))
-    deciding_choice = None if record.casting is Choice.ABSTAIN else record.casting
-    met = None if deciding_choice is None else deciding_choice is Choice.FOR
-    findings.append(
-        Finding(code="casting-vote", clause=section.clause, met=met, facts=casting_facts, reading=section.reading)
-    )
+    deciding_choice, casting_findings = _apply_casting_vote(terms, record, presiding)
+    findings += casting_findings
+    if deciding_choice is None and record.casting_ended is not None:
+        why: dict[str, Fact] = {"why": record.casting_ended.value}
+        findings.append(Finding(code="casting-not-given", clause=section.clause, facts=why, reading=section.reading))
     return Tie(casting=deciding_choice, findings=tuple(findings))
+
+
+def _apply_casting_vote(terms: Terms, record: Record, presiding: str | None) -> tuple[Choice | None, list[Finding]]:
+    """Return the casting vote if it breaks the tie, and a finding on it if one was given."""
+    if record.casting is None:
+        return None, []
+    section = terms.tie
+    facts: dict[str, Fact] = {"presiding": presiding or "", "choice": record.casting.value}
+    if reason := _find_casting_refusal_reason(terms, record, presiding):
+        return None, [Finding(code="casting-not-counted", clause=section.clause, facts={**facts, "why": reason})]
+    choice = None if record.casting is Choice.ABSTAIN else record.casting
+    met = None if choice is None else choice is Choice.FOR
+    return choice, [Finding(code="casting-vote", clause=section.clause, met=met, facts=facts, reading=section.reading)]
 
 
 def is_tie_broken_by_one_vote(terms: Terms, edition: int) -> bool:
@@ -179,5 +185,8 @@ def _find_casting_refusal_reason(terms: Terms, record: Record, presiding: str | 
     if acting is not None and acting in split_alternates(terms, record)[1]:
         return ALTERNATE_OVER_LIMIT
     if presiding in record.recused and not (acting is not None and acting.cleared):
+        return "recused"
+    # Between meetings the member gives the casting vote in person, so their deputy's interest is irrelevant.
+    if acting is not None and acting.recused and record.channel is Channel.MEETING and record.edition > THIRD_EDITION:
         return "recused"
     return ""

@@ -152,6 +152,7 @@ CODES: Mapping[str, str] = {
     "tie": "As many for as against. facts: for, against",
     "tie-of-some": "As many for as against, of those that the rule counts or as it weighs them. facts: for, against",
     "casting-vote": "The casting vote of whoever presides decided. met; facts: presiding, choice",
+    "casting-not-given": "The casting vote was declined or lapsed, or no one could give it. facts: why",
     "casting-not-counted": "A casting vote was given and does not count. facts: why, presiding, choice",
     "failed-again": "Not unanimous on this occasion: referred, or disputed. facts: attempt, then",
     "refused-unanimously": "Everyone agreed to refuse it, so it is not referred. facts: none",

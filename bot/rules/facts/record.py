@@ -30,6 +30,14 @@ class Choice(StrEnum):
     ABSTAIN = "abstain"
 
 
+class CastingEnd(StrEnum):
+    """Why a tie ended without a casting vote. `no-voter` means that no one was left who could give it."""
+
+    DECLINED = "declined"
+    LAPSED = "lapsed"
+    NO_VOTER = "no-voter"
+
+
 class Channel(StrEnum):
     """How a decision is taken. `urgent` means by the chair alone, under the urgent clause of the terms."""
 
@@ -172,6 +180,8 @@ class Record:
     """The version of the counting rules to apply (see `EDITION`)."""
     vote_called: bool = False
     """A vote was called on a proposal that the plan had already agreed."""
+    casting_ended: CastingEnd | None = None
+    """Why no casting vote is awaited any more. A tie is then not carried."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -19,7 +19,7 @@ _PUBLIC_FIELDS = {
     "Decision": """
         team id ref body decision_class money_class channel opened_by opened_at terms edition electorate_sha attempt
         again_of corrected_as closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts
-        confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at matter
+        confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at matter casting_until
     """,
     "AgendaItem": """
         team id body meeting place kind proposed_by proposed_at late state decision settled_at notified_at left_off_by
@@ -54,7 +54,7 @@ _PUBLIC_FIELDS = {
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        corrected_as withheld outstanding needs_no_vote
+        corrected_as withheld outstanding needs_no_vote casting_by casting_until
     """,
     "DecisionLine": "decision terms outcome dispute withheld meeting agreed again signature ratification",
     "ItemBrief": """

@@ -1,4 +1,4 @@
-"""The casting vote on an exact tie, as a step of its own after the close; and the chair's word that all was well."""
+"""The chair's steps after a vote closes: give or decline the casting vote, or let it lapse, and confirm the result."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_give_casting_vote
-from bot.rules.facts.findings import Refusal, Result, Waiting
-from bot.rules.facts.record import Choice
+from bot.rules.facts.findings import Refusal, Result
+from bot.rules.facts.record import CastingEnd, Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, refresh_card, refresh_notification, refresh_result
@@ -17,10 +17,17 @@ from bot.services.common.roles import Role
 from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
 from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.facts import DecisionFacts
+from bot.services.record.facts import CASTING_ENDS, DecisionFacts
 from bot.services.record.first_asked import send_request
-from bot.services.record.outcomes import outcome_now, overtaken
+from bot.services.record.outcomes import A_WORD, opened_again, outcome_now, overtaken
 from bot.services.record.rules_input import load_facts
+from bot.services.record.ties import (
+    compute_casting_deadline,
+    find_casting_end,
+    find_casting_voter,
+    has_new_interest,
+    is_waiting_tie,
+)
 from storage.facts import Act, Step, StepKind
 from storage.queries.inbox import service_result
 
@@ -32,10 +39,18 @@ if TYPE_CHECKING:
     from storage.facts import Decision
     from storage.transaction import Transaction
 
+CASTING_EVENTS = {
+    StepKind.CASTING: "slack:casting:given",
+    StepKind.CASTING_DECLINED: "slack:casting:declined",
+    StepKind.CASTING_LAPSED: "clock:casting:lapsed",
+    StepKind.CASTING_NO_VOTER: "clock:casting:no-voter",
+}
+"""The audit log entry for each step that follows a tie."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GiveCastingVote:
-    """`choice`: for or against. A casting vote that is not given leaves the tie as it is."""
+    """`choice`: for or against. `DeclineCastingVote` gives neither."""
 
     act: Act
     decision: str
@@ -50,6 +65,26 @@ class CastingGiven:
     seat: str
     choice: Choice
     result: Result
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeclineCastingVote:
+    act: Act
+    decision: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CastingDeclined:
+    decision: str
+    ref: str
+    result: Result
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EndTie:
+    act: Act
+    decision: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,21 +117,131 @@ def not_asked(tx: Transaction, query: PresiderQuery) -> Refusal | None:
     decision = tx.decision(query.decision)
     if decision is None:
         return refuse_unknown("no-such-decision")
-    facts, presiding = load_facts(tx, decision), presider(tx, decision, tx.terms_on(decision))
-    why = _no_casting if query.kind is StepKind.CASTING else _no_confirmation
-    finding = why(tx, facts, presiding, tx.now())
+    facts = load_facts(tx, decision)
+    if query.kind is StepKind.CASTING:
+        answer = _check_casting_voter(tx, facts, tx.now())
+        return None if isinstance(answer, Presider) else Refusal(finding=answer)
+    finding = _no_confirmation(tx, facts, presider(tx, decision, tx.terms_on(decision)), tx.now())
     return None if finding is None else Refusal(finding=finding)
 
 
 def ask_presider(tx: Transaction, decision: Decision, terms: Terms, outcome: Outcome) -> None:
-    """Owe whoever presides what they are asked at the close: a casting vote, or else whether all was in order."""
-    presiding = presider(tx, decision, terms)
-    if presiding is None:
-        return
-    if Waiting.CASTING_VOTE in outcome.waiting_for:
-        send_request(tx, "casting-request", decision, [presiding.person])
-    elif wants_confirmation(terms, outcome):
+    """Request the casting vote on a result that has just become a tie, or else the confirmation that the terms need.
+
+    If the casting vote cannot be given, the tie ends at once. The caller announces the result.
+    """
+    if is_waiting_tie(outcome):
+        _request_casting_vote(tx, tx.decision(decision.id) or decision)
+    elif wants_confirmation(terms, outcome) and (presiding := presider(tx, decision, terms)) is not None:
         send_request(tx, "confirmation-request", decision, [presiding.person])
+
+
+def _request_casting_vote(tx: Transaction, decision: Decision) -> None:
+    facts, now = load_facts(tx, decision), tx.now()
+    if decision.casting_until is None:
+        deadline = compute_casting_deadline(tx, facts, now)
+        tx.update_decision(decision.id, casting_until=deadline)
+        facts = replace(facts, decision=replace(decision, casting_until=deadline))
+    _ask_or_end(tx, facts, now, announced=True)
+
+
+def is_tie_due(tx: Transaction, decision: Decision, now: datetime) -> bool:
+    """Return whether a decision is a waiting tie that must end now without a casting vote. Read-only."""
+    facts = _load_waiting_tie(tx, decision)
+    return facts is not None and find_casting_end(tx, facts, now) is not None
+
+
+def end_due_tie(tx: Transaction, command: EndTie) -> bool:
+    """End a waiting tie whose casting vote has lapsed, or that no one can give. Return whether it ended.
+
+    Otherwise ask the person who has the casting vote now, unless they have been asked already.
+    """
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    facts = None if decision is None else _load_waiting_tie(tx, decision)
+    return facts is not None and _ask_or_end(tx, facts, tx.now(), announced=False)
+
+
+def review_ties(tx: Transaction, meeting: str) -> None:
+    """Apply `end_due_tie` to a meeting's ties, after it has closed or its attendance has changed."""
+    for tabled in tx.tabled_at(meeting):
+        decision = tx.decision(tabled.decision)
+        if decision is not None and _may_be_tie(decision):
+            end_due_tie(tx, EndTie(act=tx.act, decision=decision.id))
+
+
+def _may_be_tie(decision: Decision) -> bool:
+    """Return False if the announced result rules a waiting tie out, which saves loading the facts."""
+    return decision.outcome is not None and not decision.outcome.waiting_for.isdisjoint(A_WORD)
+
+
+def _load_waiting_tie(tx: Transaction, decision: Decision) -> DecisionFacts | None:
+    if not _may_be_tie(decision) or not tx.terms_on(decision).tie.casting_vote:
+        return None
+    facts = load_facts(tx, decision)
+    return facts if is_waiting_tie(outcome_now(tx, facts)) else None
+
+
+def _ask_or_end(tx: Transaction, facts: DecisionFacts, now: datetime, *, announced: bool) -> bool:
+    """Ask for the casting vote on a waiting tie, or end the tie and return True."""
+    decision = facts.decision
+    if (why := find_casting_end(tx, facts, now)) is not None:
+        _end_tie(tx, facts, why, min(now, decision.casting_until or now), announced=announced)
+        return True
+    if not opened_again(tx, decision) and (voter := find_casting_voter(tx, facts)) is not None:
+        send_request(tx, "casting-request", decision, [voter.person])
+        _redraw_requests(tx, facts)
+    return False
+
+
+def _end_tie(
+    tx: Transaction,
+    facts: DecisionFacts,
+    why: CastingEnd,
+    at: datetime,
+    *,
+    by: Presider | None = None,
+    announced: bool = False,
+) -> Result:
+    """Record that a tie ended without a casting vote. `announced`: another message already tells the channel."""
+    decision = facts.decision
+    kind = next(kind for kind, end in CASTING_ENDS.items() if end is why)
+    seat, person = (by.seat, by.person) if by else ("", "")
+    tx.add_step(Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=person, at=at))
+    result = _follow_casting_step(tx, decision, person)
+    tx.log(decision.body, CASTING_EVENTS[kind], {"seat": seat, "result": result.value}, decision=decision.id)
+    if not announced:
+        announce(tx, "casting-given", decision, {"ended": why.value}, about=f"{decision.id}:ended")
+    return result
+
+
+def _follow_casting_step(tx: Transaction, decision: Decision, person: str) -> Result:
+    """Refresh what shows the tie, request whatever the decision needs next, and return its result."""
+    facts, terms = load_facts(tx, decision), tx.terms_on(decision)
+    outcome = outcome_now(tx, facts)
+    _redraw_requests(tx, facts)
+    if person:
+        refresh_notification(tx, "casting-request", decision, person, decision.id)
+    presiding = presider(tx, decision, terms)
+    if presiding is not None and wants_confirmation(terms, outcome) and confirmation_of(facts) is None:
+        send_request(tx, "confirmation-request", decision, [presiding.person])
+        tx.redraw(key=f"confirmation-request:{decision.id}:{presiding.person}")
+    refresh_card(tx, decision)
+    refresh_result(tx, decision)
+    ask_signatories(tx, facts)
+    ask_to_rule(tx, facts)
+    update_agendas(tx, decision.body)
+    return outcome.result if outcome else Result.TIED
+
+
+def _redraw_requests(tx: Transaction, facts: DecisionFacts) -> None:
+    """Render again each request for the casting vote that was sent, so that only a live one keeps its buttons."""
+    decision = facts.decision
+    holders = tx.holders(decision.body)
+    seats = tx.terms_on(decision).may_preside
+    people = {*(holders.get(seat) for seat in seats), *(facts.holders.get(seat) for seat in seats)}
+    people |= set(facts.room.there.values() if facts.room else ())
+    for person in sorted(filter(None, people)):
+        tx.redraw(key=f"casting-request:{decision.id}:{person}")
 
 
 def wants_confirmation(terms: Terms, outcome: Outcome | None) -> bool:
@@ -109,56 +254,67 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return refuse_unknown("no-such-decision")
-    now = tx.now()
-    terms = tx.terms_on(decision)
-    facts = load_facts(tx, decision)
-    presiding = presider(tx, decision, terms)
-    finding = _no_casting(tx, facts, presiding, now)
-    if finding is not None or presiding is None:
-        return refuse(tx, "casting", finding or not_met(terms, "not-the-casting-voter", "tie", presiding=""), decision)
+    voter = _admit_casting_voter(tx, load_facts(tx, decision))
+    if isinstance(voter, Refusal):
+        return voter
 
-    step = _step(tx, decision, StepKind.CASTING, presiding, now)
-    tx.add_step(replace(step, choice=command.choice))
-    data = {"seat": presiding.seat, "choice": command.choice.value}
-    tx.log(decision.body, "slack:casting:given", data, decision=decision.id)
-    after = load_facts(tx, decision)
-    outcome = outcome_now(tx, after)
-
+    tx.add_step(replace(_step(tx, decision, StepKind.CASTING, voter, tx.now()), choice=command.choice))
+    data = {"seat": voter.seat, "choice": command.choice.value}
+    tx.log(decision.body, CASTING_EVENTS[StepKind.CASTING], data, decision=decision.id)
     announce(tx, "casting-given", decision, {**data, "by": command.act.person})
-    refresh_notification(tx, "casting-request", decision, command.act.person, decision.id)
-    if wants_confirmation(terms, outcome) and confirmation_of(after) is None:
-        send_request(tx, "confirmation-request", decision, [command.act.person])
-        tx.redraw(key=f"confirmation-request:{decision.id}:{command.act.person}")
-    refresh_card(tx, decision)
-    refresh_result(tx, decision)
-    ask_signatories(tx, after)
-    ask_to_rule(tx, after)
-    update_agendas(tx, decision.body)
-    result = outcome.result if outcome else Result.TIED
-    return CastingGiven(
-        decision=decision.id, ref=decision.ref, seat=presiding.seat, choice=command.choice, result=result
-    )
+    result = _follow_casting_step(tx, decision, voter.person)
+    return CastingGiven(decision=decision.id, ref=decision.ref, seat=voter.seat, choice=command.choice, result=result)
 
 
-def _no_casting(tx: Transaction, facts: DecisionFacts, presiding: Presider | None, now: datetime) -> Finding | None:
-    """Why there is nothing to break, or not by this person: nobody hears of another who is asked where none is."""
-    decision = facts.decision
-    terms = tx.terms_on(decision)
-    if (early := check_timing("casting", decision, now)) is not None:
-        return early
-    if facts.casting is not None:
-        given = facts.casting.choice
-        return not_met(terms, "casting-given", "tie", choice=given.value if given else "")
+def decline_casting_vote(tx: Transaction, command: DeclineCastingVote) -> CastingDeclined | Refusal:
+    """Record that the person who has the casting vote will not use it, so that the proposal is not carried."""
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    if decision is None:
+        return refuse_unknown("no-such-decision")
+    facts = load_facts(tx, decision)
+    voter = _admit_casting_voter(tx, facts)
+    if isinstance(voter, Refusal):
+        return voter
+    result = _end_tie(tx, facts, CastingEnd.DECLINED, tx.now(), by=voter)
+    return CastingDeclined(decision=decision.id, ref=decision.ref, result=result)
+
+
+def _admit_casting_voter(tx: Transaction, facts: DecisionFacts) -> Presider | Refusal:
+    """Return the actor if they have the casting vote now. If the tie should have ended already, end it and refuse."""
+    answer = _check_casting_voter(tx, facts, tx.now())
+    if isinstance(answer, Presider):
+        return answer
+    if answer.code == "casting-ended":
+        end_due_tie(tx, EndTie(act=tx.act, decision=facts.decision.id))
+    return refuse(tx, "casting", answer, facts.decision)
+
+
+def _check_casting_voter(tx: Transaction, facts: DecisionFacts, now: datetime) -> Presider | Finding:
+    """Return the actor if they may give or decline the casting vote now, and otherwise the reason why not."""
+    decision, terms = facts.decision, tx.terms_on(facts.decision)
+    if (finding := check_timing("casting", decision, now) or _check_tie(tx, facts, now)) is not None:
+        return finding
+    voter = find_casting_voter(tx, facts)
+    finding = _unfit(tx, "casting", facts, voter, now)
+    if finding is not None or voter is None:
+        return finding or not_met(terms, "not-the-casting-voter", "tie", presiding="")
+    return not_met(terms, "casting-awaits-ruling", "conflicts") if has_new_interest(tx, facts, voter.person) else voter
+
+
+def _check_tie(tx: Transaction, facts: DecisionFacts, now: datetime) -> Finding | None:
+    """Return why a closed decision is not waiting for a casting vote, or None if it is."""
+    decision, terms = facts.decision, tx.terms_on(facts.decision)
+    if not terms.tie.casting_vote:
+        return may_give_casting_vote(terms, by=None, tied=False)
     outcome = outcome_now(tx, facts)
-    tied = outcome is not None and Waiting.CASTING_VOTE in outcome.waiting_for
-    if tied and (gone := overtaken(tx, decision, "tie")) is not None:
-        return gone
-    seat = presiding.seat if presiding else None
-    finding = may_give_casting_vote(terms, by=seat, tied=tied, presiding=seat, recused=facts.recused)
-    if finding.code == "no-tie":
-        result = outcome.result.value if outcome else ""
-        return not_met(terms, "no-tie-to-break", "tie", ref=decision.ref, result=result)
-    return _unfit(tx, "casting", facts, presiding, now) if finding.met else finding
+    tied = is_waiting_tie(outcome)
+    if (why := find_casting_end(tx, facts, now) if tied else facts.casting_ended) is not None:
+        return not_met(terms, "casting-ended", "tie", why=why.value)
+    if facts.casting is not None:
+        return not_met(terms, "casting-given", "tie", choice=facts.casting.choice.value if facts.casting.choice else "")
+    if tied:
+        return overtaken(tx, decision, "tie")
+    return not_met(terms, "no-tie-to-break", "tie", ref=decision.ref, result=outcome.result.value if outcome else "")
 
 
 def confirm_result(tx: Transaction, command: ConfirmResult) -> Confirmed | Refusal | FieldErrors:

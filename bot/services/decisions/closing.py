@@ -31,7 +31,9 @@ from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
+from bot.services.record.outcomes import ended
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
+from bot.services.record.ties import is_waiting_tie
 from bot.services.votes.calling import apply_current_counting, call_vote_if_opposed
 from storage.facts import Act, Decision, DecisionState
 from storage.queries.inbox import service_result
@@ -170,6 +172,8 @@ def close_and_announce(
     tx.checkpoint(decision.body, closes=decision.id)
     _announce_result(tx, decision, facts, outcome, closed_at)
     update_agendas(tx, decision.body)
+    if is_waiting_tie(outcome) and (closed := tx.decision(decision.id)) is not None:
+        outcome = ended(tx, closed) or outcome  # The tie has ended already if no one can give the casting vote.
     return Closed(
         decision=decision.id,
         ref=decision.ref,

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.common.messages import notify, refresh_card
+from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.ruling_effects import carry_out_ruling, redraw_receipts, rule_after_close, too_late_to_rule
 from bot.services.matters.entries import choose_seat, copy_fields
 from bot.services.matters.interests import get_interest_id, list_interests
@@ -52,6 +53,7 @@ def record_ruling(
         for conflict in tx.conflicts(decision.id):
             if get_interest_id(conflict) == interest and too_late_to_rule(tx, decision, conflict, tx.now()) is None:
                 rule_after_close(tx, decision, conflict, ruling, tx.now())
+        end_due_tie(tx, EndTie(act=tx.act, decision=decision.id))  # The ruling may take the casting vote away.
 
 
 def join_matters(tx: Transaction, source: str, target: str) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
@@ -21,6 +21,7 @@ from bot.services.record.ratification_meetings import passed_over, recorders
 from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import is_committed_amount_due, with_cost
+from bot.services.record.ties import find_casting_end, find_casting_voter
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -75,7 +76,7 @@ def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Itera
     presiding = presider(here.tx, decision, terms)
     chair = () if presiding is None else (presiding.person,)
     if Waiting.CASTING_VOTE in waiting:
-        yield _since(here, decision, "casting", chair, terms.tie.clause)
+        yield from _list_casting_duty(here, terms, facts)
     if wants_confirmation(terms, decision.outcome) and confirmation_of(facts) is None:
         clause = "" if terms.confirmation is None else terms.confirmation.clause
         yield _since(here, decision, "confirm", chair, clause)
@@ -85,6 +86,17 @@ def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Itera
     made = _ratification(here, terms, facts) or _no_meeting(here, terms, decision)
     if Waiting.RATIFICATION in waiting and made is not None:
         yield made
+
+
+def _list_casting_duty(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:
+    """Yield the task of giving the casting vote, if anyone still can. It is never due later than it lapses."""
+    voter = find_casting_voter(here.tx, facts)
+    if voter is None or find_casting_end(here.tx, facts, here.now) is not None:
+        return
+    duty = _since(here, facts.decision, "casting", (voter.person,), terms.tie.clause)
+    deadline = facts.decision.casting_until
+    last_day = duty.on if deadline is None else here.day(deadline - timedelta.resolution)
+    yield duty if deadline is None or duty.on < last_day else replace(duty, on=last_day, due=deadline)
 
 
 def _signature(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Duty:

@@ -14,6 +14,7 @@ from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
+from bot.services.decisions.casting_vote import review_ties
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
 from bot.services.people.at_meeting import (
     after_votes,
@@ -278,5 +279,6 @@ def noted(tx: Transaction, house: MeetingFacts) -> Noted:
         refresh_panel(tx, house)
     for decision in open_at(tx, house.meeting.id):
         refresh_card(tx, decision)
+    review_ties(tx, house.meeting.id)
     seats = [seat for seat in house.there if seat in house.holders]
     return Noted(meeting=house.meeting.id, there=len(seats), presiding=house.sitting.presiding)

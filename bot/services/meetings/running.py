@@ -17,6 +17,7 @@ from bot.services.common.files import Wanted, send_file
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
+from bot.services.decisions.casting_vote import review_ties
 from bot.services.meetings.attendance import note
 from bot.services.people.at_meeting import (
     actors_at,
@@ -198,6 +199,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
         tx, house, state=SittingState.CLOSED, closed_at=now, financial_log=log if command.confirmed else None, item=""
     )
     tx.log(house.body.id, "slack:meeting:closed", {"meeting": house.meeting.id, "log": tx.text(log) if log else None})
+    review_ties(tx, house.meeting.id)
     tx.checkpoint(house.body.id)
     _put_off(tx, house, now)
     answer_below(tx, house.body)

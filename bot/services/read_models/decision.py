@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Waiting
 from bot.services.record.periods import NO_PERIODS, Periods
 
 if TYPE_CHECKING:
@@ -211,6 +212,17 @@ class DecisionBrief:
     """It is open and agreed in the plan, and no one has called a vote."""
     denied_links: tuple[DeniedLink, ...] = ()
     """For a chair's action: the other matters in which the person who took it has a conflict."""
+    casting_by: str | None = None
+    """Who can give the casting vote on a waiting tie: "" if no one can, and by default the person who presides."""
+    casting_until: datetime | None = None
+    """When that casting vote lapses, if it does."""
+
+    @property
+    def casting_voter(self) -> str | None:
+        """The person who can give the casting vote now, or None if there is no tie or no such person."""
+        if self.outcome is None or Waiting.CASTING_VOTE not in self.outcome.waiting_for:
+            return None
+        return self.presiding if self.casting_by is None else self.casting_by or None
 
     @property
     def held(self) -> Mapping[str, str]:

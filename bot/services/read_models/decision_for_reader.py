@@ -33,6 +33,7 @@ from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, with_cost
+from bot.services.record.ties import find_casting_end, find_casting_voter, is_waiting_tie
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -57,13 +58,12 @@ def brief_of(
     `reckon`: with its outlook, which takes longer than all the rest, and with names. `names`: with names alone.
     """
     names = names or reckon or decision.state is DecisionState.CLOSED
-    reckon = reckon and decision.state is DecisionState.OPEN
     facts, body, terms = load_facts(tx, decision), get_body(tx, decision), tx.terms_on(decision)
     outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
     signing = _signing(tx, facts, terms, outcome)
     brief = DecisionBrief(
         **_as_opened(tx, decision, terms),
-        outlook=_outlook(facts, terms, reader, now) if reckon else None,
+        outlook=_outlook(facts, terms, reader, now) if reckon and decision.state is DecisionState.OPEN else None,
         outcome=outcome,
         announced=decision.outcome,
         seats=seat_briefs(facts, terms, outcome),
@@ -90,6 +90,7 @@ def brief_of(
         presiding=presiding.person if presiding else None,
         dispute=dispute_of(tx, facts),
         **signing,
+        **_casting(tx, facts, outcome, now),
         room=facts.room,
         periods=periods_of(tx, decision, outcome, now),
     )
@@ -116,6 +117,14 @@ def _in_place_of(tx: Transaction, decision: Decision) -> Replaced | None:
     title, disputed = to_everybody(earlier).title, led_to_dispute(tx, earlier.id)
     in_force = is_in_force(tx, earlier)
     return Replaced(ref=earlier.ref, title=title, halted=halted, disputed=disputed, in_force=in_force)
+
+
+def _casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime) -> dict[str, Any]:
+    """Return who has the casting vote on a waiting tie, and until when."""
+    if not is_waiting_tie(outcome):
+        return {}
+    voter = find_casting_voter(tx, facts) if find_casting_end(tx, facts, now) is None else None
+    return {"casting_by": voter.person if voter else "", "casting_until": facts.decision.casting_until}
 
 
 def _ratifies(outcome: Outcome | None) -> bool:

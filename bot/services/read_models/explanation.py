@@ -10,6 +10,7 @@ from bot.rules.facts.record import Choice
 from bot.services.bodies.erasure import ERASED
 from bot.services.common.looking import find_visible_decision
 from bot.services.decisions import money
+from bot.services.decisions.casting_vote import CASTING_EVENTS
 from bot.services.decisions.closing import check_early_close
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.record.facts import DecisionFacts
@@ -146,6 +147,7 @@ def _problems(tx: Transaction, decision: Decision, events: list[Mapping[str, Any
     if len(closings) != 1:
         yield f"the log closes it {len(closings)} times"
     yield from _outcome_problems(tx, facts, closings)
+    yield from _casting_problems(facts, events)
     yield from _signature_problems(tx, decision, [event["data"] for event in events if event["type"] in SIGNED])
     if (decision.unopposed_at is not None) is not any(event["type"] == UNOPPOSED for event in events):
         yield "whether the time for a veto has passed is not what the log says"
@@ -182,6 +184,20 @@ def _outcome_problems(tx: Transaction, facts: DecisionFacts, closings: list[Mapp
             yield "the log announces another result"
         if data["ballots"] != sorted(ballot.id for ballot in facts.ballots):
             yield "the log counts other ballots"
+
+
+def _casting_problems(facts: DecisionFacts, events: list[Mapping[str, Any]]) -> Iterator[str]:
+    """Check that the casting vote, or the end of the tie without one, is stored as it was logged."""
+    stored = {
+        (CASTING_EVENTS[step.kind], step.seat, step.choice) for step in facts.steps if step.kind in CASTING_EVENTS
+    }
+    logged = {
+        (event["type"], event["data"]["seat"], event["data"].get("choice"))
+        for event in events
+        if event["type"] in CASTING_EVENTS.values()
+    }
+    if stored != logged:
+        yield "its casting vote is not what the log says"
 
 
 def _signature_problems(tx: Transaction, decision: Decision, logged: list[Mapping[str, Any]]) -> Iterator[str]:

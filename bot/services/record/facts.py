@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import NO_LAPSES, Lapses
-from bot.rules.facts.record import Capacity, Choice, Weighed
+from bot.rules.facts.record import Capacity, CastingEnd, Choice, Weighed
 from bot.services.people.recusals import Recusals, possible_recusals, recusals
 from bot.services.people.room import Room
 from bot.services.people.unconfirmed_alternates import latest
@@ -32,6 +32,12 @@ if TYPE_CHECKING:
 
 CONSENSUS_ANSWERS = frozenset({Said.AGREE, Said.CONCERN, Said.BLOCK})
 """The possible answers at the consensus stage."""
+CASTING_ENDS = {
+    StepKind.CASTING_DECLINED: CastingEnd.DECLINED,
+    StepKind.CASTING_LAPSED: CastingEnd.LAPSED,
+    StepKind.CASTING_NO_VOTER: CastingEnd.NO_VOTER,
+}
+"""The steps that end a tie without a casting vote."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,6 +118,11 @@ class DecisionFacts:
     def casting(self) -> Step | None:
         """The casting vote, if one has been given."""
         return next((step for step in self.steps if step.kind is StepKind.CASTING), None)
+
+    @property
+    def casting_ended(self) -> CastingEnd | None:
+        """Why the tie ended without a casting vote, if it has."""
+        return next((CASTING_ENDS[step.kind] for step in self.steps if step.kind in CASTING_ENDS), None)
 
     @property
     def not_objecting(self) -> tuple[Statement, ...]:

@@ -81,8 +81,7 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
     decision, room, statements, ballots = facts.decision, facts.room, facts.statements, build_ballots(facts)
     seats = {elector.seat: elector.person for elector in facts.electorate}
     alternates, doubled = _find_acting(facts, ballots, at_close=at_close)
-    casting = facts.casting if not at_close and not is_casting_vote_disowned(facts) else None
-    presiding = casting.seat if casting else (room.presiding or None) if room else None
+    casting, presiding = _find_casting_vote(facts, at_close=at_close)
     record = Record(
         decision_class=decision.judged_as,
         opened_as=decision.decision_class if decision.said_money else "",
@@ -109,13 +108,14 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
         positions=build_positions(statements),
         presiding=presiding,
         stands_in=presiding in facts.put_there,
-        casting=casting.choice if casting else None,
+        casting=casting,
         signed=facts.signature.signed if not at_close and facts.signature else None,
         ratified=facts.ratification.ratified if not at_close and facts.ratification and not facts.fallen else None,
         unopposed=not at_close and decision.unopposed_at is not None,
         weighed=facts.weighed,
         edition=decision.edition,
         vote_called=facts.vote_called,
+        casting_ended=None if at_close else facts.casting_ended,
     )
     return exclude_lapsed(record, facts.lapses)
 
@@ -123,6 +123,13 @@ def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:
 def _find_deputising(room: Room, decision: Decision) -> frozenset[str]:
     """Return the seats that do not count as present, because their holder counts as a deputy in another."""
     return room.deputising if decision.edition > THIRD_EDITION else frozenset()
+
+
+def _find_casting_vote(facts: DecisionFacts, *, at_close: bool) -> tuple[Choice | None, str | None]:
+    """Return the casting vote, if any, and the presiding seat, which is the one that gave it."""
+    if facts.casting is not None and not at_close and not is_casting_vote_disowned(facts):
+        return facts.casting.choice, facts.casting.seat
+    return None, (facts.room.presiding or None) if facts.room else None
 
 
 def _find_acting(

@@ -17,6 +17,7 @@ from bot.services.alternates.applied_mandates import beginnings, begun_since
 from bot.services.bodies.holders import SettlePlaces, next_change
 from bot.services.bodies.terms_versions import changes_due
 from bot.services.deadlines.vetoes import veto_over
+from bot.services.decisions.casting_vote import is_tie_due
 from bot.services.decisions.closing import CloseEarly, may_close_now
 from bot.services.decisions.discussing import voting_due
 from bot.services.decisions.urgent_signature import due_steps, steps_of
@@ -106,6 +107,8 @@ class Look:
     """Move business to the agenda that it now belongs on."""
     opposed: tuple[str, ...] = ()
     """Planned proposals that need a vote called, because a proxy or ballot now counts against them."""
+    ties: tuple[str, ...] = ()
+    """Ties whose casting vote has lapsed, or that no one can give."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -123,9 +126,8 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
     if body is None or last_check is None:
         return None
     read_ahead(tx, (body,))
-    now = tx.now()
+    now, act = tx.now(), query.act
     size, since = last_check
-    act = query.act
     open_decisions = tx.decisions(body=body.id, state=DecisionState.OPEN, limit=OPEN_LIMIT)
     duties = owed_now(tx, body, now)
     reminders, digest_changes = reminders_coming(tx, body, duties, since, now), told_changes(tx, body, duties, now)
@@ -143,6 +145,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         unopposed=tuple(decision.id for decision in tx.unsettled(body.id) if veto_over(decision, now)),
         agendas=has_outdated_agendas(tx, body),
         opposed=tuple(decision.id for decision in open_decisions if needs_vote_called(tx, decision)),
+        ties=tuple(decision.id for decision in tx.unsettled(body.id) if is_tie_due(tx, decision, now)),
         early=early,
         remind=tuple(
             decision.id
@@ -190,7 +193,7 @@ def _list_check_times(
     for decision in open_decisions:
         yield from _list_decision_check_times(tx, decision)
     yield from (step.at for decision in tx.unsettled(body.id) for step in steps_of(tx, decision))
-    yield from (decision.veto_until for decision in tx.unsettled(body.id))
+    yield from (at for decision in tx.unsettled(body.id) for at in (decision.veto_until, decision.casting_until))
     yield from (meeting.held_at for meeting in tx.meetings(body.id, after=now)[:1])
     yield from (meeting.held_at + TOGETHER + JUST_AFTER for meeting in tx.meetings(body.id, after=now - TOGETHER)[:1])
     recent = (meeting for meeting in tx.meetings(body.id, after=now - RECENT) if meeting.held_at <= now)

@@ -16,6 +16,7 @@ button-money-back = Nid yw’n gwario arian wedi’r cyfan
 button-money = Mae hyn yn gwario arian
 button-casting-for = Pleidlais fwrw o blaid
 button-casting-against = Pleidlais fwrw yn erbyn
+button-casting-decline = Gwrthod ei rhoi
 button-confirm-result = Cadarnhau bod y bleidlais yn iawn
 button-record-vote = Cofnodi pleidlais rhywun arall
 button-object = Nid fy mhleidlais i yw hon
@@ -60,6 +61,7 @@ card-position = { $organisation }: { $choice }
 card-positions-none = Nid yw’n cyfrif fel pleidlais na thuag at y cworwm{ $cited }.
 card-recorded-label = Cofnodwyd gan yr ysgrifenyddiaeth:
 card-casting = Rhoddodd { $who } y bleidlais fwrw { MEDDAL($date) }: { $choice }.
+card-casting-declined = Gwrthododd { $who } roi’r bleidlais fwrw { MEDDAL($date) }.
 card-confirmed = Cadarnhaodd { $who } { MEDDAL($date) } fod y bleidlais yn unol â’r rheolau.
 card-confirmed-noting = Cadarnhaodd { $who } { MEDDAL($date) } fod y bleidlais yn unol â’r rheolau, a nododd: “{ $noted }”
 card-to-confirm = Mae angen cadarnhau o hyd fod y bleidlais yn unol â’r rheolau{ $cited }.
@@ -137,7 +139,13 @@ statement-shared-position = Mae { $who } wedi rhoi safbwynt ysgrifenedig ei sefy
 statement-shared-view = Mae { $who } wedi rhannu barn ar { $decision }. Nid yw’n bleidlais:
 
 casting-asked = A ydych am roi’r bleidlais fwrw ar { $decision }? Mae’r bleidlais yn gyfartal ({ $for } o blaid, { $against } yn erbyn), a chi sydd â’r bleidlais fwrw{ $cited }.
-casting-asked-how = Nid oes rhaid i chi ei rhoi: bydd y bleidlais yn aros yn gyfartal, ac ni fydd y cynnig yn cael ei dderbyn. Ar ôl ei rhoi, ni allwch ei newid.
+casting-asked-how = Os byddwch yn gwrthod ei rhoi, ni chaiff y cynnig ei dderbyn. Ni allwch newid eich ateb.
+casting-lapses-meeting = Daw’r bleidlais fwrw i ben pan fydd y cyfarfod yn cau.
+casting-lapses-on = Daw’r bleidlais fwrw i ben ar ddiwedd { $date }.
+casting-decline-title = Gwrthod rhoi’r bleidlais fwrw?
+casting-decline-sure = Ni chaiff { $decision } ei dderbyn. Ni allwch newid hyn wedyn.
+casting-result = { $result }: { $decision }.
+casting-totals = Gyda’r bleidlais fwrw, roedd { $for } o blaid a { $against } yn erbyn.
 casting-title = Rhoi’r bleidlais fwrw?
 casting-sure = Eich pleidlais fwrw ar { $decision }: { $choice }. Ni allwch ei newid.
 casting-settled = Rydych wedi rhoi’r bleidlais fwrw: { $choice }.
@@ -412,6 +420,14 @@ finding-not-the-casting-voter = Dim ond cadeirydd y cyfarfod all roi’r bleidla
     .next = Mae’r cadeirydd eisoes wedi cael y cais.
 finding-casting-given = Mae’r bleidlais fwrw eisoes wedi’i rhoi: { $choice }
     .next = Ni ellir ei newid. Gellir ailagor y mater fel penderfyniad newydd.
+finding-casting-ended = { $why ->
+    [declined] Gwrthodwyd rhoi’r bleidlais fwrw
+    [lapsed] Mae’r bleidlais fwrw wedi dod i ben
+   *[other] Nid oes neb ar ôl a all roi’r bleidlais fwrw
+ }
+    .next = Nid yw’r cynnig wedi’i dderbyn. Gellir ei gyflwyno eto fel cynnig newydd.
+finding-casting-awaits-ruling = Rydych wedi datgan buddiant yn yr eitem hon, ac nid oes dyfarniad arno eto
+    .next = Os bydd y dyfarniad yn caniatáu i chi bleidleisio, gallwch roi neu wrthod y bleidlais fwrw bryd hynny.
 finding-no-tie-to-break = Nid yw { $ref } yn gyfartal ac yn aros am bleidlais fwrw
     .next = Nid oes angen i chi wneud dim.
 finding-not-the-confirmer = Dim ond cadeirydd y cyfarfod all gadarnhau bod pleidlais yn unol â’r rheolau

@@ -11,6 +11,11 @@ result-lost-waiting = Gwrthodwyd
 result-inquorate = Dim penderfyniad, gan nad oedd cworwm
 result-inquorate-waiting = Dim penderfyniad, gan nad oedd cworwm
 result-tied = Gwrthodwyd, gan fod y bleidlais yn gyfartal
+result-tied-ended = { $why ->
+    [declined] Gwrthodwyd, gan fod y bleidlais yn gyfartal a dewiswyd peidio â rhoi’r bleidlais fwrw
+    [lapsed] Gwrthodwyd, gan fod y bleidlais yn gyfartal a daeth y bleidlais fwrw i ben
+   *[other] Gwrthodwyd, gan fod y bleidlais yn gyfartal ac ni allai neb roi’r bleidlais fwrw
+ }
 result-tied-waiting = Pleidlais gyfartal. Mae angen hyn nawr: { $waits }
 result-no-consensus = Heb gytundeb pawb, felly mae angen pleidlais
 result-no-consensus-waiting = Heb gytundeb pawb, felly mae angen pleidlais
@@ -214,6 +219,7 @@ result-silent = Heb ateb
 result-not-there = Ddim yn y cyfarfod
 result-next = Beth sy’n digwydd nesaf
 not-met = Heb ei fodloni: { $said }
+before-tie-break = Ar sail y pleidleisiau cyffredin yn unig: { $said }
 result-office-out = Roedd rhaid i’r aelod hwn gymryd rhan, neu anfon { $alternate }: { $seats }. Nid oedd hynny’n bosibl, oherwydd gwrthdaro buddiannau{ $cited }.
 result-line = { $seat }: { $choice }
 result-line-alternate = { $seat }: { $choice } ({ $alternate })
@@ -242,6 +248,7 @@ next-ratification-ruling = Mae ateb y cyfarfod { MEDDAL($date) } yn dibynnu ar d
 next-ratification-ruling-nobody = Mae ateb y cyfarfod { MEDDAL($date) } yn dibynnu ar ddyfarniad ar wrthdaro buddiannau ({ $seats }), ac nid oes neb ar ôl a all ddyfarnu. Bydd y cyfarfod nesaf yn cael cais eto.
 next-provisional = Tan hynny mae mewn grym dros dro.
 next-casting-vote = Yn aros am y bleidlais fwrw: { $who }.
+next-casting-vote-over = Ni ellir rhoi’r bleidlais fwrw mwyach, felly ni chaiff y cynnig ei dderbyn.
 next-presence = Roedd aelod wedi rhoi procsi, ond nododd rhywun arall fod yr aelod yno. Mae’r aelod wedi cael cais i ateb: dim ond os nad oedd yno y mae’r procsi’n cyfrif. Nid oes dim i’w roi ar waith cyn cael ateb.
 next-member = Gweithredodd rhywun dros aelod nad oedd wedi’i enwi. Mae’r aelod wedi cael cais i ddweud a anfonodd y person hwnnw. Nid oes dim i’w roi ar waith cyn cael ateb.
 next-ruling = Mae’r canlyniad yn dibynnu ar ddyfarniad ar wrthdaro buddiannau. Yn dyfarnu: { $who }. Nid oes dim i’w roi ar waith tan hynny.

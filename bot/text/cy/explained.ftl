@@ -33,6 +33,11 @@ case-proxy = Rhoddodd { $seat } brocsi ({ $holder } sy’n ei ddal): { $choice }
 case-proxy-free = Rhoddodd { $seat } brocsi, â rhyddid i ddewis ({ $holder } sy’n ei ddal)
 case-voted = { $choice } ({ $count }): { $seats }
 case-casting = Pleidlais fwrw: { $choice }
+case-casting-ended = { $why ->
+    [declined] Pleidlais fwrw: gwrthodwyd ei rhoi
+    [lapsed] Pleidlais fwrw: daeth i ben
+   *[other] Pleidlais fwrw: ni allai neb ei rhoi
+ }
 case-signed = { $answer ->
     [yes] Mae’r llofnodwr wedi llofnodi
    *[other] Mae’r llofnodwr wedi gwrthod llofnodi

@@ -390,6 +390,7 @@ action-owner = Pwy sy’n ei wneud?
 action-due = Erbyn pryd?
 closing-intro = Yna drafftir y cofnodion o’r hyn a nodwyd. Bydd yr hyn na thrafodwyd ar yr agenda nesaf.
 closing-left = Heb eu trafod eto, felly ar gyfer yr agenda nesaf:
+closing-ties = Os byddwch yn cau’r cyfarfod nawr, daw’r bleidlais fwrw i ben ac ni chaiff y cynigion hyn eu derbyn:
 closing-taken = Nid yw “{ $item }” wedi’i gorffen. Beth oedd y canlyniad?
 closing-taken-done = Mae’r cyfarfod wedi delio â hi
 closing-taken-later = Heb ei thrafod: bydd ar yr agenda nesaf

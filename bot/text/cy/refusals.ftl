@@ -491,6 +491,7 @@ finding-ceiling = { $of ->
  }: { $count }; y nifer mwyaf a ganiateir yw { $needed }
 finding-no-vote-for = Ni phleidleisiodd neb o’i blaid, felly ni chafodd ei dderbyn
 finding-tie = Roedd y bleidlais yn gyfartal: { $for } o blaid, { $for } yn erbyn{ $tie_is ->
+    [lost] , ac ni chaiff cynnig ei dderbyn ar bleidlais gyfartal
     [carried] , ac yn ôl y cylch gorchwyl fe’i derbynnir felly
     [referred] , felly mae’r cylch gorchwyl yn ei roi i rywun arall
    *[other] { "" }
@@ -500,7 +501,15 @@ finding-tie-of-some = Fel y mae’r rheol yn cyfrif y pleidleisiau, roedd y blei
     [referred] , felly mae’r cylch gorchwyl yn ei roi i rywun arall
    *[other] { "" }
  }
-finding-casting-vote = Rhoddodd { $presiding } y bleidlais fwrw, wrth lywyddu: { $choice }
+finding-casting-vote = { $met ->
+    [unknown] Ymataliodd { $presiding } wrth lywyddu. Nid pleidlais fwrw yw ymatal, felly arhosodd y bleidlais yn gyfartal
+   *[other] Rhoddodd { $presiding } y bleidlais fwrw, wrth lywyddu: { $choice }
+ }
+finding-casting-not-given = { $why ->
+    [declined] Gwrthodwyd rhoi’r bleidlais fwrw
+    [lapsed] Ni roddwyd y bleidlais fwrw mewn pryd, a daeth i ben
+   *[other] Ni allai neb roi’r bleidlais fwrw, sydd angen rhywun sy’n llywyddu, yn bresennol a heb ei eithrio
+ }
 finding-casting-not-counted = Rhoddwyd pleidlais fwrw, ac nid yw’n cyfrif: { $why ->
     [nobody-presides] nid oedd neb yn y gadair
     [vacant] nid oes neb yn y sedd honno

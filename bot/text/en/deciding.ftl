@@ -16,6 +16,7 @@ button-money-back = It commits no money after all
 button-money = This commits money
 button-casting-for = Casting vote for
 button-casting-against = Casting vote against
+button-casting-decline = Decline casting vote
 button-confirm-result = Confirm that the vote was in order
 button-record-vote = Record somebody’s vote
 button-object = This is not my vote
@@ -60,6 +61,7 @@ card-position = { $organisation }: { $choice }
 card-positions-none = It counts neither as a vote nor towards the quorum{ $cited }.
 card-recorded-label = Recorded by the secretariat:
 card-casting = { $who } gave the casting vote on { $date }: { $choice }.
+card-casting-declined = { $who } declined the casting vote on { $date }.
 card-confirmed = { $who } confirmed on { $date } that the vote was in order.
 card-confirmed-noting = { $who } confirmed on { $date } that the vote was in order, and noted: “{ $noted }”
 card-to-confirm = The vote has still to be confirmed as in order{ $cited }.
@@ -137,7 +139,13 @@ statement-shared-position = { $who } has given the written position of { $organi
 statement-shared-view = { $who } has shared views on { $decision }. They are not a vote:
 
 casting-asked = Do you want to give the casting vote on { $decision }? It is tied, { $for } for and { $against } against, and it falls to you{ $cited }.
-casting-asked-how = You need not give it: then it stays tied, and is not carried. Once given, it cannot be changed.
+casting-asked-how = If you decline it, the proposal is not carried. You can’t change your answer.
+casting-lapses-meeting = The casting vote lapses when the meeting closes.
+casting-lapses-on = The casting vote lapses at the end of { $date }.
+casting-decline-title = Decline the casting vote?
+casting-decline-sure = { $decision } will not be carried. You can’t change this afterwards.
+casting-result = { $result }: { $decision }.
+casting-totals = With the casting vote, there were { $for } for and { $against } against.
 casting-title = Give the casting vote?
 casting-sure = Your casting vote on { $decision }: { $choice }. It cannot be changed.
 casting-settled = You gave the casting vote: { $choice }.
@@ -409,6 +417,14 @@ finding-not-the-casting-voter = Only whoever takes the chair can give the castin
     .next = They have already been asked.
 finding-casting-given = The casting vote has already been given: { $choice }
     .next = It cannot be changed. The matter can be opened again as a new decision.
+finding-casting-ended = { $why ->
+    [declined] The casting vote was declined
+    [lapsed] The casting vote has lapsed
+   *[other] No one is left who can give the casting vote
+ }
+    .next = The proposal is not carried. It can be put again as a new proposal.
+finding-casting-awaits-ruling = You have declared an interest in this item, and it has no ruling yet
+    .next = If the ruling lets you vote, give or decline the casting vote then.
 finding-no-tie-to-break = { $ref } is not tied and waiting for a casting vote
     .next = You need do nothing.
 finding-not-the-confirmer = Only whoever takes the chair can confirm that a vote was in order

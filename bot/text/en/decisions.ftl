@@ -11,6 +11,11 @@ result-lost-waiting = Not carried
 result-inquorate = No decision, as there was no quorum
 result-inquorate-waiting = No decision, as there was no quorum
 result-tied = Not carried, as the votes were tied
+result-tied-ended = { $why ->
+    [declined] Not carried, as the votes were tied and the casting vote was declined
+    [lapsed] Not carried, as the votes were tied and the casting vote lapsed
+   *[other] Not carried, as the votes were tied and no one could give the casting vote
+ }
 result-tied-waiting = Tied: it now needs { $waits }
 result-no-consensus = Not agreed by all, so it needs a vote
 result-no-consensus-waiting = Not agreed by all, so it needs a vote
@@ -235,6 +240,7 @@ result-silent = Did not answer
 result-not-there = Not at the meeting
 result-next = What happens next
 not-met = Not met: { $said }
+before-tie-break = On the ordinary votes alone: { $said }
 result-office-out = { $seats } had to take part (or send { A($alternate) }), and could not because of a conflict{ $cited }.
 result-line = { $seat }: { $choice }
 result-line-alternate = { $seat }: { $choice } (through { A($alternate) })
@@ -263,6 +269,7 @@ next-ratification-ruling = The meeting on { $date } has answered. Its answer dep
 next-ratification-ruling-nobody = The meeting on { $date } has answered. Its answer depends on a ruling on a declared conflict ({ $seats }), and nobody is left who may rule. The next meeting is asked again.
 next-provisional = Until then it takes effect provisionally.
 next-casting-vote = { CAP($who) } is asked for the casting vote.
+next-casting-vote-over = The casting vote can no longer be given, so the proposal is not carried.
 next-presence = A member had given a proxy, and was recorded as being there by somebody else. They have been asked: the proxy counts only if they were not there. Nothing may be carried out until they answer.
 next-member = Somebody acted for a member who had not named them. The member has been asked whether they sent them. Nothing may be carried out until they answer.
 next-ruling = The result depends on a declared conflict, and { $who } has been asked to rule on it. Nothing may be carried out until then.

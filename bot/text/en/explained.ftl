@@ -33,6 +33,11 @@ case-proxy = { $seat } gave a proxy to { $holder }: { $choice }
 case-proxy-free = { $seat } gave a proxy to { $holder }, who is free to choose
 case-voted = { $choice } ({ $count }): { $seats }
 case-casting = Casting vote: { $choice }
+case-casting-ended = { $why ->
+    [declined] Casting vote: declined
+    [lapsed] Casting vote: lapsed
+   *[other] Casting vote: no one could give it
+ }
 case-signed = { $answer ->
     [yes] The signatory has signed
    *[other] The signatory has declined to sign

@@ -389,6 +389,7 @@ partner-away-wrote = { $organisation } is not here, and wrote: “{ $position }�
 action-due = By when?
 closing-intro = The minutes are then drafted from what was noted. What was not dealt with goes on the next agenda.
 closing-left = Not dealt with yet, so for the next agenda:
+closing-ties = If you close the meeting now, the casting vote lapses and these motions are not carried:
 closing-taken = “{ $item }” is not finished. How did it end?
 closing-taken-done = The meeting has dealt with it
 closing-taken-later = Not dealt with: it goes on the next agenda

@@ -518,6 +518,7 @@ finding-ceiling = { $of ->
  }: { $count }; the most allowed is { $needed }
 finding-no-vote-for = Nobody voted for it, so it is not carried
 finding-tie = There were as many votes for as against, { $for } each{ $tie_is ->
+    [lost] , and a tie is not carried
     [carried] , and the terms say that this carries it
     [referred] , so the terms put it to somebody else
    *[other] { "" }
@@ -527,7 +528,15 @@ finding-tie-of-some = As the rule for this vote counts them, there were as many 
     [referred] , so the terms put it to somebody else
    *[other] { "" }
  }
-finding-casting-vote = { $presiding } presided, and gave the casting vote: { $choice }
+finding-casting-vote = { $met ->
+    [unknown] { $presiding } presided and abstained. An abstention is not a casting vote, so it did not break the tie
+   *[other] { $presiding } presided, and gave the casting vote: { $choice }
+ }
+finding-casting-not-given = { $why ->
+    [declined] The casting vote was declined
+    [lapsed] The casting vote was not given in time, and lapsed
+   *[other] No one could give the casting vote, which needs someone who presides, is present and is not ruled out
+ }
 finding-casting-not-counted = A casting vote was given, and does not count: { $why ->
     [nobody-presides] nobody presided
     [vacant] nobody holds that seat

@@ -131,7 +131,9 @@ def _position(one: Statement, brief: DecisionBrief, words: Words) -> str:
 
 def steps_taken(brief: DecisionBrief, words: Words) -> list[str]:
     """The casting vote, and whether it was confirmed as properly taken."""
-    told = [_step(step, brief, words) for step in brief.steps if step.kind in {"casting", "confirmed"}]
+    told = [
+        _step(step, brief, words) for step in brief.steps if step.kind in {"casting", "casting-declined", "confirmed"}
+    ]
     confirmed = any(step.kind == "confirmed" for step in brief.steps)
     if awaits_confirmation(brief) and not confirmed:
         told.append(words.say("card-to-confirm", cited=words.cited(clause_of(brief, "confirmation"))))
@@ -147,6 +149,8 @@ def _step(step: Step, brief: DecisionBrief, words: Words) -> str:
     facts: dict[str, object] = {"who": by_names(brief, [step.person], words), "date": words.date(step.at, brief.zone)}
     if step.kind == "casting":
         return words.say("card-casting", choice=words.say(f"choice-{step.choice}"), **facts)
+    if step.kind == "casting-declined":
+        return words.say("card-casting-declined", **facts)
     if step.words:
         return words.say("card-confirmed-noting", noted=own(step.words, MAX_TEXT_LENGTH), **facts)
     return words.say("card-confirmed", **facts)

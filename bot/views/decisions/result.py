@@ -27,6 +27,7 @@ from bot.views.decisions.hindrances import in_dispute, short_ending
 from bot.views.decisions.money import money_said
 from bot.views.decisions.presence import did_not_answer, not_there, on_word
 from bot.views.decisions.tallies import tally
+from bot.views.decisions.ties import explain_tie, is_unmet_reason, word_tie_reason
 from bot.views.decisions.titles import listed
 from bot.views.decisions.wording import following, named
 
@@ -101,15 +102,15 @@ def reasons(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
     Where it was not carried, what was not met is the reason, and comes before the rest.
     """
     said: list[str] = []
-    found = told_once([part for one in outcome.findings for part in _by_reason(one, brief)])
+    found = told_once([part for one in explain_tie(brief.terms, outcome) for part in _by_reason(one, brief)])
     if outcome.result is not Result.CARRIED:
-        found.sort(key=lambda one: one.met is not False)
+        found.sort(key=lambda finding: not is_unmet_reason(finding))
     for finding in found:
         line = _ruled_out(finding, brief, words) or words.finding(finding, brief.terms, marked=True)
         if finding.code == "consensus" and brief.dispute is not None and brief.dispute.denials:
             line = words.say("as-recorded", said=line)
         unmet = finding.met is False and finding.code not in SAYS_SO
-        said.append(words.say("not-met", said=line) if unmet else line)
+        said.append(word_tie_reason(finding, line, words) or (words.say("not-met", said=line) if unmet else line))
     return said
 
 

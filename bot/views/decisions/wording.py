@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Outcome, Waiting
@@ -137,6 +138,7 @@ def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str
     if in_dispute(brief):
         return (objected,)
     said = [objected] if objected else []
+    said += [words.finding(finding, brief.terms) for finding in outcome.findings if finding.code == "casting-not-given"]
     if not outcome.waiting_for:
         key = f"next-{outcome.result}" if words.has(f"next-{outcome.result}") else "next-nothing-carried"
         earlier = brief.in_place_of
@@ -153,13 +155,30 @@ def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str
         who = by_names(brief, rule, words)
         said.append(words.say("next-ruling", who=who) if rule else words.say("next-ruling-nobody"))
     if Waiting.CASTING_VOTE in outcome.waiting_for:
-        said.append(words.say("next-casting-vote", who=presiding(brief, words)))
+        said.append(_await_casting_vote(brief, words))
     if Waiting.SIGNATURE in outcome.waiting_for:
         said.append(nobody_signs(brief, words) or veto_open(brief, words) or _signature(brief, words))
     if Waiting.RATIFICATION in outcome.waiting_for:
         alone = len(outcome.waiting_for) == 1
         said.append(_ratification(brief, words) + (f" {words.say('next-provisional')}" if alone else ""))
     return tuple(said)
+
+
+def _await_casting_vote(brief: DecisionBrief, words: Words) -> str:
+    if brief.casting_by == "":
+        return words.say("next-casting-vote-over")
+    who = by_names(brief, [brief.casting_by], words) if brief.casting_by else presiding(brief, words)
+    asked = words.say("next-casting-vote", who=who)
+    return f"{asked} {casting_deadline(brief, words)}".strip()
+
+
+def casting_deadline(brief: DecisionBrief, words: Words) -> str:
+    """Say when the casting vote lapses. A tie from before casting votes lapsed has no deadline."""
+    if brief.casting_until is None:
+        return ""
+    if brief.room is not None:
+        return words.say("casting-lapses-meeting")
+    return words.say("casting-lapses-on", date=words.date(brief.casting_until - timedelta.resolution, brief.zone))
 
 
 def _signature(brief: DecisionBrief, words: Words) -> str:

@@ -9,6 +9,7 @@ from bot.views.bodies.setup import waiting
 from bot.views.components.blocks import Block, asking_first, button
 from bot.views.decisions.buttons import choosing
 from bot.views.decisions.consensus import consenting
+from bot.views.decisions.ties import CASTING_ANSWERS, confirm_casting
 from bot.views.duties.naming import CALLED, duty_name, own_words
 from bot.views.meetings.buttons import final
 from bot.views.meetings.item_conflicts import RULINGS as ITEM_RULINGS
@@ -98,7 +99,7 @@ def duty_buttons(one: Duty, words: Words) -> list[Block]:
         case "rule-on-conflict" | "rule-after-close" if one.to_rule is not None:
             return _rulings(one, one.to_rule, words)
         case "casting":
-            return [_casting(one, choice, words) for choice in ("for", "against")]
+            return [_casting(one, choice, words) for choice in CASTING_ANSWERS]
         case "move-to-vote":
             sure = (words.say("move-on-title"), words.say("move-on-sure", decision=_named(one, words)))
             return [_asked(one, words, "consensus.vote", "button-move-on", sure)]
@@ -132,8 +133,8 @@ def _sign(one: Duty, words: Words) -> Block:
 
 
 def _casting(one: Duty, choice: str, words: Words) -> Block:
-    sure = words.say("casting-sure", choice=words.say(f"choice-{choice}"), decision=_named(one, words))
-    return _asked(one, words, f"casting.{choice}", f"button-casting-{choice}", (words.say("casting-title"), sure))
+    dialogue = confirm_casting(choice, _named(one, words), words)
+    return _asked(one, words, f"casting.{choice}", f"button-casting-{choice}", dialogue)
 
 
 def _asked(one: Duty, words: Words, action: str, key: str, asked: tuple[str, str]) -> Block:

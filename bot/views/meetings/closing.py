@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Waiting
 from bot.text import Words, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, bullets, paragraph, rich
@@ -14,7 +15,7 @@ from bot.views.meetings.items import TITLE, item_title
 from bot.views.meetings.meeting import which
 
 if TYPE_CHECKING:
-    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.budgets import FundingBrief
     from storage.facts import Decision
@@ -29,6 +30,8 @@ def closing(brief: MeetingBrief, words: Words) -> Block:
     left = [one for one in brief.items if one.item.state == "accepted" and not one.decided]
     current = next((one for one in left if one.item.id == brief.sitting.item and one.item.kind.value in ASKED), None)
     blocks: list[Block] = [which(brief, words), rich(paragraph(words.say("closing-intro")))]
+    if ties := [put_line(put, words) for item in brief.items for put in item.put if _lapses_at_close(put)]:
+        blocks.append(rich(paragraph(words.say("closing-ties"), bold=True), bullets(ties)))
     if left:
         titles = bullets(item_title(one, words) for one in left)
         blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
@@ -39,6 +42,12 @@ def closing(brief: MeetingBrief, words: Words) -> Block:
     if brief.terms.meetings.closing.financial_log:
         blocks += _log(brief, words)
     return form.sheet("meeting.close", "closing", blocks, words, about=brief.meeting.id)
+
+
+def _lapses_at_close(put: PutBrief) -> bool:
+    is_overtaken = put.dispute is not None and put.dispute.overtaken
+    is_tie = put.outcome is not None and Waiting.CASTING_VOTE in put.outcome.waiting_for
+    return is_tie and put.decision.casting_until is not None and not is_overtaken
 
 
 def _log(brief: MeetingBrief, words: Words) -> list[Block]:

@@ -16,6 +16,7 @@ from bot.views.decisions.hindrances import denied, ended_as, in_few_words, way_o
 from bot.views.decisions.money import all_said
 from bot.views.decisions.result import told_once
 from bot.views.decisions.tallies import agreed_there, ballots, ratified_how, with_needed
+from bot.views.decisions.ties import TIES, explain_tie, word_tie_reason
 from bot.views.meetings.items import declared_on, describe_chair, item_title, name_non_members, state_of_item
 from bot.views.meetings.motions import supporters
 from bot.views.meetings.papers import papers_lines
@@ -323,13 +324,12 @@ def _how(put: PutBrief, dispute: Dispute | None, terms: Terms, words: Words) -> 
 
 
 def _its_own(put: PutBrief, terms: Terms, words: Words) -> list[str]:
-    """Return the decision's own quorum, any casting vote, and who was missing or defeated the motion."""
-    found = put.outcome.findings if put.outcome is not None else ()
-    return [
-        words.finding(one, terms)
-        for one in told_once(found)
-        if one.code in ("quorum-heads", "casting-vote") or _names_the_cause(one)
-    ]
+    """Return the decision's own quorum, what settled a tie, and who was missing or defeated the motion."""
+    findings = told_once(explain_tie(terms, put.outcome)) if put.outcome is not None else ()
+    codes = ("quorum-heads", "casting-vote", *TIES)
+    minuted = (finding for finding in findings if finding.code in codes or _names_the_cause(finding))
+    lines = ((finding, words.finding(finding, terms)) for finding in minuted)
+    return [word_tie_reason(finding, line, words) or line for finding, line in lines]
 
 
 def _names_the_cause(finding: Finding) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result, Waiting
+from bot.rules.facts.findings import Result
 from bot.rules.terms.supporting import STOP
 from bot.text import Words, own
 from bot.views.components.blocks import Block, Message, actions, button, note
@@ -13,6 +13,7 @@ from bot.views.decisions import buttons
 from bot.views.decisions.consensus import awaits_confirmation, move_on, to_next_agenda
 from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.money import keyed, may_say, may_take_back
+from bot.views.decisions.ties import CASTING_ANSWERS
 from bot.views.votes.recorded_votes import stand_by, withdrawable
 from bot.views.votes.steps import casting
 
@@ -54,11 +55,11 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
     if reader is None:
         return []
     found: list[Block] = []
-    if brief.presiding == reader.person.id:
-        if brief.outcome is not None and Waiting.CASTING_VOTE in brief.outcome.waiting_for:
-            found += [casting(brief, choice, words) for choice in ("for", "against")]
-        if awaits_confirmation(brief) and all(step.kind != "confirmed" for step in brief.steps):
-            found.append(_about(brief, "result.confirm", "button-confirm-result", words))
+    if brief.casting_voter == reader.person.id:
+        found += [casting(brief, choice, words) for choice in CASTING_ANSWERS]
+    is_confirmed = any(step.kind == "confirmed" for step in brief.steps)
+    if brief.presiding == reader.person.id and awaits_confirmation(brief) and not is_confirmed:
+        found.append(_about(brief, "result.confirm", "button-confirm-result", words))
     if brief.outcome is not None and brief.outcome.result is Result.CARRIED and brief.channel == "meeting":
         seats = {*reader.seats, *reader.acting_for}
         found += [_about(brief, action, key, words) for action, key in may_need_approval(brief, seats)]

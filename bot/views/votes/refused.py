@@ -91,7 +91,7 @@ INSTEAD: Mapping[str, Way] = {
     **dict.fromkeys(("decision-closed", "closed", "decision-withdrawn", "overtaken", "opened-again"), _how_it_ended),
     **dict.fromkeys(("no-signature-wanted", "already-signed", "count-disputed", "votes-disputed"), _how_it_ended),
     **dict.fromkeys(("no-ratification-wanted", "no-tie-to-break", "no-tie", "casting-given"), _how_it_ended),
-    **dict.fromkeys(("no-confirmation-wanted", "already-confirmed"), _how_it_ended),
+    **dict.fromkeys(("no-confirmation-wanted", "already-confirmed", "casting-ended"), _how_it_ended),
 }
 """By the code of a refusal, what can be done instead; what is not here has no button that would help."""
 

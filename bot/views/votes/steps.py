@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.stages import is_consensus_first
+from bot.rules.facts.findings import Waiting
 from bot.text import Words, body_words, own_lines, person, title_of
 from bot.views.components.blocks import Block, Message, actions, asking_first, message, note, paragraph, quote, rich
 from bot.views.components.message_data import text_of
@@ -15,10 +16,21 @@ from bot.views.decisions.hindrances import disputed, in_dispute, objections, sho
 from bot.views.decisions.money import classes, how_much, money_told, overtaken, passed, said_by
 from bot.views.decisions.readers import your_vote
 from bot.views.decisions.rule import carries, must
-from bot.views.decisions.wording import clause_of, gist, named, running, seat_title, until, what_follows
+from bot.views.decisions.ties import CASTING_ANSWERS, confirm_casting, is_casting_not_given
+from bot.views.decisions.wording import (
+    casting_deadline,
+    clause_of,
+    gist,
+    named,
+    running,
+    seat_title,
+    until,
+    what_follows,
+)
 from bot.views.votes.naming import by_name, speaker
 
 if TYPE_CHECKING:
+    from bot.rules.facts.findings import Outcome
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Statement
 
@@ -204,27 +216,36 @@ def authority_given(brief: DecisionBrief, words: Words) -> Block:
 
 
 def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """To whoever presides, after the close: the tie, and the two ways to break it, each asked about first."""
-    outcome = brief.announced
+    """Ask for the casting vote. Once the reader can no longer give it, say what became of the tie instead."""
+    outcome = brief.outcome
     if outcome is None:
         return None
     facts = {"for": outcome.votes_for, "against": outcome.votes_against, "decision": named(brief, words)}
     asked = words.say("casting-asked", cited=words.cited(clause_of(brief, "tie")), **facts)
+    reader = brief.reader.person.id if brief.reader else None
     given = next((step for step in brief.steps if step.kind == "casting"), None)
-    if given is not None:
+    if given is not None and reader in (None, given.person) and not is_casting_not_given(outcome):
         return note([asked, words.say("casting-settled", choice=words.say(f"choice-{given.choice}"))])
     if in_dispute(brief):
         return note([asked, objections(brief, words)], buttons.explain(brief, words))
-    row = actions("casting", *(casting(brief, choice, words) for choice in ("for", "against")), _explain(brief, words))
-    return note([asked, words.say("casting-asked-how")], row)
+    is_open = Waiting.CASTING_VOTE in outcome.waiting_for and brief.casting_by != ""
+    if not is_open or reader not in (None, brief.casting_voter):
+        return note(_describe_tie(brief, outcome, words), buttons.explain(brief, words))
+    row = actions("casting", *(casting(brief, choice, words) for choice in CASTING_ANSWERS), _explain(brief, words))
+    return note([asked, casting_deadline(brief, words), words.say("casting-asked-how")], row)
+
+
+def _describe_tie(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
+    result = words.say("casting-result", result=short_ending(brief, outcome, words), decision=named(brief, words))
+    return [result, what_follows(brief, words)]
 
 
 def casting(brief: DecisionBrief, choice: str, words: Words) -> Block:
-    """The casting vote one way, asked about first: it is given once."""
+    """Return the button for one of `CASTING_ANSWERS`. It asks for confirmation, because the answer is final."""
     label = words.say(f"button-casting-{choice}")
-    asked = words.say("casting-sure", choice=words.say(f"choice-{choice}"), decision=named(brief, words))
+    title, asked = confirm_casting(choice, named(brief, words), words)
     made = buttons.about(brief, f"casting.{choice}", label, words)
-    return asking_first(made, words.say("casting-title"), asked, label, words.say("close-form"))
+    return asking_first(made, title, asked, label, words.say("close-form"))
 
 
 def _explain(brief: DecisionBrief, words: Words) -> Block:
@@ -232,9 +253,11 @@ def _explain(brief: DecisionBrief, words: Words) -> Block:
 
 
 def casting_given(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To the channel: how a tie ended, who broke it, and what follows."""
+    """Tell the channel how a tie ended, with or without a casting vote, and what follows."""
     if brief.outcome is None:
         return None
+    if text_of(data, "ended"):
+        return note(_describe_tie(brief, brief.outcome, words))
     facts = {
         "who": by_name(brief, text_of(data, "by")),
         "decision": named(brief, words),

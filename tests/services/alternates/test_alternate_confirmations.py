@@ -152,7 +152,7 @@ async def test_a_member_who_said_no_by_mistake_can_still_name_them(world):
     assert (await put(world, meeting, consensus="agreed")).result == "carried"
 
 
-@pytest.mark.parametrize(("sent", "result"), [(True, "carried"), (False, "tied")])
+@pytest.mark.parametrize(("sent", "result"), [(True, "carried"), (False, "lost")])
 async def test_nobody_breaks_a_tie_on_the_word_of_the_secretariat_alone(world, sent, result):
     meeting = await planning_group(world)
     await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={CHAIRS_SEAT: "left"})

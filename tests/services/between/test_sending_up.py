@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.bodies.parent_naming import NamedParent, NameParent, name_parent
 from bot.services.common.fields import FieldErrors
-from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
+from bot.services.decisions.casting_vote import EndTie, GiveCastingVote, give_casting_vote
 from bot.services.duties.sending_up import SendingQuery, SendUp, WentUp, send_up, sending
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
@@ -95,13 +95,24 @@ async def test_without_a_decision_it_is_noted_or_only_discussed(two, asks, becam
     assert (LEAD, "Update", became) in await over(two)
 
 
-async def test_a_tie_is_no_answer_before_the_casting_vote_is_given(two):
+async def tied_plan(two):
     await send(two, duty="", title="Respiratory plan", asks="approve")
     plan = (await held(two))["Cwm Taf North Cluster: Respiratory plan"]
     tied = await put(two, two.meeting, by=CHAIR, item=plan.id, title="The plan", text="That it is approved.")
     for seat, choice in (("director-of-social-services", Choice.FOR), ("cluster-lead", Choice.AGAINST)):
         await two.vote(tied.decision, PCPG[seat], choice)
     assert (await close(two, tied.decision, CHAIR)).result == "tied"
+    return tied
+
+
+async def test_a_plan_whose_casting_vote_lapses_is_not_approved(two):
+    await tied_plan(two)
+    assert (LEAD, "Respiratory plan", "not-approved") in await over(two)
+
+
+async def test_a_tie_without_a_deadline_is_no_answer_before_the_casting_vote_is_given(two):
+    tied = await tied_plan(two)
+    await two.do(lambda tx, _: tx.update_decision(tied.decision, casting_until=None), EndTie, "", decision="")
     assert await over(two) == []
     cast = {"decision": tied.decision, "choice": Choice.FOR}
     await two.do(give_casting_vote, GiveCastingVote, CHAIR, **cast)

@@ -189,6 +189,35 @@ AFTER_THE_TIE = (
 )
 
 
+def second_tie(day: str) -> tuple[Step, ...]:
+    """A second vote is opened and tied."""
+    ref, where = f"talks-{YEAR}-2", {"at": "general"}
+    fills = {
+        "body": "Talks",
+        "class": "Ordinary",
+        "title": "Parking",
+        "text": "That we mark out bays.",
+        "time": "17:00",
+    }
+    votes = {"vote.for": (LEAD, GP, "Tomos Vaughan"), "vote.against": (DENTIST, "Margaret Osei", "Nia Cadwaladr")}
+    return (
+        Step(who=LEAD, at=HOME, taps="decision.open", fills=fills | {"date": day}, shows=("Opened",)),
+        Step(who=LEAD, **where, types=f"/quorate move-on {ref}"),
+        Step(who=LEAD, **where, sees=(ref, "has moved on to the vote")),
+        *(
+            Step(who=name, **where, on=(f"{ref}. ", "opened by"), taps=choice)
+            for choice, names in votes.items()
+            for name in names
+        ),
+    )
+
+
+DECLINING = (
+    Step(who=LEAD, at=MESSAGES, on=("Parking", "is tied"), taps="casting.decline", sure=True),
+    Step(who=LEAD, at="general", sees=("declined the casting vote",)),
+)
+
+
 def among_partners(day: str) -> tuple[Step, ...]:
     """At a meeting of the partners: one lacks the authority and is given it, one states a position."""
     chair, partner = "Linda Marsh", "Frances Oakley"
@@ -222,9 +251,11 @@ async def test_every_act_around_a_decision_is_done_on_the_page(demo, visit):
     await play(window, PRACTICE)
     await play(window, around_the_open_one(day))
     await play(window, agreement_first(day))
+    await play(window, second_tie(day))
     await demo.move(to=f"{day}T17:00:01+00:00")
     await play(window, AFTER_THE_CLOSE)
     await play(window, AFTER_THE_TIE)
+    await play(window, DECLINING)
     meetings = [at for name, at in (await demo.moments()).items() if not name.endswith(":close")]
     await demo.move(to=max(meetings))
     await play(window, among_partners(day))

@@ -132,7 +132,7 @@ async def test_a_member_calls_a_vote_on_what_the_plan_agreed(workspace):
     assert "without a vote" not in (await workspace.said("1 of 12 ha"))["text"]
 
 
-async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(workspace):
+async def tie_after_seeking_agreement(workspace):
     await talks(workspace)
     await opens(workspace, GENERAL)
     card = await general_card(workspace, "Nobody has agreed yet")
@@ -155,6 +155,17 @@ async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_t
     await general_card(workspace, "6 of 12 have voted")
     moment = max((await workspace.moments()).items(), key=lambda one: one[1] if one[0].endswith(":close") else "")
     await workspace.move(moment=moment[0])
+
+
+async def test_the_chair_declines_the_casting_vote_and_the_card_says_so(workspace):
+    await tie_after_seeking_agreement(workspace)
+    await workspace.answer("U0LEAD", "It is tied, 3 for and 3 against", "casting.decline")
+    await general_card(workspace, "the votes were tied and the casting vote was declined")
+    await workspace.told("U0LEAD", "The casting vote was declined")
+
+
+async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(workspace):
+    await tie_after_seeking_agreement(workspace)
     await workspace.answer("U0LEAD", "It is tied, 3 for and 3 against", "casting.for")
     await general_card(workspace, "gave the casting vote")
     await workspace.answer("U0LEAD", "Please confirm that the vote on", "result.confirm")

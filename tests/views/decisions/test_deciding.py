@@ -29,12 +29,17 @@ def test_what_is_typed_after_the_close_is_answered_with_nothing():
     assert RENDER["nudge"](b.closed(), {}, SAY) is None
 
 
-def test_a_tie_is_put_to_whoever_presides_with_two_buttons_that_ask_first():
+def test_a_tie_is_put_to_whoever_presides_with_three_buttons_that_ask_first():
     drawn = RENDER["casting-request"](b.closed(outcome=TIED, announced=TIED), {}, SAY)
     check_message(list(drawn.blocks))
     found = buttons(drawn.blocks)
-    assert [one["action_id"] for one in found] == ["casting.for", "casting.against", "decision.explain"]
-    assert all("confirm" in one for one in found[:2])
+    assert [one["action_id"] for one in found] == [
+        "casting.for",
+        "casting.against",
+        "casting.decline",
+        "decision.explain",
+    ]
+    assert all("confirm" in one for one in found[:3])
     text, tapped = message("casting-request", b.closed(outcome=TIED, announced=TIED, steps=(b.step(),)))
     assert tapped == []
     assert "You gave the casting vote: For" in text
@@ -101,7 +106,13 @@ def test_each_reader_has_the_buttons_of_their_own_part():
     lead = seeking(reader=b.reader("lead"), presiding=b.person_of("lead"))
     assert tapped(acts(lead, SAY)) == ["view.share", "consensus.vote", "decision.withdraw"]
     tied = b.closed(outcome=TIED, announced=TIED, reader=b.reader("lead"), presiding=b.person_of("lead"))
-    assert tapped(acts_after(tied, SAY)) == ["casting.for", "casting.against", "decision.again", "file.ask"]
+    assert tapped(acts_after(tied, SAY)) == [
+        "casting.for",
+        "casting.against",
+        "casting.decline",
+        "decision.again",
+        "file.ask",
+    ]
     assert tapped(acts_after(b.closed(reader=b.reader("lead")), SAY)) == ["file.ask"]
 
 

@@ -1,0 +1,143 @@
+"""A tie that waits for the casting vote: who has that vote, until when, and why it can no longer be given."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.days.dates import after_working_days
+from bot.rules.days.local_times import day_of, ends
+from bot.rules.facts.findings import Waiting
+from bot.rules.facts.record import CastingEnd, Choice, Ruling
+from bot.services.matters.interests import get_interest_id, list_interests
+from bot.services.people.at_meeting import days_off
+from bot.services.people.meeting_hours import TOGETHER
+from bot.services.people.presiding import Presider, presider, presides_there
+from bot.services.people.seats import seated_under
+from bot.services.record.outcomes import opened_again, outcome_now
+from storage.facts import SittingState, Step, StepKind
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from bot.rules.facts.findings import Outcome
+    from bot.services.people.room import Room
+    from bot.services.record.facts import DecisionFacts
+    from storage.transaction import Transaction
+
+WORKING_DAYS = 5
+"""How long the casting vote on a vote between meetings stays open, not counting the day on which it is requested."""
+
+
+def is_waiting_tie(outcome: Outcome | None) -> bool:
+    return outcome is not None and Waiting.CASTING_VOTE in outcome.waiting_for
+
+
+def find_casting_voter(tx: Transaction, facts: DecisionFacts) -> Presider | None:
+    """Return who has the casting vote on a waiting tie now, or None if no one has.
+
+    It is given once. If it was given and does not count, no one else has it.
+    """
+    if facts.casting is not None:
+        return None
+    candidates = _list_between_meetings(tx, facts) if facts.room is None else _list_in_room(tx, facts, facts.room)
+    voter = next((candidate for candidate in candidates if not _is_ruled_out(tx, facts, candidate)), None)
+    if voter is None or not _would_count(tx, facts, voter):
+        return None
+    return voter if facts.room is None or _is_still_present(tx, facts, facts.room, voter) else None
+
+
+def _list_between_meetings(tx: Transaction, facts: DecisionFacts) -> list[Presider]:
+    """List the current holders of the offices that preside, starting with whoever presides over this decision."""
+    terms = tx.terms_on(facts.decision)
+    first, holders = presider(tx, facts.decision, terms), seated_under(tx, facts.decision.body, terms)
+    officers = [Presider(seat=seat, person=person) for seat in terms.may_preside if (person := holders.get(seat))]
+    return officers if first is None else [first, *officers]
+
+
+def _list_in_room(tx: Transaction, facts: DecisionFacts, room: Room) -> list[Presider]:
+    """List who was in the chair when the vote closed, then the officers present, in case that person is ruled out."""
+    in_chair = presides_there(tx, facts.decision)
+    if in_chair is None:
+        return []
+    seats = (seat for seat in tx.terms_on(facts.decision).may_preside if seat in room.there and seat not in room.sent)
+    officers = [Presider(seat=seat, person=room.there[seat]) for seat in seats]
+    return [Presider(seat=in_chair[0], person=in_chair[1]), *officers]
+
+
+def _is_ruled_out(tx: Transaction, facts: DecisionFacts, candidate: Presider) -> bool:
+    """Return whether a ruling on this vote, or one on its matter since, bars the person or the member they act for."""
+    is_deputy = facts.room is not None and candidate.seat in facts.room.sent
+    if candidate.seat in facts.ruled.barred({candidate.seat: candidate.person}, acting=is_deputy):
+        return True
+    member = facts.holders.get(candidate.seat) if is_deputy else None
+    return any(
+        interest.declared_by == candidate.person
+        or (interest.declared_by == member and interest.ruling is not Ruling.SEND_ALTERNATE)
+        for interest in list_interests(tx, facts.decision.matter)
+        if interest.recuses
+    )
+
+
+def _would_count(tx: Transaction, facts: DecisionFacts, voter: Presider) -> bool:
+    """Return whether the rules would count this person's casting vote, which they may not if a deputy gives it."""
+    decision = facts.decision
+    trial = Step(
+        team=decision.team,
+        decision=decision.id,
+        kind=StepKind.CASTING,
+        seat=voter.seat,
+        person=voter.person,
+        at=tx.now(),
+        choice=Choice.FOR,
+    )
+    return not is_waiting_tie(outcome_now(tx, replace(facts, steps=(*facts.steps, trial))))
+
+
+def _is_still_present(tx: Transaction, facts: DecisionFacts, room: Room, voter: Presider) -> bool:
+    """Return whether the person still has their role and, while the meeting lasts, has not left it."""
+    holders = seated_under(tx, facts.decision.body, tx.terms_on(facts.decision))
+    if voter.seat not in room.sent and holders.get(voter.seat) != voter.person:
+        return False
+    return _is_over(tx, room) or tx.present_seats(room.meeting).get(voter.seat) == voter.person
+
+
+def _is_over(tx: Transaction, room: Room) -> bool:
+    sitting = tx.sitting(room.meeting)
+    return sitting is None or sitting.state is not SittingState.SITTING
+
+
+def has_new_interest(tx: Transaction, facts: DecisionFacts, person: str) -> bool:
+    """Return whether the person has declared an interest in the matter since the vote closed, and has no ruling yet."""
+    counted = {get_interest_id(conflict) for conflict in facts.conflicts}
+    return any(
+        interest.declared_by == person and interest.ruling is None and interest.id not in counted
+        for interest in list_interests(tx, facts.decision.matter)
+        if interest.declared_at >= facts.decision.opened_at
+    )
+
+
+def compute_casting_deadline(tx: Transaction, facts: DecisionFacts, now: datetime) -> datetime:
+    """Return when a casting vote that is requested now lapses. At a meeting, closing it brings this forward."""
+    meeting = None if facts.room is None else tx.meeting(facts.room.meeting)
+    if meeting is None:
+        terms = tx.terms_on(facts.decision)
+        zone = ZoneInfo(terms.time_zone)
+        return ends(after_working_days(day_of(now, zone), WORKING_DAYS, days_off(terms, now)), zone)
+    dispersal, closed_at = meeting.held_at + TOGETHER, facts.decision.closed_at or now
+    # A meeting can be entered days after it was held. Its ties then get the same time to be entered.
+    return dispersal if closed_at < dispersal else closed_at + TOGETHER
+
+
+def find_casting_end(tx: Transaction, facts: DecisionFacts, now: datetime) -> CastingEnd | None:
+    """Return why a waiting tie must end now without a casting vote, or None if it keeps waiting.
+
+    A tie from before casting votes lapsed has no deadline. A tie whose matter was put again is left alone.
+    """
+    if opened_again(tx, facts.decision):
+        return None
+    deadline = facts.decision.casting_until
+    if deadline is not None and (now >= deadline or (facts.room is not None and _is_over(tx, facts.room))):
+        return CastingEnd.LAPSED
+    return CastingEnd.NO_VOTER if find_casting_voter(tx, facts) is None else None
