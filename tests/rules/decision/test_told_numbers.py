@@ -46,7 +46,7 @@ class TestVotes:
             ("votes", fors("at_least", 0), True, {"needed": 1, **NO_SUM}),
             ("majority", fors("more_than", "3/4", "votes_cast"), False, {"needed": 4, "base": 4, "share": "3/4", "exact": "3", "of": "votes_cast"}),
             ("share", fors("at_least", "2/3", "votes_cast"), True, {"needed": 3, "base": 4, "share": "2/3", "exact": "8/3", "of": "votes_cast"}),
-            ("unanimity", fors("at_least", "all", "eligible"), False, {"needed": 4, "base": 4, "share": "1/1", "exact": "4", "of": "eligible"}),
+            ("unanimity", fors("at_least", "all", "eligible"), False, {"needed": 4, "base": 4, "share": "1/1", "exact": "4", "of": "eligible", "blocked_by": ("s4",)}),
             ("share", fors("at_least", "1/2", "eligible", rounded="down"), True, {"needed": 2, **NO_SUM}),
         ],
     )  # fmt: skip
@@ -55,7 +55,8 @@ class TestVotes:
 
     def test_for_of_certain_seats(self):
         vote = fors("at_least", 2, who={"classes": ["lay"]})
-        assert told("votes-of-some", vote, seats=LAY) == (True, {"count": 2, "needed": 2, "by": "", **NO_SUM})
+        facts = {"count": 2, "needed": 2, "by": "", "group": (), "group_classes": ("lay",), **NO_SUM}
+        assert told("votes-of-some", vote, seats=LAY) == (True, facts)
         none = fors("at_least", 0, who={"classes": ["lay"]})
         assert told("votes-of-some", none, seats=LAY)[1]["needed"] == 1
 
@@ -75,7 +76,12 @@ class TestVotes:
         [
             ("floor", {"count": "responded", "at_least": 4}, True, {"count": 4, "needed": 4, "of": "responded"}),
             ("floor", {"count": "against", "more_than": 1}, False, {"count": 1, "needed": 2, "of": "against"}),
-            ("ceiling", {"count": "against", "at_most": 0}, False, {"count": 1, "needed": 0, "of": "against"}),
+            (
+                "ceiling",
+                {"count": "against", "at_most": 0},
+                False,
+                {"count": 1, "needed": 0, "of": "against", "blocked_by": ("s4",)},
+            ),
             ("ceiling", {"count": "for", "fewer_than": 4}, True, {"count": 3, "needed": 3, "of": "for"}),
         ],
     )

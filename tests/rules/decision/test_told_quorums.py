@@ -18,7 +18,7 @@ class TestQuorum:
         [
             ("quorum-heads", present("at_least", 4), True, {"present": 4, "needed": 4, **NO_SUM}, {}),
             ("quorum-heads", present("more_than", "3/4", "seats"), True, {"present": 4, "needed": 4, "base": 4, "share": "3/4", "exact": "3", "of": "seats"}, {}),
-            ("quorum-some", present("at_least", 3, who={"classes": ["lay"]}), False, {"present": 2, "needed": 3, **NO_SUM}, LAY),
+            ("quorum-some", present("at_least", 3, who={"classes": ["lay"]}), False, {"present": 2, "needed": 3, "group": (), "group_classes": ("lay",), **NO_SUM}, LAY),
             ("quorum-office", present("at_least", 1, who={"office": "chair"}), True, {"present": 1, "needed": 1, "office": "chair", "seats": ("s1",)}, {}),
             ("quorum-organisations", present("at_least", 2, each="organisation"), False, {"present": 4, "needed": 4, "each": 2, "missing": ("south",)}, HOMES),
             ("quorum-weighed", present("at_least", "1/2", "seats", by="size"), True, {"by": "size", "present": 8, "needed": 4, "base": 8, "share": "1/2", "exact": "4", "of": "seats"}, HEAVY),

@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
+from bot.evidence.verifier.doubts import decided
+from bot.evidence.verifier.terms import Terms
 from bot.rules.facts.record import Capacity
+from bot.rules.terms.reading import canonical
 from bot.services.alternates.candidates import candidates
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.meetings.beginning import Begin, begin
@@ -12,6 +17,7 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record.rules_input import build_record, load_facts
 from bot.text import words
 from storage.facts import Person, PresenceState
+from tests.evidence.random_records import written
 from tests.services.alternates.naming import answer, appoint, name
 from tests.services.alternates.test_acting_here import acts
 from tests.services.meeting_world import HELD, add, close, here, put
@@ -77,6 +83,8 @@ async def test_the_deputy_carries_the_partners_vote_and_counts_once(world, meeti
     record = await world.look(lambda tx: build_record(load_facts(tx, tx.decision(decision))))
     assert record.present == {"chief-operating-officer", "ccg-chief-finance-officer"}
     assert [alternate.seat for alternate in record.alternates] == [SEAT]
+    terms = await world.look(lambda tx: tx.terms_on(tx.decision(decision)))
+    assert decided(Terms(json.loads(canonical(terms))), written(record)).result == "carried"
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
 

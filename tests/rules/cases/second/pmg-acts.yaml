@@ -133,12 +133,12 @@ cases:
     with: {person: a-colleague, acts_for: [ccg-chief-finance-officer]}
     expect: {allowed: false}
 
-  - name: The s151 officer holds a seat and cannot be the chief executive's deputy
+  - name: The s151 officer has no vote and can be the chief executive's deputy
     clause: "1.1"
     act: nominate-alternate
     by: council-chief-executive
     with: {person: the-s151-officer, holds_seat: council-s151-officer}
-    expect: {allowed: false}
+    expect: {allowed: true}
 
   - name: No financial log holds a meeting open here
     clause: "4.5"
