@@ -163,7 +163,10 @@ class _Scale:
         self._tie_breaks = [
             count for vote in tied_votes for count in counts(add_casting_vote(terms, vote, terms.chair))
         ]
-        self._layout = Struct(f"<{2 * (2 + len(self._comparisons) + len(self._tie_sides) + len(self._tie_breaks))}Q")
+        self._refusals = [count for vote in votes for count in counts(vote)] if terms.failure is not None else []
+        compared = (self._comparisons, self._refusals, self._tie_sides, self._tie_breaks)
+        self._layout = Struct(f"<{2 * (2 + sum(map(len, compared)))}Q")
+        self._refusal_tests = [_make_test(count) for count in self._refusals]
         self._tests = [_make_test(count) for count in self._comparisons]
         self._tie_tests = [_make_test(count) for count in self._tie_breaks]
         self.adds_up_by_seat = terms.ballots.unit != "organisation" and not any(
@@ -175,6 +178,7 @@ class _Scale:
         pairs = [
             (len(sets[_BALLOTS]), len(sets["for"])),
             *(_read_comparison(count, sets) for count in self._comparisons),
+            *(_read_comparison(count, _as_refusal(sets)) for count in self._refusals),
             (self._terms.weight_of(sets["for"]), self._terms.weight_of(sets["against"])),
             *((count.size("for", sets), count.size("against", sets)) for count in self._tie_sides),
         ]
@@ -188,14 +192,20 @@ class _Scale:
         take = iter(self._layout.unpack(tally.to_bytes(self._layout.size, "little"))).__next__
         signature: list[bool | None] = [take() > 0, take() > 0]
         signature += [test(take(), take()) for test in self._tests]
+        signature += [test(take(), take()) for test in self._refusal_tests]
         votes_for, against = take(), take()
-        signature += [votes_for > against, self._is_planned and against > 0]
+        signature += [votes_for > against, (self._is_planned or bool(self._refusals)) and against > 0]
         if self._tie_breaks:
             sides = [(votes_for, against), *[(take(), take()) for _ in self._tie_sides]]
             if any(left == right > 0 for left, right in sides):
                 signature += [fact for left, right in sides for fact in (left == right, left > 0)]
                 signature += [test(take(), take()) for test in self._tie_tests]
         return tuple(signature)
+
+
+def _as_refusal(sets: Sets) -> Sets:
+    """Count the votes against as votes for, which is how a unanimous refusal is tested."""
+    return {**sets, "for": sets["against"], "against": frozenset()}
 
 
 def _read_comparison(count: Count, sets: Sets) -> tuple[int, int]:

@@ -131,8 +131,9 @@ def test_one_more_vote_for_never_loses_what_was_carried(given_facts):
 def test_a_carried_decision_has_a_quorum_and_a_vote_for(given_facts):
     terms, record = given_facts
     outcome = decide(terms, record)
-    counted = any(one.seat not in outcome.refused for one in record.ballots)
-    planned = terms.classes[record.decision_class].ratification_only and not counted and record.objections is None
+    counted = {one.choice for one in record.ballots if one.seat not in outcome.refused}
+    put_to_a_vote = Choice.AGAINST in counted if record.channel is Channel.REMOTE else bool(counted)
+    planned = terms.classes[record.decision_class].ratification_only and not put_to_a_vote and record.objections is None
     if outcome.result is not Result.CARRIED or record.channel is Channel.URGENT or planned:
         return
     assert outcome.quorate is True
