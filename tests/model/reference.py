@@ -283,6 +283,10 @@ class Model:
         if replaces and replaces.kind != ORDINARY:
             kind, amount = (FINANCIAL if kind == ORDINARY else kind), amount or replaces.amount
         decision = Decision(len(self.decisions), matter, channel, kind, amount, replaces, meeting)
+        decision.is_called = kind == PLANNED and (
+            self.is_ruled_out(matter, self.get_holder("lead"))
+            or any(other.is_called or other.ratified is False for other in self.list_decisions(matter))
+        )
         if meeting and self._count(replace(decision, objectors=set()), self.get_rulings(matter)).result == "inquorate":
             return None
         self.decisions.append(decision)

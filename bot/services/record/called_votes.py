@@ -22,6 +22,13 @@ def is_planned(terms: Terms, decision: Decision) -> bool:
     return not seeks_consensus(terms, decision)
 
 
+def can_skip_vote(terms: Terms, decision: Decision) -> bool:
+    """Return whether the plan lets a proposal or a motion pass without a vote, unless one is called."""
+    if decision.channel is Channel.MEETING:
+        return terms.classes[decision.judged_as].ratification_only
+    return is_planned(terms, decision)
+
+
 def is_vote_called(steps: Iterable[Step]) -> bool:
     return any(step.kind is StepKind.VOTE for step in steps)
 

@@ -15,7 +15,7 @@ from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get
 from bot.services.people.recusals import recusals
 from bot.services.people.room import room_of
 from bot.services.people.unconfirmed_alternates import latest
-from bot.services.record.called_votes import can_call_vote, is_planned, is_vote_called
+from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.facts import CONSENSUS_ANSWERS, DecisionFacts, is_casting_vote_disowned
 from bot.services.record.presence_denials import fallen
@@ -67,7 +67,7 @@ def load_facts(tx: Transaction, decision: Decision) -> DecisionFacts:
         ratification=ratification,
         fallen=ratification is not None and fallen(tx, decision, ratification),
         discussing=decision.votes_from is not None and decision.discussed_at(tx.now()),
-        vote_called=is_planned(terms, replace(decision, money_class=None)) and is_vote_called(steps),
+        vote_called=can_skip_vote(terms, replace(decision, money_class=None)) and is_vote_called(steps),
         needs_no_vote=can_call_vote(terms, decision, steps),
         wants_reasons="against" in (terms.ballots.reasons or ()),
     )

@@ -10,20 +10,21 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.without_a_vote import is_opposed
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import EDITION, THIRD_EDITION, Capacity
+from bot.rules.facts.record import EDITION, THIRD_EDITION, Capacity, Channel
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import announce, notify, refresh_card, refresh_receipt, send_confidential_copies
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.matters.interests import list_interests
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
 from bot.services.people.recusals import recusals_on
-from bot.services.record.called_votes import can_call_vote, is_planned, is_vote_called
+from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_planned, is_vote_called
 from bot.services.record.owing_votes import owing, unused_proxies
 from bot.services.record.ratification_meetings import passed_by
 from bot.services.record.rules_input import build_record, load_facts
 from bot.terms.bank_holidays import bank_holidays
-from storage.facts import Act, Step, StepKind
+from storage.facts import Act, DecisionState, Step, StepKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -104,12 +105,30 @@ def call_due_vote(tx: Transaction, command: CallVote) -> bool:
 
 
 def start_as_vote_if_contested(tx: Transaction, decision: Decision) -> None:
-    """Make a new planned proposal a vote from the start, if a proxy is against or the matter went to a vote before."""
-    if not is_planned(tx.terms_on(decision), decision):
+    """Make a new planned proposal or motion a vote from the start, if its matter is contested.
+
+    It is if a proxy is against, the matter was put to members before, or the proposer is ruled out of it.
+    """
+    if not can_skip_vote(tx.terms_on(decision), decision):
         return
     earlier = (occasion for occasion in tx.matter_decisions(decision.matter) if occasion.id != decision.id)
-    if any(is_vote_called(tx.steps(occasion.id)) for occasion in earlier) or needs_vote_called(tx, decision):
+    interests = list_interests(tx, decision.matter)
+    is_ruled_out = any(interest.declared_by == decision.opened_by and interest.recuses for interest in interests)
+    if is_ruled_out or any(_was_put_to_members(tx, other) for other in earlier) or needs_vote_called(tx, decision):
         _record_call(tx, decision, seat="", person="")
+
+
+def _was_put_to_members(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision was a vote or a motion, or was refused ratification.
+
+    One that was withdrawn before anyone voted does not count, so a proposal of the wrong kind can be corrected.
+    """
+    ratification = tx.ratification(decision.id)
+    if is_vote_called(tx.steps(decision.id)) or (ratification is not None and not ratification.ratified):
+        return True
+    if decision.channel is Channel.URGENT or is_planned(tx.terms_on(decision), decision):
+        return False
+    return decision.state is not DecisionState.WITHDRAWN or bool(tx.ballots(decision.id))
 
 
 def apply_current_counting(tx: Transaction, decision: Decision) -> Decision:

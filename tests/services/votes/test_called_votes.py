@@ -18,7 +18,9 @@ from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from storage.facts import ReceivedBy
 from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.meeting_world import close, gathered, put
 from tests.services.meetings.test_following import ratifies
+from tests.services.votes.test_urgent import withdraws
 from tests.services.world import CHANNEL, DEADLINE, MEETING, PEOPLE, SEATS, SECRETARY, START, Query, refused
 
 LATER = START + timedelta(days=3)
@@ -144,6 +146,58 @@ async def test_starting_it_again_does_not_avoid_the_vote(world):
     second = await propose(world, after=first, date="2026-12-09")
     assert {message["to"] for message in await world.parcels("reminder")} == set(PEOPLE.values())
     assert (await world.close(second, MEETING)).result == "inquorate"
+
+
+@pytest.mark.parametrize("in_favour", [8, 9])
+async def test_a_matter_that_members_voted_on_comes_back_as_a_vote(world, in_favour):
+    first = await world.opened()
+    await world.votes(first, SEATS[:in_favour])
+    await world.votes(first, SEATS[in_favour:], Choice.AGAINST)
+    await world.close(first)
+    second = await propose(world, after=first, date="2026-12-09")
+    assert not (await world.brief(second)).needs_no_vote
+    assert (await world.close(second, MEETING)).result == "inquorate"
+
+
+@pytest.mark.parametrize(("voters", "needs_no_vote"), [(0, True), (1, False)])
+async def test_a_withdrawn_vote_counts_once_someone_has_voted(world, voters, needs_no_vote):
+    first = await world.opened()
+    await world.votes(first, SEATS[:voters], Choice.AGAINST)
+    await withdraws(world, first)
+    assert (await world.brief(await propose(world, after=first))).needs_no_vote is needs_no_vote
+
+
+@pytest.mark.parametrize(("seat", "needs_no_vote"), [("dental", True), ("lead", False)])
+async def test_it_is_a_vote_if_its_proposer_is_ruled_out(world, seat, needs_no_vote):
+    first = await propose(world)
+    conflict = await declare(world, first, seat)
+    await rule(world, conflict, who=conflict.asked)
+    await world.close(first)
+    second = await propose(world, after=first, date="2026-12-09")
+    assert (await world.brief(second)).needs_no_vote is needs_no_vote
+
+
+@pytest.mark.parametrize("ratified", [True, False])
+async def test_it_is_a_vote_after_a_refused_ratification(world, ratified):
+    first = await propose(world)
+    await world.close(first)
+    world.now = MEETING
+    await ratifies(world, first, ratified=ratified, present=SEATS, against=() if ratified else SEATS)
+    second = await propose(world, after=first, date=(MEETING + timedelta(days=7)).date().isoformat())
+    assert (await world.brief(second)).needs_no_vote is ratified
+
+
+@pytest.mark.parametrize(("in_favour", "result"), [(0, "lost"), (8, "lost"), (9, "carried")])
+async def test_a_lost_motion_needs_votes_when_it_is_put_as_agreed_in_the_plan(world, in_favour, result):
+    meeting = await gathered(world, SEATS[1:])
+    first = (await put(world, meeting, decision_class="financial", amount="6000")).decision
+    await world.votes(first, SEATS, Choice.AGAINST)
+    await close(world, first)
+    second = (await put(world, meeting, decision_class="planned", amount="6000", plan_line="IMTP 4.2")).decision
+    await world.votes(second, SEATS[:in_favour])
+    assert (await close(world, second)).result == result
+    brief = await world.brief(second)
+    assert brief.outcome == brief.announced
 
 
 @pytest.mark.parametrize("noticed_by", ["sweep", "close"])
