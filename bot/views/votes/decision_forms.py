@@ -162,9 +162,9 @@ def _meeting(brief: DecisionBrief, words: Words, asked: MeetingAsked, *, ratifie
 
 
 def _describe_proxies_against(asked: MeetingAsked, words: Words) -> list[str]:
+    """Say that a proxy is against, but not whose: instructions are secret until the vote is recorded."""
     choices = count_proxy_votes(asked.terms, asked.vote) if asked.noted else {}
-    against = [holder_of(asked.terms, seat, words) for seat, choice in choices.items() if choice is Choice.AGAINST]
-    return [words.say("ratify-proxy-against", seats=words.listing(against))] if against else []
+    return [words.say("ratify-proxy-against")] if Choice.AGAINST in choices.values() else []
 
 
 def _ask_free_proxies(asked: MeetingAsked, words: Words) -> list[Block]:

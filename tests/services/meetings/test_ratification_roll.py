@@ -16,10 +16,13 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
+from bot.services.people.at_meeting import load_meeting
 from bot.services.record.ratification_roll import apply_later_rulings, cast_free_proxies
 from bot.services.record.ratification_votes import judged_there, on_record
+from bot.services.record.roll import take_roll
 from bot.text import plainly
 from bot.views.decisions.tallies import ratified_how
 from bot.views.votes import decision_forms
@@ -212,3 +215,14 @@ async def test_the_member_who_takes_over_from_a_ruled_out_lead_records_the_ratif
     response = await world.do(ratify, Ratify, PEOPLE["gp"], decision=decision, ratified=True, declared="Asked.")
     assert isinstance(response, Ratified)
     await assert_verifies(world)
+
+
+async def test_no_one_learns_whose_proxy_is_against_before_the_vote(world):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, Choice.AGAINST)
+    await convene(world, meeting, 8)
+    asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
+    form = decision_forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
+    assert "It needs a vote, because a proxy is against." in json.dumps(form)
+    on_motion = await world.look(lambda tx: check_consensus(take_roll(tx, load_meeting(tx, meeting, lock=False))))
+    assert EN.bare(on_motion, asked.terms).endswith("votes against by proxy")
