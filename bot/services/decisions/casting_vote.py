@@ -190,6 +190,9 @@ def _ask_or_end(tx: Transaction, facts: DecisionFacts, now: datetime, *, announc
     if not opened_again(tx, decision) and (voter := find_casting_voter(tx, facts)) is not None:
         send_request(tx, "casting-request", decision, [voter.person])
         _redraw_requests(tx, facts)
+        if not announced:  # The card and the result name the person who has the casting vote.
+            refresh_card(tx, decision)
+            refresh_result(tx, decision)
     return False
 
 

@@ -41,6 +41,7 @@ from bot.services.record.matter_links import NO_LINKS, Links
 from bot.services.record.matter_questions import record_links
 from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import get_start
+from bot.services.record.ties import check_no_waiting_tie
 from bot.services.votes.calling import start_as_vote_if_contested
 from bot.services.votes.seconding import ToBeSeconded, await_seconders
 from storage.facts import Act, Decision, DecisionState, Elector
@@ -137,6 +138,8 @@ def ready_to_open(tx: Transaction, command: OpenDecision) -> Ready | Refusal | F
     matters = {command.matter, *(earlier.id for earlier in links.same)} - {""}
     own = sorted(matters) if command.channel is Channel.URGENT else []
     barred = check_not_ruled_out(tx, body, own, command.act.person) or still_in_dispute(tx, command.after)
+    if barred is None and links.questions is None and command.channel is not Channel.URGENT:
+        barred = check_no_waiting_tie(tx, sorted(matters), draft.text, command.after)
     if barred is not None:
         return refuse_in(tx, "decision", barred, body=body.id)
     before = sorted((decision for matter in own for decision in tx.matter_decisions(matter)), key=get_start)

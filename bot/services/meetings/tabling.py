@@ -49,6 +49,7 @@ from bot.services.record.matter_links import SAME, Links, NewBusiness, find_link
 from bot.services.record.matter_questions import record_links
 from bot.services.record.outcomes import put_before
 from bot.services.record.roll import MeetingRoll, take_roll
+from bot.services.record.ties import check_no_waiting_tie
 from storage.facts import Act, ItemKind, ItemState, Tabled
 from storage.queries.inbox import service_result
 
@@ -135,7 +136,9 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     wrong = wrong or check_replaces(tx, item, command.replaces)
     if (wrong := wrong or _unheard(tx, roll, command.declared, agreed=agreed)) is not None:
         return wrong
-    finding = _permitted(tx, house, draft) or inquorate(tx, house, item, draft.decision_class)
+    after = _find_replaced(tx, item, draft, command)
+    finding = _permitted(tx, house, draft) or check_no_waiting_tie(tx, [item.matter], draft.text, after)
+    finding = finding or inquorate(tx, house, item, draft.decision_class)
     if finding is not None:
         if finding.code in FIELD_OF:
             return FieldErrors(errors={FIELD_OF[finding.code]: finding})
@@ -223,15 +226,20 @@ def _permitted(tx: Transaction, house: MeetingFacts, draft: Draft) -> Finding | 
     return None if finding.met else finding
 
 
+def _find_replaced(tx: Transaction, item: AgendaItem, draft: Draft, form: PutDecision) -> str:
+    """Return the ID of the decision that a motion replaces or puts again, or "" if there is none."""
+    before = put_before(tx, item)
+    disputed = before if led_to_dispute(tx, before) else ""
+    return form.replaces or disputed or find_repeated(tx, item, draft.text)
+
+
 def _put(
     tx: Transaction, house: MeetingFacts, item: AgendaItem, draft: Draft, *, agreed: bool, form: PutDecision
 ) -> DecisionPut:
     now = tx.now()
     frozen = replace(draft, holders=house.holders, matter=item.matter)
     attempt = attempt_now(tx, house, item, draft.decision_class)
-    before = put_before(tx, item)
-    disputed = before if led_to_dispute(tx, before) else ""
-    after = form.replaces or disputed or find_repeated(tx, item, draft.text)
+    before, after = put_before(tx, item), _find_replaced(tx, item, draft, form)
     decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after, under=before)
     tabled = Tabled(
         team=decision.team,

@@ -10,20 +10,25 @@ from bot.rules.days.dates import after_working_days
 from bot.rules.days.local_times import day_of, ends
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import CastingEnd, Choice, Ruling
+from bot.services.common.permissions import not_met
 from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.people.at_meeting import days_off
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.presiding import Presider, presider, presides_there
 from bot.services.people.seats import seated_under
-from bot.services.record.outcomes import opened_again, outcome_now
-from storage.facts import SittingState, Step, StepKind
+from bot.services.record.lost_before import bare
+from bot.services.record.outcomes import ended, opened_again, outcome_now
+from bot.services.record.rules_input import load_facts
+from storage.facts import DecisionState, SittingState, Step, StepKind
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
     from datetime import datetime
 
-    from bot.rules.facts.findings import Outcome
+    from bot.rules.facts.findings import Finding, Outcome
     from bot.services.people.room import Room
     from bot.services.record.facts import DecisionFacts
+    from storage.facts import Decision
     from storage.transaction import Transaction
 
 WORKING_DAYS = 5
@@ -141,3 +146,27 @@ def find_casting_end(tx: Transaction, facts: DecisionFacts, now: datetime) -> Ca
     if deadline is not None and (now >= deadline or (facts.room is not None and _is_over(tx, facts.room))):
         return CastingEnd.LAPSED
     return CastingEnd.NO_VOTER if find_casting_voter(tx, facts) is None else None
+
+
+def check_no_waiting_tie(tx: Transaction, matters: Iterable[str], text: str, after: str) -> Finding | None:
+    """Return a finding if a tie on these matters must be settled before a new vote, which it could otherwise override.
+
+    `after` is the ID of the decision that the new vote replaces. A vote that puts the tied proposal again is allowed.
+    """
+    for decision in (decision for matter in matters for decision in tx.matter_decisions(matter)):
+        if not is_waiting_tie(ended(tx, decision)) or opened_again(tx, decision):
+            continue
+        can_be_given = find_casting_end(tx, load_facts(tx, decision), tx.now()) is None
+        if can_be_given and not _puts_again(tx, decision, text, after):
+            return not_met(tx.terms_on(decision), "casting-vote-first", "tie", ref=decision.ref)
+    return None
+
+
+def _puts_again(tx: Transaction, tie: Decision, text: str, after: str) -> bool:
+    """Return whether a new vote follows from the tie or, if it names no earlier decision, repeats its words."""
+    earlier = tx.decision(after) if after else None
+    if earlier is None or earlier.body != tie.body or earlier.state is DecisionState.OPEN:
+        return bare(text) == bare(tie.text)
+    while earlier is not None and earlier.id != tie.id:
+        earlier = tx.decision(earlier.again_of) if earlier.again_of else None
+    return earlier is not None

@@ -426,6 +426,8 @@ finding-casting-ended = { $why ->
    *[other] Nid oes neb ar ôl a all roi’r bleidlais fwrw
  }
     .next = Nid yw’r cynnig wedi’i dderbyn. Gellir ei gyflwyno eto fel cynnig newydd.
+finding-casting-vote-first = Mae { $ref } ar yr un mater, ac mae’n gyfartal ac yn aros am bleidlais fwrw
+    .next = Rhaid i’r sawl sydd â’r bleidlais fwrw ei rhoi neu ei gwrthod yn gyntaf. Neu rhowch y cynnig cyfartal eto yn yr un geiriau.
 finding-casting-awaits-ruling = Rydych wedi datgan buddiant yn yr eitem hon, ac nid oes dyfarniad arno eto
     .next = Os bydd y dyfarniad yn caniatáu i chi bleidleisio, gallwch roi neu wrthod y bleidlais fwrw bryd hynny.
 finding-no-tie-to-break = Nid yw { $ref } yn gyfartal ac yn aros am bleidlais fwrw

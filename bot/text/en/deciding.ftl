@@ -423,6 +423,8 @@ finding-casting-ended = { $why ->
    *[other] No one is left who can give the casting vote
  }
     .next = The proposal is not carried. It can be put again as a new proposal.
+finding-casting-vote-first = { $ref } is on the same matter, and is tied and waiting for a casting vote
+    .next = The person who has the casting vote must give or decline it first. Or put the tied proposal again in the same words.
 finding-casting-awaits-ruling = You have declared an interest in this item, and it has no ruling yet
     .next = If the ruling lets you vote, give or decline the casting vote then.
 finding-no-tie-to-break = { $ref } is not tied and waiting for a casting vote

@@ -12,6 +12,7 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.decisions import casting_vote
 from bot.services.decisions.casting_vote import DeclineCastingVote, decline_casting_vote
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.running import CloseMeeting, close_meeting
@@ -297,3 +298,43 @@ async def test_verify_sees_a_declined_casting_vote_that_is_not_in_the_log(world)
     await world.do(lambda tx, _: tx.add_step(step), VerifyQuery, "")
     (problem,) = (await world.ask(verify, VerifyQuery, "")).problems
     assert "its casting vote is not what the log says" in problem
+
+
+@pytest.mark.parametrize("settle", [declines, gives])
+async def test_another_motion_on_the_matter_waits_until_the_tie_is_settled(world, settle):
+    meeting = await planning_group(world)
+    decision = await tied(world, meeting)
+    reworded = {"by": CHAIR, "text": "That we hold flu clinics now."}
+    finding = refused(await put(world, meeting, **reworded), "casting-vote-first", "6")
+    assert finding.facts["ref"] == (await world.brief(decision)).ref
+    await settle(world, decision, CHAIR)
+    assert (await put(world, meeting, **reworded)).decision
+
+
+async def test_a_tied_motion_can_be_put_again_and_then_has_no_casting_vote(world):
+    meeting = await planning_group(world)
+    decision = await tied(world, meeting)
+    assert (await put(world, meeting, by=CHAIR)).decision
+    refused(await gives(world, decision, CHAIR), "overtaken")
+
+
+async def test_between_meetings_a_vote_on_the_matter_waits_unless_it_puts_the_tie_again(world):
+    decision = await tied_between_meetings(world)
+    matter = await world.look(lambda tx: tx.decision(decision).matter)
+    reworded = {"decision_class": "ordinary", "amount": "", "date": "2026-12-08", "text": "That we do it in spring."}
+    refused(await world.open(matter=matter, **reworded), "casting-vote-first", "6")
+    await world.opened(after=decision, **reworded)
+    refused(await gives(world, decision), "overtaken")
+
+
+async def test_the_result_names_the_person_to_whom_the_casting_vote_has_passed(world, monkeypatch):
+    meeting = await planning_group(world)
+    decision = await tied(world, meeting)
+    item = (await matters(world, meeting))[0].id
+    declared = await world.do(declare_on_item, DeclareOnItem, CHAIR, item=item, kind="financial", nature="I own it")
+    refreshed = []
+    monkeypatch.setattr(casting_vote, "refresh_result", lambda _, tie: refreshed.append(tie.id))
+    await world.do(rule_on_item, RuleOnItem, VICE, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+    brief = await world.brief(decision)
+    assert refreshed == [decision]
+    assert f"{brief.names[VICE]} is asked for the casting vote" in result(brief, ENGLISH).text
