@@ -21,9 +21,11 @@ from bot.services.common.fields import (
     clean_text,
     parse_deadline,
 )
-from bot.services.decisions.amounts import Before, class_and_amount, garbled, pounds_named
+from bot.services.decisions.amounts import MONEY, Before, class_and_amount, garbled, pounds_named
 from bot.services.decisions.funding import budget_named, sum_written
 from bot.services.decisions.proposal import Draft
+from bot.services.decisions.reopening import find_reopened
+from bot.services.decisions.replaced_spending import check_spending_kept
 from bot.services.people.clocks import clocks_of
 from bot.services.people.on_decision import actor_without_seat
 from bot.services.people.seats import seated_under
@@ -78,7 +80,7 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     _note(errors, "plan_line", check_words(plan_line, name="plan-line", limit=TITLE_LIMIT, required=False))
     besides = _besides(form, errors)
     _note(errors, "consulted", unconsulted(terms, form.decision_class, form.channel, besides["consulted"]))
-    amount = class_and_amount(terms, form, _said_before(tx, body, form), errors)
+    amount = _read_amount(tx, body, form, text, errors)
     under_item = form.channel is Channel.MEETING  # other words under the same item are another motion
     after = "" if under_item else form.after
     _note(errors, "class", not_its_turn(tx, body, form.decision_class, text, after, matter=form.matter))
@@ -110,6 +112,19 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
         consulted=besides["consulted"] or None,
         papers=besides["papers"] or None,
     )
+
+
+def _read_amount(tx: Transaction, body: Body, form: OpenDecision, text: str, errors: dict[str, Finding]) -> int | None:
+    """Return the amount in pence, and add any problem with it or with the class to `errors`."""
+    terms = tx.terms(body.terms)
+    amount = class_and_amount(terms, form, _said_before(tx, body, form), errors)
+    if form.channel is Channel.MEETING:  # What a motion replaces is checked when it is put.
+        return amount
+    earlier = find_reopened(tx, body.id, text, form.after)
+    if (problem := check_spending_kept(tx, terms, form.decision_class, form.channel, earlier)) is not None:
+        errors["class"] = problem
+        errors.pop(MONEY, None)
+    return amount
 
 
 def _besides(form: OpenDecision, errors: dict[str, Finding]) -> dict[str, str]:

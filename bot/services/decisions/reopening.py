@@ -49,21 +49,26 @@ def extend(tx: Transaction, query: ExtendQuery) -> Refusal:
 
 def again_of(tx: Transaction, decision: Decision, after: str, under: str) -> Decision | None:
     """The ended decision of the same body that a new one opens again: the one with the id `after`, or in its words."""
+    return find_reopened(tx, decision.body, decision.text, after, under)
+
+
+def find_reopened(tx: Transaction, body: str, text: str, after: str, under: str = "") -> Decision | None:
+    """Return the ended decision that a proposal with this text would put again."""
     earlier = tx.decision(after) if after else None
-    if earlier is None or earlier.body != decision.body or earlier.state is DecisionState.OPEN:
-        return _repeated(tx, decision, under)
+    if earlier is None or earlier.body != body or earlier.state is DecisionState.OPEN:
+        return _repeated(tx, body, text, under)
     return earlier
 
 
-def _repeated(tx: Transaction, decision: Decision, under: str) -> Decision | None:
+def _repeated(tx: Transaction, body: str, text: str, under: str) -> Decision | None:
     """The closed decision that a new one puts again in the same words, though nobody has said so.
 
     `under`: the last one under the same agenda item. Elsewhere it is one that waits and was not carried: what was
     carried may be decided every month.
     """
-    for one in tx.decisions(body=decision.body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
+    for one in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
         waits = one.outcome is not None and not one.outcome.waiting_for.isdisjoint(_UNDECIDED)
-        if (one.id == under or waits) and bare(one.text) == bare(decision.text):
+        if (one.id == under or waits) and bare(one.text) == bare(text):
             return one
     return None
 

@@ -5,12 +5,19 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Channel
 from bot.services.common.fields import FieldErrors
+from bot.services.decisions.reopening import find_reopened
+from bot.services.decisions.replaced_spending import check_spending_kept
+from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_in_force
 from bot.services.record.lost_before import bare
+from bot.services.record.outcomes import put_before
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
+    from bot.rules.terms.parts import Terms
+    from bot.services.decisions.proposal import Draft
     from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
@@ -25,6 +32,22 @@ def check_replaces(tx: Transaction, item: AgendaItem, replaces: str) -> FieldErr
     if not replaces or any(decision.id == replaces for decision in list_replaceable(tx, item)):
         return None
     return FieldErrors(errors={"replaces": Finding(code="replaced-not-in-force", met=False, reading="entry")})
+
+
+def check_motion_keeps_spending(
+    tx: Transaction, terms: Terms, item: AgendaItem, draft: Draft, replaces: str
+) -> FieldErrors | None:
+    """Return a form error if a motion that is not about money would replace spending in force."""
+    after = choose_replaced(tx, item, draft.text, replaces)
+    earlier = find_reopened(tx, item.body, draft.text, after, put_before(tx, item))
+    problem = check_spending_kept(tx, terms, draft.decision_class, Channel.MEETING, earlier)
+    return None if problem is None else FieldErrors(errors={"class": problem})
+
+
+def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str) -> str:
+    """Return the ID of the decision that a motion puts again: the chosen one, a disputed one, or one in its words."""
+    before = put_before(tx, item)
+    return replaces or (before if led_to_dispute(tx, before) else "") or find_repeated(tx, item, text)
 
 
 def find_repeated(tx: Transaction, item: AgendaItem, text: str) -> str:

@@ -31,7 +31,7 @@ from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.quorum import inquorate
-from bot.services.meetings.replacing import check_replaces, find_repeated
+from bot.services.meetings.replacing import check_motion_keeps_spending, check_replaces, choose_replaced
 from bot.services.people.at_meeting import (
     actors_at,
     days_off,
@@ -44,7 +44,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import not_the_hour
-from bot.services.record.dispute_stage import led_to_dispute, still_in_dispute
+from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.matter_links import SAME, Links, NewBusiness, find_links
 from bot.services.record.matter_questions import record_links
 from bot.services.record.outcomes import put_before
@@ -134,9 +134,10 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     agreed = sought is not None and command.consensus == AGREED
     wrong = out_of_order(tx, house, item, draft.decision_class, command.supported_by)
     wrong = wrong or check_replaces(tx, item, command.replaces)
+    wrong = wrong or check_motion_keeps_spending(tx, house.terms, item, draft, command.replaces)
     if (wrong := wrong or _unheard(tx, roll, command.declared, agreed=agreed)) is not None:
         return wrong
-    after = _find_replaced(tx, item, draft, command)
+    after = choose_replaced(tx, item, draft.text, command.replaces)
     finding = _permitted(tx, house, draft) or check_no_waiting_tie(tx, [item.matter], draft.text, after)
     finding = finding or inquorate(tx, house, item, draft.decision_class)
     if finding is not None:
@@ -226,20 +227,13 @@ def _permitted(tx: Transaction, house: MeetingFacts, draft: Draft) -> Finding | 
     return None if finding.met else finding
 
 
-def _find_replaced(tx: Transaction, item: AgendaItem, draft: Draft, form: PutDecision) -> str:
-    """Return the ID of the decision that a motion replaces or puts again, or "" if there is none."""
-    before = put_before(tx, item)
-    disputed = before if led_to_dispute(tx, before) else ""
-    return form.replaces or disputed or find_repeated(tx, item, draft.text)
-
-
 def _put(
     tx: Transaction, house: MeetingFacts, item: AgendaItem, draft: Draft, *, agreed: bool, form: PutDecision
 ) -> DecisionPut:
     now = tx.now()
     frozen = replace(draft, holders=house.holders, matter=item.matter)
     attempt = attempt_now(tx, house, item, draft.decision_class)
-    before, after = put_before(tx, item), _find_replaced(tx, item, draft, form)
+    before, after = put_before(tx, item), choose_replaced(tx, item, draft.text, form.replaces)
     decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after, under=before)
     tabled = Tabled(
         team=decision.team,

@@ -233,6 +233,40 @@ async def test_only_the_latest_carried_version_counts_through_chains_and_branche
     assert (await world.brief(first)).funding.after == 5000_00
 
 
+@pytest.mark.parametrize("route", ["again", "after a lost vote", "typed again", "named by a member"])
+async def test_an_ordinary_decision_cannot_replace_spending_in_force(world, route):
+    await enters(world)
+    if route == "named by a member":
+        first = await start(world, **ORDINARY)
+        await say_spending(world, first, "4000")
+        await finish(world, first)
+    else:
+        first = await carry(world, 4000)
+    link = {"same_matter": {first: "replaces"}, "can_ask": True} if route == "typed again" else {"after": first}
+    if route == "after a lost vote":
+        link = {"after": await finish(world, await start(world, after=first), Choice.AGAINST)}
+    day = (world.now + timedelta(days=6)).date().isoformat()
+    form = await world.open(text="That it moves to March.", date=day, **ORDINARY, **link)
+    sentence = words().finding(form.errors["class"], None)
+    assert "This would replace cluster-2026-1" in sentence
+    assert "The amount you enter replaces the earlier amount" in sentence
+    await carry(world, 3000, text="That it moves to March.", **link)
+    assert await get_spent(world) == 3000
+
+
+async def test_an_ordinary_decision_can_follow_spending_that_was_lost(world):
+    first = await finish(world, await start(world), Choice.AGAINST)
+    assert (await world.brief(await start(world, after=first, **ORDINARY))).decision_class == "ordinary"
+
+
+async def test_an_ordinary_motion_cannot_replace_spending_in_force(world):
+    meeting = await gathered(world, SEATS[1:])
+    first = await carry_motion(world, meeting, 4000, "That we fund the choir.")
+    for link in ({"replaces": first}, {"text": "That we fund the choir."}):
+        assert (await put(world, meeting, money="none", **link)).errors["class"].code == "class-replaces-spending"
+    assert (await put(world, meeting, money="none")).decision
+
+
 async def test_a_final_decision_says_that_it_was_replaced(world):
     await enters(world)
     first = await carry(world, 4000)
