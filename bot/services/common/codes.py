@@ -406,6 +406,7 @@ CODES: Mapping[str, str] = {
     "class-unknown": "The terms define no such class of decision. Facts: classes (ids).",
     "class-has-no-money": "It commits money, and the class chosen is for decisions without. Facts: classes.",
     "class-names-money": "A sum is named, and one person decides alone, as if there were no money. Facts: named.",
+    "class-earlier-money": "One person decides alone, and an earlier decision on it names a sum. Facts: named.",
     "class-replaces-spending": "It would replace spending in force, and its class is not financial. Facts: ref.",
     "class-agreed-names-money": "Where all agree at once nobody could say that it commits money. Facts: named.",
     "class-said-money": "The same of a matter of which a member said that it commits money. Facts: ref.",

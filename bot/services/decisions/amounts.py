@@ -161,7 +161,8 @@ def _money_unsaid(
     financial = tuple(name for name, one in terms.classes.items() if one.financial)
     if committed:
         return {"class": _not_so(code="class-has-no-money", clause=chosen.clause, classes=financial)}
-    named = money_named(clean_text(f"{form.title}\n{form.text}\n{form.reason}\n{before.words}", lines=True))
+    own_words = f"{form.title}\n{form.text}\n{form.reason}"
+    named = money_named(clean_text(f"{own_words}\n{before.words}", lines=True))
     rule = terms.channels.get(form.channel)
     alone = rule is not None and rule.alone
     doubtful = bool(named or before.said_of)
@@ -172,7 +173,8 @@ def _money_unsaid(
         facts["ref"] = before.said_of
     if doubtful and alone:
         by = terms.signature.alone.clause if terms.signature else ""
-        why = _not_so(code="class-names-money" if named else "class-said-money", clause=by or clause, **facts)
+        code = "class-names-money" if money_named(clean_text(own_words, lines=True)) else "class-earlier-money"
+        why = _not_so(code=code if named else "class-said-money", clause=by or clause, **facts)
         return {"class": why}
     if form.money != NONE:
         return {MONEY: _not_so(code="money-unsaid", clause=clause, **facts)}

@@ -5,12 +5,15 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in
 from bot.services.decisions.proposal import as_kept
 from bot.services.matters.interests import list_interests
 from bot.services.record.matter_questions import list_reviewers, raise_question
+from bot.services.record.outcomes import get_closing_order, outcome_now
+from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import describe_occasion, find_occasion
 from storage.queries.inbox import service_result
 
@@ -89,3 +92,17 @@ def list_denied_links(tx: Transaction, decision: Decision) -> tuple[DeniedLink, 
         for question in tx.matter_questions(decision.body, decision.id)
         if question.conflicted and (earlier := find_occasion(tx, question.earlier)) is not None
     )
+
+
+def find_rejection(tx: Transaction, decision: Decision) -> str:
+    """Return the reference under which members rejected a chair's action's matter, unless they carried it later."""
+    if decision.channel is not Channel.URGENT:
+        return ""
+    for earlier in sorted(tx.matter_decisions(decision.matter), key=get_closing_order, reverse=True):
+        is_earlier = get_closing_order(earlier) < get_closing_order(decision)
+        outcome = outcome_now(tx, load_facts(tx, earlier)) if is_earlier else None
+        if outcome is not None and outcome.result in (Result.LOST, Result.NOT_RATIFIED):
+            return earlier.ref
+        if outcome is not None and outcome.result is Result.CARRIED and earlier.channel is not Channel.URGENT:
+            break
+    return ""

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Channel
 from bot.services.record.disputes import is_in_force
-from bot.services.record.outcomes import list_versions
+from bot.services.record.outcomes import can_replace, list_versions
 from bot.services.record.spending import with_cost
 
 if TYPE_CHECKING:
+    from bot.rules.facts.record import Channel
     from bot.rules.terms.parts import Terms
     from storage.facts import Decision
     from storage.transaction import Transaction
@@ -26,7 +26,6 @@ def check_spending_kept(
     if not any(kind.financial for kind in terms.classes.values()):
         return None
     for version in reversed(list_versions(tx, earlier)):
-        can_replace = channel is not Channel.URGENT or version.channel is Channel.URGENT
-        if can_replace and with_cost(tx, version).amount_pence and is_in_force(tx, version):
+        if can_replace(channel, version) and with_cost(tx, version).amount_pence and is_in_force(tx, version):
             return Finding(code="class-replaces-spending", met=False, facts={"ref": version.ref}, reading="entry")
     return None

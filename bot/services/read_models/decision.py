@@ -114,6 +114,8 @@ class Replaced:
     disputed: bool = False
     in_force: bool = False
     """The earlier decision is carried, and neither this one nor another has replaced it."""
+    committed: bool = False
+    """An earlier version was refused ratification, and money that was committed under it still counts."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -216,6 +218,8 @@ class DecisionBrief:
     """Who can give the casting vote on a waiting tie: "" if no one can, and by default the person who presides."""
     casting_until: datetime | None = None
     """When that casting vote lapses, if it does."""
+    rejected_as: str = ""
+    """For a chair's action: the reference of the decision in which members rejected the same matter."""
 
     @property
     def casting_voter(self) -> str | None:

@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Capacity, Channel
 from bot.rules.forecast.standing import outlook
 from bot.services.common.messages import get_body
-from bot.services.decisions.chairs_action import list_denied_links
+from bot.services.decisions.chairs_action import find_rejection, list_denied_links
 from bot.services.decisions.money import money_brief
 from bot.services.decisions.signature import signatories
 from bot.services.people.confidence import to_everybody
@@ -29,10 +29,11 @@ from bot.services.record.facts import DecisionFacts
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import periods_of
+from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import may_be_asked
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
-from bot.services.record.spending import find_spending_status, with_cost
+from bot.services.record.spending import find_spending_status, list_commitments, with_cost
 from bot.services.record.ties import find_casting_end, find_casting_voter, is_waiting_tie
 from storage.facts import DecisionState
 
@@ -113,10 +114,17 @@ def _in_place_of(tx: Transaction, decision: Decision) -> Replaced | None:
         return None
     announced = earlier.outcome
     follows = announced is not None and (announced.result is Result.CARRIED or bool(announced.waiting_for))
-    halted = follows and decision.id in {one.id for one in list_successors(tx, earlier)}
+    commitments = list_commitments(tx, [earlier])
+    refused = (ratification := ratified_since(tx, earlier)) is not None and not ratification.ratified
+    committed = any(
+        entry.refused and entry.pence and entry.decision.opened_at < decision.opened_at for entry in commitments
+    )
+    halted = follows and not refused and decision.id in {one.id for one in list_successors(tx, earlier)}
     title, disputed = to_everybody(earlier).title, led_to_dispute(tx, earlier.id)
     in_force = is_in_force(tx, earlier)
-    return Replaced(ref=earlier.ref, title=title, halted=halted, disputed=disputed, in_force=in_force)
+    return Replaced(
+        ref=earlier.ref, title=title, halted=halted, disputed=disputed, in_force=in_force, committed=committed
+    )
 
 
 def _casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime) -> dict[str, Any]:
@@ -173,6 +181,7 @@ def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, A
         "check": words_at_close(tx, decision.id) if decision.state is DecisionState.CLOSED else "",
         "terms": terms,
         "in_place_of": _in_place_of(tx, decision),
+        "rejected_as": find_rejection(tx, decision),
         "denied_links": list_denied_links(tx, decision),
     }
 

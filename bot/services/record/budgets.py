@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.record.outcomes import get_closing_order, list_versions
+from bot.services.record.outcomes import can_replace, get_closing_order, list_versions
 from bot.services.record.spending import find_budget, find_spending_word, list_commitments
 
 if TYPE_CHECKING:
@@ -108,7 +108,8 @@ def funding_of(tx: Transaction, decision: Decision, *, reckon: bool = True) -> F
 def find_available(tx: Transaction, budget: Budget, decision: Decision, at: datetime) -> int:
     """Return what a budget had left for a decision at a moment, including what the versions that it replaces held."""
     (brief,) = _load_briefs(tx, decision.body, [budget], at)
-    versions = {version.id for version in list_versions(tx, decision)}
+    replaceable = {version.id for version in list_versions(tx, decision) if can_replace(decision.channel, version)}
+    versions = (replaceable - brief.refused) | {decision.id}
     return replace(brief, used=tuple(used for used in brief.used if used.id not in versions)).left
 
 

@@ -85,16 +85,17 @@ def find_links(tx: Transaction, new: NewBusiness) -> Links:
         # Someone with an interest in a confidential matter already knows of it, so they are asked by its reference.
         may_answer = conflicted or can_read(tx, earlier.occasion, new.person)
         answer = new.answers.get(earlier.id) if may_answer else None
-        carried = find_in_force(tx, earlier.decisions) if new.can_replace else None
+        may_decide = new.can_replace and not earlier.rules_out(decider)
+        carried = find_in_force(tx, earlier.decisions) if may_decide else None
         if answer in (SAME, REPLACES):
             same.append(earlier)
-            replaces = replaces or (carried.id if carried and answer == REPLACES else "")
+            replaces = replaces or (carried.id if carried and answer == REPLACES and not new.is_chairs_action else "")
         elif earlier.id == new.matter or (not conflicted and _was_denied(tx, new, earlier)):
             continue
         elif answer == DIFFERENT:
             doubts.append(Doubt(earlier=earlier, denied=True, conflicted=conflicted))
         elif new.can_ask and may_answer:
-            questions[FIELD_PREFIX + earlier.id] = _build_question(tx, earlier.occasion, new.person, carried)
+            questions[FIELD_PREFIX + earlier.id] = _build_question(tx, earlier.occasion, new, carried)
         elif not new.can_ask and _is_obvious(earlier, new):
             same.append(earlier)
         elif earlier.resembles:
@@ -129,10 +130,10 @@ def find_in_force(tx: Transaction, decisions: tuple[Decision, ...]) -> Decision 
     return next((decision for decision in reversed(decisions) if is_in_force(tx, decision)), None)
 
 
-def _build_question(tx: Transaction, occasion: Occasion, person: str, carried: Decision | None) -> Finding:
+def _build_question(tx: Transaction, occasion: Occasion, new: NewBusiness, carried: Decision | None) -> Finding:
     """Build the finding from which a form renders its question."""
-    facts: dict[str, str | int] = {**describe_occasion(tx, occasion, person)}
+    facts: dict[str, str | int] = {**describe_occasion(tx, occasion, new.person)}
     if carried is not None:
-        pence = carried.amount_pence if can_read(tx, carried, person) else None
-        facts |= {"carried": carried.ref, "pence": pence or 0}
+        pence = carried.amount_pence if can_read(tx, carried, new.person) else None
+        facts |= {"carried": carried.ref, "pence": pence or 0, "adds_only": new.is_chairs_action}
     return Finding(code="same-matter-unanswered", met=False, facts=facts, reading="entry")

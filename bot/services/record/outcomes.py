@@ -72,17 +72,21 @@ def get_closing_order(decision: Decision) -> tuple[datetime, datetime, int, str]
     return decision.closed_at or decision.opened_at, decision.opened_at, len(decision.ref), decision.ref
 
 
+def can_replace(channel: Channel, earlier: Decision) -> bool:
+    """Return whether a decision in this channel can replace another. Chair's action never replaces a vote."""
+    return channel is not Channel.URGENT or earlier.channel is Channel.URGENT
+
+
 def list_replacements(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
     """Return the later versions of a proposal that were carried, in the order in which they were.
 
     A replacement took effect even if its ratification was then refused, so that does not revive what it replaced.
-    Chair's action never replaces what the committee decided.
     """
     return tuple(
         version
         for version in sorted(list_versions(tx, decision), key=get_closing_order)
         if get_closing_order(version) > get_closing_order(decision)
-        and (version.channel is not Channel.URGENT or decision.channel is Channel.URGENT)
+        and can_replace(version.channel, decision)
         and _find_result(tx, version) in (Result.CARRIED, Result.NOT_RATIFIED)
     )
 

@@ -19,7 +19,7 @@ from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Iterable
     from datetime import datetime
 
     from storage.facts import Decision, MoneyWord
@@ -116,25 +116,13 @@ def list_commitments(
     decisions = tuple(decisions)
     read_decisions(tx, decisions)
     proposals = {versions[0].id: versions for versions in (list_versions(tx, decision) for decision in decisions)}
-    commitments = [commitment for versions in proposals.values() for commitment in _count_once(tx, versions, until)]
+    claims = (_find_claim(tx, version, until) for versions in proposals.values() for version in versions)
+    commitments = [claim for claim in claims if claim is not None]
     return tuple(sorted(commitments, key=lambda commitment: get_closing_order(commitment.decision)))
 
 
-def _count_once(tx: Transaction, versions: tuple[Decision, ...], until: datetime | None) -> Iterator[Commitment]:
-    """Yield the commitments of one proposal, starting with the latest decision in force.
-
-    Any other counts only as far as it exceeds that: money committed before a refusal, or a committee's decision that
-    chair's action has repeated.
-    """
-    claims = [claim for version in reversed(versions) if (claim := _find_claim(tx, version, until)) is not None]
-    covered = 0
-    for claim in sorted(claims, key=lambda claim: claim.refused):
-        yield replace(claim, pence=max(claim.pence - covered, 0))
-        covered = max(covered, claim.pence)
-
-
 def _find_claim(tx: Transaction, decision: Decision, until: datetime | None) -> Commitment | None:
-    """Return what a decision would commit if it were the only version of its proposal still counted."""
+    """Return what a decision commits: its cost while it is in force, or what was committed before it was refused."""
     if not _is_by(decision.closed_at, until) or not is_spending(tx, decision):
         return None
     outcome = outcome_now(tx, load_facts(tx, decision))

@@ -141,6 +141,7 @@ card-again = Mae hwn yn penderfynu { $ref }, “{ $title }”, eto.
 card-ends-dispute = Mae’r bleidlais hon yn dod â’r anghydfod ynghylch { $ref }, “{ $title }”, i ben.
 card-again-in-force = Mae’r penderfyniad hwnnw’n aros mewn grym oni bai bod hwn yn cael ei dderbyn.
 card-again-unchanged = Ni newidiodd y bleidlais hon y penderfyniad hwnnw.
+card-again-committed = Mae arian a ymrwymwyd cyn gwrthod cadarnhau yn dal i gyfrif. Mae unrhyw swm yma yn ychwanegol.
 card-again-halted = Nid yw’r penderfyniad hwnnw’n mynd ymhellach tra bydd hwn yn cyfrif.
 card-signed = Mae { $who } wedi llofnodi. Dyddiad: { $date }.
 card-not-signed = Mae { $who } wedi gwrthod llofnodi. Dyddiad: { $date }.

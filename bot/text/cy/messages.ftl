@@ -145,6 +145,7 @@ reminder-over = Mae’r bleidlais wedi cau.
 
 signature-asked = Llofnodwch { $decision } erbyn { $date }. Mae wedi’i dderbyn.
 signature-urgent = Brys: llofnodwch { $decision } heddiw. { $who } sydd wedi penderfynu hyn, heb bleidlais.
+signature-rejected-before = Gwrthododd yr aelodau yr un mater yn { $ref }.
 signature-urgent-why = Pam na all aros: “{ $reason }”
 signature-was-asked = Mae { $decision } wedi’i dderbyn, ac mae angen llofnod llofnodwr awdurdodedig.
 signature-why = Dim ond gyda’ch llofnod y daw i rym{ $cited }. Os gwrthodwch, bydd yr aelodau’n gweld eich rheswm.

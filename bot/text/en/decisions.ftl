@@ -159,6 +159,7 @@ card-again = This decides { $ref }, “{ $title }”, again.
 card-ends-dispute = This vote ends the dispute about { $ref }, “{ $title }”.
 card-again-in-force = That decision stays in force unless this one is carried.
 card-again-unchanged = This vote did not change that decision.
+card-again-committed = Money committed before ratification was refused still counts. Any amount here is in addition.
 card-again-halted = That decision goes no further while this one stands.
 card-signed = Signed by { $who } on { $date }.
 card-not-signed = { $who } declined to sign on { $date }.

@@ -145,6 +145,7 @@ reminder-over = Voting has closed.
 
 signature-asked = Please sign { $decision } by { $date }. It was carried.
 signature-urgent = Urgent: please sign { $decision } today. { $who } has decided it alone.
+signature-rejected-before = Members rejected the same matter in { $ref }.
 signature-urgent-why = Why it cannot wait: “{ $reason }”
 signature-was-asked = { $decision } was carried, and needs an authorised signatory’s signature.
 signature-why = It takes effect only with your signature{ $cited }. If you decline, the members see your reason.

@@ -71,6 +71,8 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
         return ""
     key = "card-ends-dispute" if earlier.disputed else "card-again"
     said = words.say(key, ref=earlier.ref, title=own(earlier.title))
+    if earlier.committed:
+        said = f"{said} {words.say('card-again-committed')}"
     if earlier.in_force:
         is_over = brief.outcome is not None and not brief.outcome.waiting_for
         return f"{said} {words.say('card-again-unchanged' if is_over else 'card-again-in-force')}"

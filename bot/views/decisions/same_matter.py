@@ -63,6 +63,7 @@ def _render_question(name: str, finding: Finding, words: Words) -> list[Block]:
                 words.say(f"same-matter-{key}.{gloss}", amount=amount),
             )
             for answer, key in ((REPLACES, "replaces"), (SAME, "adds"))
+            if answer == SAME or not facts.get("adds_only")
         ]
     choices.append((DIFFERENT, words.say("same-matter-no"), words.say("same-matter-no.gloss")))
     field = Field(name=name, label=words.say("same-matter-question"))

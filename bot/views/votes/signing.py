@@ -65,7 +65,8 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         "veto-why" if brief.periods.veto_until else "signature-why", cited=words.cited(clause_of(brief, "signature"))
     )
     text = own_lines(brief.text, NATURE, words.say("cut-here-closed"))
-    interests = (declared_line(brief, words), *describe_denied_links(brief, words))
+    rejected = words.say("signature-rejected-before", ref=brief.rejected_as) if brief.rejected_as else ""
+    interests = (rejected, declared_line(brief, words), *describe_denied_links(brief, words))
     after = [line for line in (counts, on_word(brief, words), *interests, why) if line]
     shown = rich(paragraph(f"{asked}\n"), quote(text), paragraph("\n".join(after)))
     row = actions(

@@ -279,12 +279,16 @@ async def test_a_final_decision_says_that_it_was_replaced(world):
     assert "may be carried out" not in shown
 
 
-@pytest.mark.parametrize(("amount", "spent"), [(3000, 4000), (4000, 4000), (5000, 5000)])
-async def test_chairs_action_on_a_carried_proposal_is_counted_once_and_does_not_end_it(world, amount, spent):
+@pytest.mark.parametrize(("amount", "spent"), [(3000, 7000), (4000, 8000), (5000, 9000)])
+async def test_chairs_action_on_a_carried_proposal_counts_in_addition_and_does_not_end_it(world, amount, spent):
     await enters(world)
     first = await carry(world, 4000)
     urgent = {**URGENT, "channel": Channel.URGENT, "decision_class": "financial", "amount": str(amount)}
-    await world.opened(**{**urgent, "text": "That we fund the clinic now.", "title": "The clinic", "after": first})
+    action = await world.opened(
+        **{**urgent, "text": "That we fund the clinic now.", "title": "The clinic", "after": first}
+    )
+    assert await list_log(world) == [(4000, 16_000), (amount, 20_000 - spent)]
+    assert (await world.brief(action)).funding.left == 16_000_00
     assert await get_spent(world) == spent
     assert isinstance(await signs(world, first), Signed)
 
@@ -354,10 +358,16 @@ async def test_a_refused_replacement_holds_what_was_committed_and_revives_nothin
     await answer(world, second, "2000")
     assert await get_spent(world) == 2000
     refused(await signs(world, first), "overtaken")
-    third = await carry(world, 1500, after=second)
-    assert await list_log(world) == [(500, 19_500), (1500, 18_000)]
+    third = await start(world, amount="1500", after=second)
+    shown = card(await world.brief(third), words()).text
+    assert "Any amount here is in addition" in shown
+    assert "goes no further" not in shown
+    await finish(world, third)
+    assert await list_log(world) == [(2000, 18_000), (1500, 16_500)]
+    brief = await world.brief(third)
+    assert (brief.funding.left, brief.funding.after) == (18_000_00, 16_500_00)
     await carry(world, 3000, after=third)
-    assert await get_spent(world) == 3000
+    assert await get_spent(world) == 5000
 
 
 async def test_the_log_and_the_summary_say_that_the_signatory_declined(world):

@@ -22,7 +22,9 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
+from bot.views.decisions.same_matter import add_questions
 from bot.views.messages import render
+from bot.views.votes.signing import signature_request
 from storage.facts import ItemState
 from tests.services.agenda.test_leftovers import extraordinary, matters_of, refused_once
 from tests.services.bodies.test_appointing import end
@@ -143,6 +145,44 @@ async def test_only_a_replacement_takes_the_place_of_a_carried_decision(world, a
     first = await decide(world)
     second = await load(world, (await answer_in_form(world, first, answer, **REVISED, **LATER)).decision)
     assert (second.matter, second.again_of) == (first, first if replaces else None)
+
+
+async def show_question(world, **changes):
+    asked = await world.open(**VAN | changes, can_ask=True)
+    return str(add_questions({"type": "modal", "blocks": [], "state": {"values": {}}}, asked.errors, words()))
+
+
+async def test_chairs_action_is_not_offered_as_a_replacement(world):
+    first = await decide(world)
+    assert "it replaces" in await show_question(world, **LATER)
+    shown = await show_question(world, **URGENT)
+    assert "it replaces" not in shown
+    assert "The earlier £6,000 counts too" in shown
+    action = await load(world, (await answer_in_form(world, first, "replaces", **VAN, **URGENT)).decision)
+    assert (action.matter, action.again_of) == (first, None)
+
+
+async def test_a_chair_who_is_ruled_out_is_only_asked_whether_it_is_the_same(world):
+    await open_with_ruling(world, "lead", after=await decide(world), **LATER)
+    shown = await show_question(world, **URGENT)
+    assert "Yes, it’s the same matter" in shown
+    assert "£6,000" not in shown
+
+
+@pytest.mark.parametrize(("choice", "is_told"), [(Choice.AGAINST, True), (Choice.FOR, False)])
+async def test_the_signatory_of_a_chairs_action_is_told_that_members_rejected_it(world, choice, is_told):
+    first = await decide(world, choice)
+    action = await answer_in_form(world, first, "same", **VAN, **URGENT)
+    request = signature_request(await world.brief(action.decision, SIGNATORY), {}, words())
+    assert ("Members rejected the same matter in cluster-2026-1." in str(request.blocks)) is is_told
+
+
+async def test_a_sum_in_an_earlier_decision_is_not_called_the_chairs_own_words(world):
+    first = await decide(world, Choice.AGAINST)
+    form = await answer_in_form(world, first, "same", **VAN | ORDINARY, **URGENT, money="none")
+    assert (
+        words().finding(form.errors["class"], None).startswith("An earlier decision on this matter was about “£6,000”")
+    )
 
 
 async def test_yes_puts_a_failed_proposal_again(world):
