@@ -12,7 +12,7 @@ from bot.services.agenda.leftovers import CARRIED, last_tried
 from bot.services.record.dispute_stage import ended_dispute, goes_to_dispute
 from bot.services.record.outcomes import A_WORD, SETTLED, UNDECIDED, ended, list_motions, opened_again
 from bot.services.record.rules_input import load_facts
-from storage.facts import ItemKind, ItemState, SittingState
+from storage.facts import ItemKind, ItemState, SittingState, StepKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -90,7 +90,9 @@ def _came_late(tx: Transaction, motion: Decision, item: AgendaItem) -> bool:
         return False
     facts = load_facts(tx, motion)
     answered_at = [
-        *(answer.at for answers in (facts.sendings, facts.denials, facts.steps) for answer in answers),
+        *(answer.at for answers in (facts.sendings, facts.denials) for answer in answers),
+        # A casting vote that is declined or lapses settles nothing, so it does not undo a deferral.
+        *(step.at for step in facts.steps if step.kind is StepKind.CASTING),
         *(conflict.ruled_at for conflict in facts.conflicts if conflict.ruled_at),
     ]
     return item.settled_at is None or any(at >= item.settled_at for at in answered_at)

@@ -11,7 +11,7 @@ from bot.services.alternates.offers import end_nomination, nominations_for
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, refresh_receipt
 from bot.services.common.permissions import not_met
-from bot.services.people.at_meeting import after_votes, lasts, named_for, open_at, tell_at
+from bot.services.people.at_meeting import after_votes, lasts, load_meeting, named_for, open_at, tell_at
 from bot.services.people.came import sent_enough
 from bot.services.people.recusals import recusals_on
 from bot.services.people.unconfirmed_alternates import latest, unsent
@@ -218,6 +218,21 @@ def let_those_there_act(
             let_act(tx, decision, seat, person, now)
             if votes:
                 ask_for_vote(tx, house, decision, seat, person)
+
+
+def restore_deputies(tx: Transaction, decision: Decision) -> None:
+    """Give an open motion's vote back to each deputy in the room who lost it to a ruling that has since changed."""
+    tabled = tx.tabled(decision.id)
+    nominations = tx.nominations(decision=decision.id) if tabled else ()
+    ended = {(nomination.seat, nomination.person) for nomination in nominations if nomination.state is OfferState.ENDED}
+    if tabled is None or not ended or (meeting := load_meeting(tx, tabled.meeting, lock=False)) is None:
+        return
+    acting = {nomination.seat for nomination in nominations if nomination.state is OfferState.ACCEPTED}
+    barred = recusals_on(tx, decision.id).barred(meeting.there, acting=True)
+    for seat, person in sorted(ended):
+        if meeting.there.get(seat) == person and seat not in acting | barred:
+            let_act(tx, decision, seat, person, tx.now())
+            ask_for_vote(tx, meeting, decision, seat, person)
 
 
 def ask_for_vote(tx: Transaction, house: MeetingFacts, decision: Decision, seat: str, person: str) -> None:
