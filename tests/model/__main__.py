@@ -1,6 +1,7 @@
 """Compare Quorate with the reference model on many random sequences, or replay one."""
 
 import argparse
+import gc
 import sys
 import time
 from collections import Counter
@@ -22,6 +23,7 @@ def main() -> int:
         replay(*parse(options.replay.read_text()))
         print("Quorate agrees with the model.")
         return 0
+    gc.freeze()  # The imported modules last for the whole run.
     started, processes = time.monotonic(), options.processes
     shares = [len(range(number, options.sequences, processes)) for number in range(processes)]
     seeds = [options.seed * processes + number for number in range(processes)]

@@ -20,8 +20,14 @@ from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.budgets import EnterBudget, enter_budget
-from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
+from bot.services.decisions.casting_vote import (
+    DeclineCastingVote,
+    GiveCastingVote,
+    decline_casting_vote,
+    give_casting_vote,
+)
 from bot.services.decisions.closing import CloseDecision, close_decision
+from bot.services.decisions.committed import RecordCommitted, record_committed
 from bot.services.decisions.money import SayMoney, say_money
 from bot.services.decisions.opening import WithdrawDecision, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
@@ -30,14 +36,16 @@ from bot.services.meetings.attendance import NoteActing, NoteOthers, NoteSelf, n
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.votes.ballots import CastBallot, cast_ballot
+from bot.services.votes.calling import CallVote, call_vote
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.services.votes.statements import LackAuthority, lack_authority
 from storage.facts import ItemKind, ItemState, PresenceState
 from tests.model import product
+from tests.model.comparing import DisagreementError, check, compare_agenda
 from tests.model.counting import AGAINST, CLUSTER, COMMITTEES, FOR, PMG
 from tests.model.product import MEETING_TIMES, SECRETARY, SIGNATORY
 from tests.model.reference import (
@@ -59,14 +67,6 @@ RULINGS = {MAY_VOTE: Ruling.TAKE_PART, NO_PART: Ruling.WITHDRAW, DEPUTY_INSTEAD:
 DECLARED = "Everyone was asked at the start."
 
 
-class DisagreementError(AssertionError):
-    """Quorate and the model differ. `topic` stays the same while a sequence is shrunk."""
-
-    def __init__(self, topic: str, expected: object, actual: object) -> None:
-        super().__init__(f"{topic}: the model says {expected}, and Quorate says {actual}")
-        self.topic = topic
-
-
 class NotCoveredError(Exception):
     """The step makes no sense now, or the source documents do not say what should happen. It has changed nothing."""
 
@@ -74,11 +74,6 @@ class NotCoveredError(Exception):
 def require(condition: object) -> None:
     if not condition:
         raise NotCoveredError
-
-
-def check(topic: str, expected: object, actual: object) -> None:
-    if expected != actual:
-        raise DisagreementError(topic, expected, actual)
 
 
 def is_accepted(response: object) -> bool:
@@ -179,6 +174,8 @@ class Life:
     @step
     def replace_member(self, seat: str, person: str) -> None:
         require(not self.meeting and self.model.get_seat(person) is None)
+        proxies = self.model.next_proxies + (self.open_vote.proxies if self.open_vote else [])
+        require(all(proxy.holder != seat for proxy in proxies))
         product.add_person(self.database, person)
         self.model.replace_member(seat, person)
         self.run(appoint, Appoint, SECRETARY, body=self.body, place=f"seat:{seat}", person=person, agreed="Minute 3")
@@ -235,11 +232,10 @@ class Life:
         if self.meeting:
             require(person in self.meeting.attendance.values())
         else:
-            require(
-                person == self.model.get_holder(seat) or (decision and self.model.get_holder(seat) in self.model.away)
-            )
+            require(person == self.model.get_holder(seat) or (decision and person in self.model.list_voters(decision)))
         fields = {"kind": "financial", "nature": "I own a share"}
         if decision and decision.matter == matter:
+            require(not self.model.is_ruled_out(matter, self.model.get_holder(seat)))
             self.run(declare_conflict, DeclareConflict, person, decision=self.ids[decision], **fields)
         else:
             item = self.find_item(matter, (ItemKind.MATTER, ItemKind.RATIFICATION))
@@ -261,6 +257,7 @@ class Life:
             require(item and item.state is ItemState.ACCEPTED and self.is_settled(matter))
             service, command_class, interests = rule_on_item, RuleOnItem, tx.item_conflicts(self.meeting_id, item.id)
         interest = next((interest for interest in interests if interest.declared_by == person), None)
+        require(interest or waiting or item.kind is ItemKind.MATTER or self.model.get_rulings(matter)[person])
         check("the interest is on this occasion", True, interest is not None)
         return service, command_class, interest.id
 
@@ -269,8 +266,11 @@ class Life:
         """Rule on an interest, or change the ruling, after the person has tried to do so themselves."""
         require(self.model.get_rulings(matter).get(person, ruling) != ruling and self.model.get_seat(person))
         require(ruling != DEPUTY_INSTEAD or not person.endswith("-deputy"))
+        # Between meetings, Quorate does not give a vote back to a deputy who was stopped.
+        is_deputy_stopped = person.removesuffix("-deputy") in self.model.away
+        require(not (is_deputy_stopped and self.model.get_rulings(matter)[person] == NO_PART))
         service, command_class, interest = self._find_interest(matter, person)
-        fields = {"conflict": interest, "ruling": RULINGS[ruling]}
+        fields = {"conflict": interest, "ruling": RULINGS[ruling], "reason": "The facts are now clear"}
         response = self.database.run(service, command_class, person, **fields)
         self.expect("own ruling", self.model.rule(matter, person, ruling, person), response)
         offices = [self.model.get_holder(seat) for seat in (self.committee.chair, self.committee.vice_chair) if seat]
@@ -296,16 +296,30 @@ class Life:
             self.decisions[label], self.ids[decision], self.forms[decision] = decision, response.decision, form
         return decision
 
-    def _start_vote(self, label: str, matter: str, form: tuple, earlier: Decision | None, *, is_long: bool) -> None:
+    def _submit_form(self, answer: str, **fields):
+        """Submit the form for a vote or chair's action, and answer if it asks whether this is an earlier matter."""
+        response = self.database.run(open_decision, OpenDecision, self.chair, can_ask=True, **fields)
+        names = response.errors if isinstance(response, FieldErrors) else ()
+        matters = [name.removeprefix("same.") for name in names if name.startswith("same.")]
+        if not matters:
+            return response
+        self.seen["outcome: asked whether it is the same matter"] += 1
+        tx = self.database.read()
+        titles = {matter: (*tx.matter_decisions(matter), *tx.matter_items(matter))[0].title for matter in matters}
+        answers = {matter: answer if title == fields["title"] else "different" for matter, title in titles.items()}
+        return self.database.run(open_decision, OpenDecision, self.chair, can_ask=True, same_matter=answers, **fields)
+
+    def _start_vote(
+        self, label: str, matter: str, form: tuple, earlier: Decision | None, is_long: bool, after=""
+    ) -> None:
         require(not self.meeting and not self.open_vote and self.is_settled(matter))
         meeting_time = MEETING_TIMES[self.meeting_number]
         deadline = meeting_time + timedelta(days=1) if is_long else self.database.now + timedelta(days=2)
         require(not self.model.away if is_long else deadline < meeting_time - timedelta(days=2))
         fields = {"body": self.body, "date": deadline.date().isoformat(), "time": "17:00"}
-        fields["after"] = self.ids.get(earlier, "")
 
         def submit(**typed):
-            return self.database.run(open_decision, OpenDecision, self.chair, **fields, **typed)
+            return self._submit_form("replaces" if earlier else "same", after=after, **fields, **typed)
 
         self._propose(label, matter, REMOTE, form, submit, earlier)
 
@@ -313,7 +327,7 @@ class Life:
     def start_vote(self, label: str, matter: str, kind: str, amount: int | None, is_long: bool) -> None:
         """Start a vote between meetings on a new matter. A long one closes after the next meeting."""
         require(matter not in self.model.list_matters())
-        self._start_vote(label, matter, (f"{matter}: go ahead.", kind, amount), None, is_long=is_long)
+        self._start_vote(label, matter, (f"{matter}: go ahead.", kind, amount), None, is_long)
 
     @step
     def start_again(self, label: str, earlier_label: str, amount: int | None, is_long: bool) -> None:
@@ -321,7 +335,17 @@ class Life:
         require(self.committee is CLUSTER and earlier is self.model.list_decisions(earlier.matter)[-1])
         text, kind, earlier_amount = self.forms[earlier]
         form = (text, kind, earlier_amount and (amount or earlier_amount))
-        self._start_vote(label, earlier.matter, form, earlier, is_long=is_long)
+        self._start_vote(label, earlier.matter, form, earlier, is_long, self.ids[earlier])
+
+    @step
+    def type_again(self, label: str, earlier_label: str) -> None:
+        """Type an earlier proposal into a blank form, which must ask whether it is the same matter."""
+        earlier = self.get_decision(earlier_label)
+        decisions = self.model.list_decisions(earlier.matter)
+        require(earlier is decisions[-1] and all(each.channel == REMOTE for each in decisions))
+        has_money = any(map(self.model.get_commitment, decisions))
+        require(has_money or (any(self.model.get_rulings(earlier.matter).values()) and not earlier.amount))
+        self._start_vote(label, earlier.matter, (self.forms[earlier][0], earlier.kind, earlier.amount), earlier, False)
 
     @step
     def take_chairs_action(self, label: str, matter: str, amount: int | None) -> None:
@@ -331,7 +355,7 @@ class Life:
         fields = {"body": self.body, "channel": Channel.URGENT, "reason": "It cannot wait", "money": "none"}
 
         def submit(**typed):
-            return self.database.run(open_decision, OpenDecision, self.chair, **fields, **typed)
+            return self._submit_form("same", **fields, **typed)
 
         self._propose(label, matter, URGENT, (f"{matter}: act now.", FINANCIAL if amount else ORDINARY, amount), submit)
 
@@ -359,6 +383,13 @@ class Life:
         check("the proxy is held", True, bool(proxies))
         self.model.cast_free_proxy(decision, seat, choice)
         self.run(cast_for_proxy, CastForProxy, proxies[-1].holder_person, proxy=proxies[-1].id, choice=Choice(choice))
+
+    @step
+    def call_vote(self, person: str) -> None:
+        decision = self.open_vote
+        require(decision and not self.meeting and person in self.model.list_voters(decision))
+        response = self.database.run(call_vote, CallVote, person, decision=self.ids[decision])
+        self.expect("calling a vote", self.model.call_vote(decision), response)
 
     @step
     def flag_spending(self, person: str, amount: int) -> None:
@@ -405,9 +436,12 @@ class Life:
     def give_casting_vote(self, label: str, person: str, choice: str) -> None:
         decision = self.get_decision(label)
         require(decision.meeting and self.model.get_result(decision) != "undetermined")
-        require(None not in self.model.get_rulings(decision.matter).values() and choice != "declined")
-        fields = {"decision": self.ids[decision], "choice": Choice(choice)}
-        response = self.database.run(give_casting_vote, GiveCastingVote, person, **fields)
+        require(None not in self.model.get_rulings(decision.matter).values())
+        if choice == "declined":
+            response = self.database.run(decline_casting_vote, DeclineCastingVote, person, decision=self.ids[decision])
+        else:
+            fields = {"decision": self.ids[decision], "choice": Choice(choice)}
+            response = self.database.run(give_casting_vote, GiveCastingVote, person, **fields)
         self.expect("casting vote", self.model.give_casting_vote(decision, person, choice), response)
 
     @step
@@ -453,6 +487,9 @@ class Life:
         for seat in deputies:
             has_authority = seat not in without_authority
             attendance[seat] = self._name_deputy(seat, has_authority=has_authority, scope="meeting", meeting=meeting)
+        if self.committee is CLUSTER and seat_in_chair != "lead":  # The Lead nominates a member to stand in.
+            fields = {"body": self.body, "scope": "meeting", "meeting": meeting, "person": attendance[seat_in_chair]}
+            self.run(name_alternate, NameAlternate, self.chair, **fields)
         self.database.now = MEETING_TIMES[self.meeting_number]
         self.run(begin, Begin, SECRETARY, meeting=meeting)
         members = {seat: "present" for seat in attendance if seat not in deputies}
@@ -466,21 +503,24 @@ class Life:
             for seat in (*offices, "development-manager"):
                 if seat in self.committee.seats:
                     self.database.run(agree_agenda, AgreeAgenda, self.model.get_holder(seat), meeting=meeting)
-        self._compare_agenda(self.database.read())
+        compare_agenda(self, self.database.read())
         self.model.open_meeting(attendance, attendance[seat_in_chair])
+
+    def _take_item(self, matter: str):
+        item = self.find_item(matter, (ItemKind.MATTER, ItemKind.RATIFICATION))
+        require(item and item.state is ItemState.ACCEPTED)
+        if self.database.read().sitting(self.meeting_id).item != item.id:
+            require(not self.open_vote)
+            self.run(take_item, TakeItem, SECRETARY, item=item.id)
 
     @step
     def hand_over(self, matter: str, person: str) -> None:
         require(self.meeting and self.model.get_item_chair(self.meeting, matter) is None)
-        require(self.model.hand_over(matter, person))
-        self.meeting.presiding = person
-        self.run(
-            preside,
-            Preside,
-            SECRETARY if not self.open_vote else person,
-            meeting=self.meeting_id,
-            seat=self.model.get_seat(person),
-        )
+        require(person in self.meeting.attendance.values() and not person.endswith("-deputy"))
+        self._take_item(matter)
+        fields = {"meeting": self.meeting_id, "seat": self.model.get_seat(person)}
+        response = self.database.run(preside, Preside, SECRETARY, **fields)
+        self.expect("hand-over", self.model.hand_over(matter, person), response)
 
     def _put(self, label: str, matter: str, form: tuple, earlier: Decision | None, *, by_consensus: bool) -> None:
         require(self.meeting and not self.open_vote and self.is_settled(matter))
@@ -489,8 +529,10 @@ class Life:
         require(not by_consensus or self.committee is not PMG)
         fields = {"item": item.id, "consensus": "agreed" if by_consensus else "vote", "declared": DECLARED}
         by = self.model.get_item_chair(self.meeting, matter) or self.chair
-        if None in self.model.get_rulings(matter).values():
-            require(not by_consensus)
+        require(not by_consensus or None not in self.model.get_rulings(matter).values())
+        self._take_item(matter)
+        if earlier and self.model.get_result(earlier) == "carried":
+            fields["replaces"] = self.ids[earlier]
 
         def submit(**typed):
             return self.database.run(put_decision, PutDecision, by, **fields, **typed)
@@ -518,13 +560,26 @@ class Life:
         self._put(label, earlier.matter, self.forms[earlier], earlier, by_consensus=by_consensus)
 
     @step
+    def put_instead(self, label: str, earlier_label: str, amount: int) -> None:
+        """Put a motion for another amount as the replacement of one that was carried."""
+        earlier = self.get_decision(earlier_label)
+        require(earlier.meeting and earlier.amount and self.model.get_commitment(earlier))
+        self._put(
+            label,
+            earlier.matter,
+            (f"{earlier.matter}: option {label}.", FINANCIAL, amount),
+            earlier,
+            by_consensus=False,
+        )
+
+    @step
     def finish_item(self, matter: str, outcome: str) -> None:
         """Mark an item as done or deferred."""
         require(self.meeting and not self.open_vote)
         item = self.find_item(matter)
         require(item and item.state is ItemState.ACCEPTED)
         self.model.finish_item(matter, is_deferred=outcome == "deferred")
-        self.run(settle_item, SettleItem, self.chair, item=item.id, outcome=ItemState(outcome))
+        self.run(settle_item, SettleItem, SECRETARY, item=item.id, outcome=ItemState(outcome))
 
     @step
     def ratify(self, label: str, against: list[str], abstaining: list[str]) -> None:
@@ -550,11 +605,19 @@ class Life:
     @step
     def close_meeting(self) -> None:
         require(self.meeting and not self.open_vote)
-        self.run(close_meeting, CloseMeeting, self.chair, meeting=self.meeting_id, confirmed=True)
+        self.run(close_meeting, CloseMeeting, SECRETARY, meeting=self.meeting_id, confirmed=True)
         self.model.close_meeting()
         self.database.now += timedelta(hours=2)
 
     # Money
+
+    @step
+    def record_committed(self, label: str, amount: int) -> None:
+        decision = self.get_decision(label)
+        require(self.model.get_cost(decision))
+        fields = {"decision": self.ids[decision], "amount": str(amount)}
+        response = self.database.run(record_committed, RecordCommitted, self.model.get_holder("lead"), **fields)
+        self.expect("amount already committed", self.model.record_committed(decision, amount), response)
 
     @step
     def change_budget(self, amount: int) -> None:
@@ -562,93 +625,3 @@ class Life:
         self.model.change_budget(amount)
         fields = {"body": self.body, "name": "Revision", "source": "PCPG", "adds_to": self.budget}
         self.run(enter_budget, EnterBudget, SECRETARY, amount=str(abs(amount)), less=amount < 0, **fields)
-
-    # Comparing
-
-    def compare(self) -> None:
-        tx = self.database.read()
-        for label, decision in self.decisions.items():
-            self._compare_decision(tx, label, decision)
-        if not self.meeting:
-            self._compare_agenda(tx)
-        if self.committee is CLUSTER:
-            self._compare_money(tx)
-        if any(decision.without_authority for decision in self.model.decisions):
-            expected = {(self.ids[decision], person) for decision, person in self.model.list_approvals_owed()}
-            watched = {self.ids[decision] for decision in self.model.decisions if decision.without_authority}
-            actual = {pair for pair in product.read_approvals(tx, self.body) if pair[0] in watched}
-            check("approvals owed", sorted(pair[1] for pair in expected), sorted(pair[1] for pair in actual))
-
-    def _compare_decision(self, tx, label: str, decision: Decision) -> None:
-        result = self.model.get_result(decision)
-        if result in ("open", "withdrawn"):
-            check("state", (label, result), (label, tx.decision(self.ids[decision]).state.value))
-            return
-        outcome = product.read_outcome(tx, self.ids[decision])
-        tally = (outcome.votes_for, outcome.votes_against, outcome.abstentions, outcome.needed, outcome.base)
-        if result != outcome.result:
-            topic = f"result {result} or {outcome.result.value}"
-            raise DisagreementError(
-                topic, (label, result, self.model.get_count(decision)), (outcome.result.value, tally)
-            )
-        count = self.model.get_count(decision)
-        if count and count.base is not None:
-            size = 3 if result in ("inquorate", "deferred") or not count.base else 5
-            expected = (count.in_favour, count.against, count.abstaining, count.needed, count.base)
-            check("for, against, abstaining, needed, base", (label, *expected[:size]), (label, *tally[:size]))
-        if not self.model.is_superseded(decision):
-            waits = sorted(wait.value for wait in outcome.waiting_for)
-            check("waits for", (label, sorted(self.model.list_waits(decision))), (label, waits))
-
-    def _compare_agenda(self, tx) -> None:
-        labels = {self.ids[decision]: label for label, decision in self.decisions.items()}
-        expected = [
-            f"ratify {labels[self.ids[self.model.decisions[subject]]]}" if kind == "ratify" else subject
-            for kind, subject in self.model.list_next_agenda()
-        ]
-        actual = [
-            f"ratify {labels[item.decision]}" if item.kind is ItemKind.RATIFICATION else item.title
-            for item in product.read_agenda(tx, self.meeting_id)
-        ]
-        unsure = {each.matter for each in self.model.decisions if self.model.get_result(each) == "undetermined"}
-        check(
-            "agenda",
-            sorted(name for name in expected if name not in unsure),
-            sorted(name for name in actual if name not in unsure),
-        )
-
-    def _compare_money(self, tx) -> None:
-        check("balance", self.model.get_balance(), product.read_balance(tx, self.body) / 100)
-        if not any(decision.amount for decision in self.model.decisions):
-            return
-        labels = {self.ids[each]: label for label, each in self.decisions.items() if not self.model.is_replaced(each)}
-        expected = [
-            (labels.get(self.ids[self.model.decisions[number]]), amount, left)
-            for number, amount, left in self.model.list_financial_log()
-        ]
-        actual = [
-            (labels.get(decision), amount and amount // 100, left and left // 100)
-            for decision, amount, left in product.read_financial_log(tx, self.body)
-        ]
-        check("financial log", [line for line in expected if line[0]], [line for line in actual if line[0]])
-
-    def count_outcomes(self) -> None:
-        """Add how each decision stands at the end to the counts of what this life has reached."""
-        for decision in self.model.decisions:
-            result = self.model.get_result(decision)
-            self.seen[f"result: {self.committee.name}, {decision.channel}, {result}"] += 1
-            count = self.model.get_count(decision)
-            features = {
-                "decided by one vote": count and count.needed and count.needed - count.in_favour in (0, 1),
-                f"casting vote {decision.casting or 'lapsed'}": count and count.result == "tied" and result != "tied",
-                "repeat with someone ruled out": self.model.list_decisions(decision.matter)[0] is not decision
-                and {NO_PART, DEPUTY_INSTEAD} & {*self.model.get_rulings(decision.matter).values()},
-                "replaced by a later decision": self.model.was_carried(decision) and self.model.is_replaced(decision),
-                "agreed in the plan, unopposed": self.model.is_unopposed_plan(decision),
-                "agreed in the plan, voted on": decision.kind == PLANNED and decision.is_called,
-                "signed": decision.signed,
-                "signature declined": decision.signed is False,
-                "spending in the second financial year": self.model.get_commitment(decision)
-                and self.database.read().decision(self.ids[decision]).closed_at.date() >= product.FINANCIAL_YEARS[1],
-            }
-            self.seen.update(f"outcome: {name}" for name, applies in features.items() if applies)

@@ -15,6 +15,7 @@ from bot.services.read_models.items import items_of
 from bot.services.record.budgets import budgets_of
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import with_cost
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
 from storage.facts import AgendaItem, ItemKind, ItemState, Person, PersonKind
@@ -96,7 +97,7 @@ def read_financial_log(tx, body: str) -> list[tuple[str, int | None, int | None]
     years = [first for first in FINANCIAL_YEARS if first <= tx.now().date()]
     queries = [Asked(body=committee, terms=tx.terms(committee.terms), now=tx.now(), since=first) for first in years]
     lines = [line for query in queries for line in financial_log(tx, query).lines]
-    return [(line.line.decision.id, line.line.decision.amount_pence, line.left) for line in lines]
+    return [(line.line.decision.id, with_cost(tx, line.line.decision).amount_pence, line.left) for line in lines]
 
 
 def read_approvals(tx, body: str) -> set[tuple[str, str]]:

@@ -64,12 +64,13 @@ class Decision:
     closed: int | None = None
     counts: list[tuple[dict[str, str], Count]] = field(default_factory=list)
     """The count at the close, for each way in which the interests without a ruling could be ruled."""
+    last_ruled: int = 0
+    """When the last ruling was given for which the result waited."""
     is_withdrawn: bool = False
     casting: str | None = None
     signed: bool | None = None
     ratified: bool | None = None
     already_committed: int | None = None
-    is_noted: bool = False
 
 
 class Model:
@@ -101,7 +102,7 @@ class Model:
 
     def replace_member(self, seat: str, person: str) -> bool:
         self.appointments.append((seat, person))
-        self._end_proxies(lambda proxy: seat in (proxy.seat, proxy.holder))
+        self._end_proxies(lambda proxy: proxy.seat == seat)
         return True
 
     def name_deputy(self, seat: str, person: str, *, has_authority: bool = True, is_away: bool = False) -> bool:
@@ -149,10 +150,11 @@ class Model:
         self.rulings.append((matter, person, ruling))
         rulings = self.get_rulings(matter)
         for decision in self.list_decisions(matter):
-            if decision.closed:
+            if self.get_result(decision) == "undetermined":
+                decision.last_ruled = next(self.clock)
                 decision.counts = [pair for pair in decision.counts if pair[0].get(person, ruling) == ruling]
                 decision.counts = [(_without(assumed, person), counted) for assumed, counted in decision.counts]
-            else:
+            elif not decision.closed:
                 for ballot in decision.ballots:
                     ballot.is_void |= self._is_barred(rulings, ballot.person, ballot.seat)
         return True
@@ -171,7 +173,8 @@ class Model:
         if decision.meeting:
             people = [decision.meeting.attendance.get(seat)]
         else:
-            people = [deputy, holder] if holder in self.away else [holder]
+            has_voted = any(ballot.person == holder and not ballot.is_void for ballot in decision.ballots)
+            people = [deputy, holder] if holder in self.away and not has_voted else [holder]
         return next((person for person in people if person and not self._is_barred(rulings, person, seat)), None)
 
     def get_item_chair(self, meeting: Meeting, matter: str) -> str | None:
@@ -243,7 +246,8 @@ class Model:
         return len(results) > 1
 
     def _lacks(self, person: str | None) -> bool:
-        return self.committee is PMG and any(person == deputy and not has for _, deputy, has in self.deputies)
+        authority = {deputy: has_authority for _, deputy, has_authority in self.deputies}
+        return self.committee is PMG and not authority.get(person, True)
 
     def _count(self, decision: Decision, rulings: dict) -> Count:
         if decision.channel == URGENT or (decision.channel == REMOTE and self.is_unopposed_plan(decision)):
@@ -251,11 +255,12 @@ class Model:
         roll = self._take_roll(decision, rulings)
         if decision.objectors is not None:
             return count_consensus(self.committee, roll, decision.objectors)
-        failed_at = {
-            other.meeting.number
-            for other in self.list_decisions(decision.matter)
-            if other.meeting is not decision.meeting and self.get_result(other) in ("referred", "disputed")
-        }
+        failed_at = set()  # the earlier meetings that disagreed, since the group last agreed
+        for other in self.list_decisions(decision.matter) if self.committee is PMG else ():
+            if self.get_result(other) in ("carried", "lost"):
+                failed_at.clear()
+            elif other.meeting is not decision.meeting and self.get_result(other) in ("referred", "disputed"):
+                failed_at.add(other.meeting.number)
         return count_vote(self.committee, roll, is_spending=decision.kind != ORDINARY, attempt=len(failed_at) + 1)
 
     def is_unopposed_plan(self, decision: Decision) -> bool:
@@ -289,6 +294,7 @@ class Model:
         )
         if meeting and self._count(replace(decision, objectors=set()), self.get_rulings(matter)).result == "inquorate":
             return None
+        decision.is_called = bool(replaces and replaces.is_called)
         self.decisions.append(decision)
         if channel == URGENT:
             self.close(decision)
@@ -296,7 +302,7 @@ class Model:
 
     def vote(self, decision: Decision, person: str, choice: str) -> bool:
         seat = self.get_seat(person)
-        if decision.closed or seat not in self.committee.voters:
+        if decision.closed or seat not in self.committee.voters or self._lacks(person):
             return False
         if person != self._get_actor(decision, seat, self.get_rulings(decision.matter)):
             return False
@@ -317,7 +323,10 @@ class Model:
     def list_approvals_owed(self) -> list[tuple[Decision, str]]:
         """List who must seek their organisation's approval for a deferred motion: whoever holds the seat now."""
         deferred = [each for each in self.decisions if self.get_result(each) == "deferred"]
-        waiting = [each for each in deferred if not self.is_superseded(each)]
+        undecided = {"deferred", "referred", "inquorate"}
+        waiting = [
+            each for each in deferred if undecided.issuperset(map(self.get_result, self.list_replacements(each)))
+        ]
         return [(each, self.get_holder(seat)) for each in waiting for seat in each.without_authority]
 
     def call_vote(self, decision: Decision) -> bool:
@@ -346,6 +355,7 @@ class Model:
         for guesses in product((MAY_VOTE, NO_PART, DEPUTY_INSTEAD), repeat=len(unruled)):
             assumed = dict(zip(unruled, guesses, strict=True))
             decision.counts.append((assumed, self._count(decision, rulings | assumed)))
+        decision.without_authority = self._take_roll(decision, rulings).without_authority
         decision.closed = next(self.clock)
         return True
 
@@ -393,8 +403,10 @@ class Model:
         return any(self.was_carried(other) for other in self.list_replacements(decision))
 
     def is_superseded(self, decision: Decision) -> bool:
-        """Whether a later decision on the same proposal was carried, or is still being voted on."""
-        return self.is_replaced(decision) or any(not other.closed for other in self.list_replacements(decision))
+        return self.is_replaced(decision) or self.is_reopened(decision)
+
+    def is_reopened(self, decision: Decision) -> bool:
+        return any(self.get_result(other) in ("open", "undetermined") for other in self.list_replacements(decision))
 
     def list_waits(self, decision: Decision) -> set[str]:
         result = self.get_result(decision)
@@ -434,7 +446,7 @@ class Model:
         return True
 
     def ratify(self, decision: Decision, votes: dict[str, str] | None) -> str | None:
-        """Ask the meeting to ratify, by consensus or by these seats' votes. Return the result of that count."""
+        """Ask the meeting to ratify, by consensus or by these seats' votes and the free proxies in favour."""
         meeting = self.meetings[-1]
         if not self.is_due_for_ratification(decision) or decision.closed > meeting.opened:
             return None
@@ -443,6 +455,7 @@ class Model:
             motion.objectors = set()
         else:
             motion.ballots = [Ballot(meeting.attendance[seat], seat, choice) for seat, choice in votes.items()]
+            motion.proxy_votes = {seat: FOR for seat in self.committee.voters if self.can_cast_free_proxy(motion, seat)}
         result = self._count(motion, self.get_rulings(decision.matter)).result
         if result in ("carried", "lost"):
             decision.ratified = result == "carried"
@@ -458,12 +471,21 @@ class Model:
     def list_next_agenda(self) -> set[tuple[str, int | str]]:
         """List the decisions to ratify, by number, and the matters that come back or have not been reached."""
         agenda = {("ratify", each.number) for each in self.decisions if self.is_due_for_ratification(each)}
-        for matter in {matter for _, matter, _ in self.items}:
-            is_waiting = next(waits for _, listed, waits in reversed(self.items) if listed == matter)
-            results = [self.get_result(decision) for decision in self.list_decisions(matter) if decision.meeting]
-            if is_waiting or results[-1:] in (["referred"], ["deferred"]):
-                agenda.add(("item", matter))
-        return agenda
+        return agenda | {("item", matter) for _, matter, _ in self.items if self._is_item_waiting(matter)}
+
+    def _is_item_waiting(self, matter: str) -> bool:
+        time, _, is_waiting = next(event for event in reversed(self.items) if event[1] == matter)
+        motion = next((each for each in reversed(self.list_decisions(matter)) if each.meeting), None)
+        if motion is None or any(motion.meeting.opened < meeting.opened < time for meeting in self.meetings):
+            return is_waiting
+        result = self.get_result(motion)
+        if result in ("referred", "deferred", "disputed"):
+            return result != "disputed"
+        return (
+            is_waiting
+            if time > max(motion.closed or time, motion.last_ruled)
+            else result not in ("carried", "lost", "tied")
+        )
 
     # Money
 
@@ -472,29 +494,34 @@ class Model:
         return True
 
     def record_committed(self, decision: Decision, amount: int) -> bool:
-        if decision.ratified is not False or not 0 <= amount <= (decision.amount or 0):
+        if decision.ratified is not False or not 0 <= amount <= self.get_cost(decision):
             return False
         decision.already_committed = amount
         return True
 
+    def get_cost(self, decision: Decision) -> int:
+        """Return a decision's amount, even if a member named it only during a later vote on the same proposal."""
+        return next((each.amount for each in (decision, *self.list_replacements(decision)) if each.amount), 0)
+
     def get_commitment(self, decision: Decision) -> int:
-        if not self.was_carried(decision) or self.is_replaced(decision) or decision.signed is False:
-            return 0
+        """Return what a decision takes from the budget. A proposal and its replacements are counted once."""
         if decision.ratified is False:
-            return decision.already_committed or 0
-        return decision.amount or 0
+            held = self.get_cost(decision) if decision.already_committed is None else decision.already_committed
+            return max(0, held - sum(map(self.get_commitment, self.list_replacements(decision))))
+        return self.get_cost(decision) if self.was_carried(decision) and not self.is_replaced(decision) else 0
 
     def get_balance(self) -> int:
         return sum(amount for _, amount in self.budget) - sum(map(self.get_commitment, self.decisions))
 
     def list_financial_log(self) -> list[tuple[int, int | None, int]]:
-        """List each spending decision that was carried: its number, its amount, and what was left after it."""
-        logged = [decision for decision in self.decisions if decision.kind != ORDINARY and self.was_carried(decision)]
+        """List each spending decision that is in force or was refused ratification: number, amount and balance."""
+        logged = [decision for decision in self.decisions if self.get_cost(decision) and self.was_carried(decision)]
+        logged = [decision for decision in logged if decision.ratified is False or not self.is_replaced(decision)]
         lines, committed = [], 0
         for decision in sorted(logged, key=lambda decision: decision.closed):
             committed += self.get_commitment(decision)
             granted = sum(amount for time, amount in self.budget if time < decision.closed)
-            lines.append((decision.number, decision.amount, granted - committed))
+            lines.append((decision.number, self.get_cost(decision), granted - committed))
         return lines
 
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 import json
 from dataclasses import dataclass
 
-from tests.model.life import DisagreementError, Life
+from tests.model.comparing import DisagreementError, compare
+from tests.model.life import Life
 
 
 @dataclass
@@ -35,7 +36,7 @@ def replay(committee: str, steps: list[list]) -> Life:
     life = Life(committee)
     for name, *arguments in steps:
         assert getattr(life, name)(*arguments), f"This step is not covered: {name} {arguments}"
-        life.compare()
+        compare(life)
     return life
 
 
@@ -44,7 +45,7 @@ def _find_failure(committee: str, steps: list[list]) -> Failure | None:
     try:
         for name, *arguments in steps:
             getattr(life, name)(*arguments)
-        life.compare()
+        compare(life)
     except Exception as error:  # noqa: BLE001  a crash in a service is a failure like any other
         return Failure(committee, life.steps, get_topic(error), str(error))
     return None

@@ -1,0 +1,121 @@
+"""Compare what Quorate shows with what the reference model predicts, at one moment of a committee's life."""
+
+from __future__ import annotations
+
+from storage.facts import ItemKind
+from tests.model import product
+from tests.model.counting import CLUSTER
+from tests.model.reference import DEPUTY_INSTEAD, NO_PART, PLANNED, Decision
+
+
+class DisagreementError(AssertionError):
+    """Quorate and the model differ. `topic` stays the same while a sequence is shrunk."""
+
+    def __init__(self, topic: str, expected: object, actual: object) -> None:
+        super().__init__(f"{topic}: the model says {expected}, and Quorate says {actual}")
+        self.topic = topic
+
+
+def check(topic: str, expected: object, actual: object) -> None:
+    if expected != actual:
+        raise DisagreementError(topic, expected, actual)
+
+
+def compare(life) -> None:
+    tx = life.database.read()
+    for label, decision in life.decisions.items():
+        compare_decision(life, tx, label, decision)
+    if not life.meeting:
+        compare_agenda(life, tx)
+    if life.committee is CLUSTER:
+        compare_money(life, tx)
+    if any(decision.without_authority for decision in life.model.decisions):
+        expected = {(life.ids[decision], person) for decision, person in life.model.list_approvals_owed()}
+        watched = {life.ids[decision] for decision in life.model.decisions if decision.without_authority}
+        actual = {pair for pair in product.read_approvals(tx, life.body) if pair[0] in watched}
+        check("approvals owed", sorted(pair[1] for pair in expected), sorted(pair[1] for pair in actual))
+
+
+def compare_decision(life, tx, label: str, decision: Decision) -> None:
+    result = life.model.get_result(decision)
+    if result in ("open", "withdrawn"):
+        check("state", (label, result), (label, tx.decision(life.ids[decision]).state.value))
+        return
+    outcome = product.read_outcome(tx, life.ids[decision])
+    tally = (outcome.votes_for, outcome.votes_against, outcome.abstentions, outcome.needed, outcome.base)
+    if result != outcome.result:
+        topic = f"result {result} or {outcome.result.value}"
+        raise DisagreementError(topic, (label, result, life.model.get_count(decision)), (outcome.result.value, tally))
+    count = life.model.get_count(decision)
+    if count and count.base is not None:
+        size = 3 if result in ("inquorate", "deferred") or not count.base else 5
+        expected = (count.in_favour, count.against, count.abstaining, count.needed, count.base)
+        check("for, against, abstaining, needed, base", (label, *expected[:size]), (label, *tally[:size]))
+    if not life.model.is_superseded(decision):
+        waits = sorted(wait.value for wait in outcome.waiting_for)
+        check("waits for", (label, sorted(life.model.list_waits(decision))), (label, waits))
+
+
+def compare_agenda(life, tx) -> None:
+    labels = {life.ids[decision]: label for label, decision in life.decisions.items()}
+    expected = [
+        f"ratify {labels[life.ids[life.model.decisions[subject]]]}" if kind == "ratify" else subject
+        for kind, subject in life.model.list_next_agenda()
+    ]
+    actual = [
+        f"ratify {labels[item.decision]}" if item.kind is ItemKind.RATIFICATION else item.title
+        for item in product.read_agenda(tx, life.meeting_id)
+    ]
+    unsure = {each.matter for each in life.model.decisions if life.model.get_result(each) == "undetermined"}
+    # No document says whether a decision stays on the agenda while it is being voted on again.
+    unsure |= {f"ratify {label}" for label, each in life.decisions.items() if life.model.is_reopened(each)}
+    # Nor does one say what becomes of an item whose matter is taken up outside a meeting.
+    listed = {matter: time for time, matter, _ in reversed(life.model.items)}
+    unsure |= {
+        each.matter
+        for each in life.model.decisions
+        if not each.meeting and each.matter in listed and (not each.closed or each.closed > listed[each.matter])
+    }
+    check(
+        "agenda",
+        sorted(name for name in expected if name not in unsure),
+        sorted(name for name in actual if name not in unsure),
+    )
+
+
+def compare_money(life, tx) -> None:
+    check("balance", life.model.get_balance(), product.read_balance(tx, life.body) / 100)
+    if not any(decision.amount for decision in life.model.decisions):
+        return
+    labels = {life.ids[each]: label for label, each in life.decisions.items()}
+    expected = [
+        (labels.get(life.ids[life.model.decisions[number]]), amount, left)
+        for number, amount, left in life.model.list_financial_log()
+    ]
+    actual = [
+        (labels.get(decision), amount and amount // 100, left and left // 100)
+        for decision, amount, left in product.read_financial_log(tx, life.body)
+    ]
+    check("financial log", expected, actual)
+
+
+def count_outcomes(life) -> None:
+    """Add how each decision stands at the end to the counts of what this life has reached."""
+    for decision in life.model.decisions:
+        result = life.model.get_result(decision)
+        life.seen[f"result: {life.committee.name}, {decision.channel}, {result}"] += 1
+        count = life.model.get_count(decision)
+        features = {
+            "decided by one vote": count and count.needed and count.needed - count.in_favour in (0, 1),
+            f"casting vote {decision.casting or 'lapsed'}": count and count.result == "tied" and result != "tied",
+            "repeat with someone ruled out": life.model.list_decisions(decision.matter)[0] is not decision
+            and {NO_PART, DEPUTY_INSTEAD} & {*life.model.get_rulings(decision.matter).values()},
+            "replaced by a later decision": life.model.was_carried(decision) and life.model.is_replaced(decision),
+            "agreed in the plan, unopposed": life.model.is_unopposed_plan(decision),
+            "agreed in the plan, voted on": decision.kind == PLANNED and decision.is_called,
+            "signed": decision.signed,
+            "signature declined": decision.signed is False,
+            "spending in the second financial year": life.model.get_commitment(decision)
+            and life.database.read().decision(life.ids[decision]).closed_at.date() >= product.FINANCIAL_YEARS[1],
+        }
+        life.seen.update(f"outcome: {name}" for name, applies in features.items() if applies)

@@ -1,0 +1,277 @@
+"""Episodes of committee life, biased so that close votes, ties, repeats and ratifications are common."""
+
+from __future__ import annotations
+
+from itertools import count
+from random import Random
+
+from tests.model.comparing import compare
+from tests.model.counting import ABSTAIN, AGAINST, CLUSTER, FOR, PCPG, PCPG_ORGANISATIONS, PMG
+from tests.model.life import Life
+from tests.model.reference import DEPUTY_INSTEAD, FINANCIAL, MAY_VOTE, NO_PART, ORDINARY, PLANNED
+
+TITLES = (
+    "Dental van", "Flu clinics", "Surgery lease", "Falls pilot", "Wound care", "Winter rota", "Youth counselling",
+    "Diabetes screening", "Hospice transport", "Pharmacy delivery", "Carers forum", "Hearing tests",
+)  # fmt: skip
+AMOUNTS = (1000, 2500, 4000, 6000, 9000)
+
+
+class Author:
+    """Chooses the steps of each episode from what the model says is possible."""
+
+    def __init__(self, life: Life, dice: Random) -> None:
+        self.life, self.model, self.committee, self.dice = life, life.model, life.committee, dice
+        self.numbers = count(1)
+
+    def chance(self, probability: float) -> bool:
+        return self.dice.random() < probability
+
+    def pick(self, options):
+        options = list(options)
+        return self.dice.choice(options) if options else None
+
+    def make_label(self) -> str:
+        return f"d{next(self.numbers)}"
+
+    def get_new_title(self) -> str:
+        return next((title for title in TITLES if title not in self.model.list_matters()), TITLES[0])
+
+    def list_labels(self, condition) -> list[str]:
+        return [label for label, decision in self.life.decisions.items() if condition(decision)]
+
+    def pick_seat(self) -> str:
+        """Favour the Chair and a few other seats, so that interests, deputies and successors coincide."""
+        seats = (self.committee.chair, *self.committee.voters[1:3]) if self.chance(0.75) else self.committee.voters
+        return self.pick(self.committee.voters if self.committee is PMG else seats)
+
+    def raise_interest(self, matter: str) -> None:
+        """Declare an interest and usually rule on it, or change an earlier ruling."""
+        rulings = self.model.get_rulings(matter)
+        if rulings and self.chance(0.35):
+            person = self.pick(rulings)
+        else:
+            seat = self.pick_seat()
+            person = self.model.get_holder(seat)
+            if self.life.meeting:
+                person = self.life.meeting.attendance.get(seat, person)
+            elif person in self.model.away and self.chance(0.4):
+                person = self.model.get_deputy(seat)
+            self.life.declare(matter, person)
+        if self.chance(0.88):
+            self.give_ruling(matter, person)
+
+    def give_ruling(self, matter: str, person: str) -> None:
+        rulings = (NO_PART, NO_PART, MAY_VOTE, *([] if person.endswith("-deputy") else [DEPUTY_INSTEAD] * 2))
+        self.life.rule(
+            matter, person, self.pick(each for each in rulings if each != self.model.get_rulings(matter).get(person))
+        )
+
+    def give_late_rulings(self) -> None:
+        for matter in self.model.list_matters():
+            for person, ruling in self.model.get_rulings(matter).items():
+                if ruling is None:
+                    self.give_ruling(matter, person)
+
+    def give_proxy(self, scope: str) -> None:
+        seat, holder = self.dice.sample(self.committee.voters, 2)
+        self.life.give_proxy(scope, seat, holder, self.pick((FOR, AGAINST, AGAINST, None)))
+
+    def cast_votes(self) -> None:
+        """Have most voters vote, with about as many in favour as are needed. Some who may not vote try to."""
+        decision = self.life.open_vote
+        voters = self.model.list_voters(decision)
+        self.dice.shuffle(voters)
+        if self.committee is CLUSTER:
+            voters = voters[: self.pick((12, 12, 12, 12, 12, 12, 11, 10, 9, 6, 5))]
+            in_favour = (7 if decision.kind == ORDINARY else 9) + self.pick((-2, -1, -1, 0, 0, 0, 0, 1, 1, 3))
+        elif self.committee is PCPG:
+            leads = {seats[0] for seats in PCPG_ORGANISATIONS}
+            voters = [person for person in voters if self.model.get_seat(person) in leads or self.chance(0.3)]
+            voters = voters[: self.pick((2, 4, 4, 6, 6, 9))]
+            in_favour = len(voters) // 2 + self.pick((0, 0, 0, 1))
+        else:
+            in_favour = self.pick((0, 1, 1, 1, 1, 2))
+        outsiders = [*self.model.get_rulings(decision.matter), self.pick(self.committee.seats)]
+        others = voters[in_favour:]
+        abstaining = others[:1] if self.chance(0.2) else []
+        for choice, people in (
+            (FOR, voters[:in_favour] + [person for person in outsiders if person not in voters and self.chance(0.6)]),
+            (AGAINST, others[len(abstaining) :]),
+            (ABSTAIN, abstaining),
+        ):
+            if people:
+                self.life.vote(choice, people)
+
+    def hold_vote(self) -> None:
+        """Take the open vote through to its close, with things happening before and after the votes are cast."""
+        decision = self.life.open_vote
+        if decision is None:
+            return
+        self.interrupt(decision, 0.1 if self.committee is PMG else 0.3)
+        if self.committee is PMG and self.chance(0.15):
+            self.life.need_authority(self.pick(self.model.list_voters(decision)))
+        if self.chance(0.25 if decision.kind == PLANNED else 0.02):
+            self.life.call_vote(self.pick(self.model.list_voters(decision)))
+        if self.model.is_unopposed_plan(decision) and self.chance(0.7):
+            self.life.vote(FOR, self.model.list_voters(decision)[: self.pick((0, 1, 7))])
+        else:
+            self.cast_votes()
+        for proxy in self.model.list_proxies(decision):
+            if self.chance(0.6):
+                self.life.vote_as_proxy(proxy.seat, self.pick((FOR, FOR, AGAINST)))
+        if self.interrupt(decision, 0.05 if self.committee is PMG else 0.2):
+            self.life.vote(FOR, self.model.list_voters(decision)[:4])
+        self.find_chair(decision.matter)
+        if not (self.chance(0.06) and self.life.withdraw()):
+            self.life.close_vote()
+
+    def interrupt(self, decision, probability: float) -> bool:
+        taken = len(self.life.steps)
+        if self.chance(probability):
+            self.raise_interest(decision.matter)
+        if self.committee is CLUSTER and self.chance(probability / 2):
+            self.life.flag_spending(self.pick(self.model.list_voters(decision)), self.pick(AMOUNTS))
+        if not self.life.meeting:
+            if self.chance(probability):
+                self.give_proxy("vote")
+            if self.chance(probability / 2):
+                self.life.go_away(self.pick_seat())
+            if self.chance(probability / 2):
+                self.replace_member()
+        return len(self.life.steps) > taken
+
+    def replace_member(self) -> None:
+        seat = self.pick_seat()
+        self.life.replace_member(seat, f"{seat}-{next(self.numbers)}")
+
+    def find_chair(self, matter: str) -> None:
+        meeting = self.life.meeting
+        if meeting and self.model.get_item_chair(meeting, matter) is None:
+            vice_chair = meeting.attendance.get(self.committee.vice_chair)
+            for person in filter(None, (self.pick(meeting.attendance.values()), vice_chair)):
+                self.life.hand_over(matter, person)
+
+    # Episodes
+
+    def vote_between_meetings(self) -> None:
+        self.hold_vote()
+        earlier, is_long = self.pick(list(self.life.decisions)[-2:]), self.chance(0.08)
+        amount = self.pick(AMOUNTS)
+        if earlier and self.chance(0.25):
+            self.life.type_again(self.make_label(), earlier)
+        if earlier and self.chance(0.55):
+            self.life.start_again(self.make_label(), earlier, amount, is_long)
+        if not self.life.open_vote:
+            kind = self.pick((ORDINARY, ORDINARY, FINANCIAL, FINANCIAL, FINANCIAL, PLANNED))
+            amount = None if kind == ORDINARY else amount
+            self.life.start_vote(self.make_label(), self.get_new_title(), kind, amount, is_long)
+        if self.model.list_financial_log() and self.life.open_vote:
+            compare(self.life)  # Money stays committed while its replacement is being voted on.
+        self.hold_vote()
+        if self.life.decisions:
+            self.life.bring_to_meeting(list(self.life.decisions)[-1])
+
+    def act_between_meetings(self) -> None:
+        if self.chance(0.5):
+            self.give_late_rulings()
+        if self.chance(0.3):
+            self.replace_member()
+        if self.committee is CLUSTER:
+            if self.chance(0.6):
+                self.life.change_budget(self.pick((5000, 1500, -2000, -700)))
+            for label in self.list_labels(lambda decision: decision.amount and self.chance(0.6)):
+                self.life.sign(label, self.chance(0.75))
+        if self.chance(0.6 if self.committee is CLUSTER else 0.1):
+            ruled_on = [
+                matter for matter in self.model.list_matters() if self.life.chair in self.model.get_rulings(matter)
+            ]
+            matter = self.pick(ruled_on) or self.get_new_title()
+            amount = self.pick((None, *AMOUNTS)) if self.committee is CLUSTER else None
+            self.life.take_chairs_action(self.make_label(), matter, amount)
+        if label := self.pick(self.list_labels(lambda decision: decision.meeting and self.committee is PCPG)):
+            self.life.give_casting_vote(label, self.life.decisions[label].meeting.presiding, FOR)
+
+    def open_meeting(self) -> None:
+        self.hold_vote()
+        if self.committee is CLUSTER and not self.list_labels(self.model.is_due_for_ratification) and self.chance(0.6):
+            self.vote_between_meetings()
+        if not self.model.list_next_agenda() or self.chance(0.3):
+            self.life.add_item(self.get_new_title())
+        for kind, matter in sorted(self.model.list_next_agenda(), key=str):
+            if kind == "item" and self.chance(0.3):
+                self.raise_interest(matter)
+        for _ in range(self.pick((0, 1, 2, 2, 3)) if self.committee is CLUSTER else 0):
+            self.give_proxy("meeting")
+        by_proxy = [proxy.seat for proxy in self.model.next_proxies]
+        most = {CLUSTER: (0, 0, 1, 2, 3, 4, 5), PCPG: (0, 1, 2, 4, 5, 6), PMG: (0, 0, 0, 0, 0, 1)}[self.committee]
+        absent = {*self.dice.sample(self.committee.seats, self.pick(most))}
+        absent |= {seat for seat in by_proxy if self.chance(0.85)}
+        if self.committee is PCPG and self.chance(0.3):
+            absent.add(self.committee.vice_chair)
+        ruled = {self.model.get_seat(person) for _, person, ruling in self.model.rulings if ruling and self.chance(0.5)}
+        deputies = sorted({*ruled, *([self.pick_seat()] if self.chance(0.4) else [])} - {None, *absent, *by_proxy})
+        without_authority = [seat for seat in deputies if self.committee is PMG and self.chance(0.3)]
+        if not self.life.open_meeting(sorted(absent), deputies, without_authority):
+            self.life.open_meeting([], [], [])
+
+    def ratify(self, label: str) -> None:
+        matter = self.life.decisions[label].matter
+        if self.chance(0.2):
+            self.raise_interest(matter)
+        self.give_late_rulings()
+        self.find_chair(matter)
+        seats = [self.model.get_seat(person) for person in self.model.list_voters_on(matter)]
+        dissenting = self.dice.sample(seats, min(len(seats), self.pick((0, 0, 0, 0, 1, 2, 3, 4, 5))))
+        split = int(self.chance(0.25))
+        self.life.ratify(label, dissenting[split:], dissenting[:split])
+        if self.chance(0.6 if self.life.decisions[label].ratified is False else 0.05):
+            self.life.record_committed(label, self.pick((0, 500, 1000, 3000)))
+
+    def take_item(self, matter: str) -> None:
+        if self.chance(0.2 if self.committee is PMG else 0.4):
+            self.raise_interest(matter)
+        for _ in range(self.pick((0, 1, 1, 1, 1, 2, 2))):
+            if self.chance(0.9):
+                self.find_chair(matter)
+            label, by_consensus = self.make_label(), self.committee is not PMG and self.chance(0.2)
+            earlier = self.list_labels(lambda decision: decision.matter == matter)
+            is_replaced = earlier and self.chance(0.4) and self.life.put_instead(label, earlier[-1], self.pick(AMOUNTS))
+            if not (
+                is_replaced or (earlier and self.chance(0.7) and self.life.put_again(label, earlier[-1], by_consensus))
+            ):
+                amount = self.pick((None, None, *AMOUNTS)) if self.committee is CLUSTER else None
+                self.life.put_motion(label, matter, amount, by_consensus)
+            self.hold_vote()
+            if label in self.life.decisions and self.model.get_result(self.life.decisions[label]) == "tied":
+                self.break_tie(label)
+        if self.chance(0.7):
+            self.life.finish_item(matter, self.pick(("done", "deferred")))
+
+    def break_tie(self, label: str) -> None:
+        compare(self.life)
+        offices = [self.model.get_holder(seat) for seat in (self.committee.vice_chair, self.committee.chair)]
+        chair = self.model.get_item_chair(self.life.meeting, self.life.decisions[label].matter)
+        for person in dict.fromkeys(filter(None, (*offices, chair))):
+            if self.chance(0.75):
+                self.life.give_casting_vote(label, person, self.pick((FOR, AGAINST, "declined")))
+
+    def hold_meeting(self) -> None:
+        if not self.life.meeting:
+            self.open_meeting()
+        if not self.life.meeting:
+            return
+        self.hold_vote()
+        agenda = sorted(self.model.list_next_agenda(), key=str)
+        for label in self.list_labels(lambda decision: ("ratify", decision.number) in agenda and self.chance(0.9)):
+            self.ratify(label)
+        for matter in [subject for kind, subject in agenda if kind == "item"][:2]:
+            self.take_item(matter)
+        self.life.close_meeting()
+
+    def hold_meetings(self) -> None:
+        """Hold a meeting, and in the partnership group often the next too, where a referred matter comes back."""
+        self.hold_meeting()
+        if self.committee is PMG and self.chance(0.7):
+            compare(self.life)
+            self.hold_meeting()

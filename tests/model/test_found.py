@@ -1,0 +1,45 @@
+"""Sequences on which Quorate once disagreed with the reference model."""
+
+import pytest
+
+from tests.model.replay import replay
+
+pytestmark = pytest.mark.e2e
+VAN = "Dental van"
+OTHERS = ["lead", "gp", "pharmacy", "optometry", "nursing", "ahp", "third-sector", "mental-health"]
+
+
+@pytest.mark.parametrize(
+    ("person", "ruling"),
+    [("dental-deputy", "may-vote"), ("dental", "may-vote"), ("dental", "deputy-instead")],
+)
+def test_a_deputy_votes_once_the_ruling_that_stopped_them_is_changed(person, ruling):
+    before, during = ([], [["declare", VAN, person]]) if person == "dental-deputy" else ([["declare", VAN, person]], [])
+    steps = [
+        ["add_item", VAN],
+        *before,
+        ["open_meeting", [], ["dental"], []],
+        *during,
+        ["rule", VAN, person, "no-part"],
+        ["put_motion", "d1", VAN, 6000, False],
+        ["vote", "for", ["dental-deputy"]],
+        ["rule", VAN, person, ruling],
+        ["vote", "for", [*OTHERS, "dental-deputy"]],
+        ["close_vote"],
+    ]
+    life = replay("cluster", steps)
+    assert life.model.get_result(life.decisions["d1"]) == "carried"
+
+
+def test_an_item_that_was_deferred_on_a_tie_is_on_the_next_agenda():
+    steps = [
+        ["add_item", VAN],
+        ["open_meeting", [], [], []],
+        ["put_motion", "d1", VAN, None, False],
+        ["vote", "for", ["cluster-lead"]],
+        ["vote", "against", ["head-of-partnerships"]],
+        ["close_vote"],
+        ["finish_item", VAN, "deferred"],
+        ["close_meeting"],
+    ]
+    assert replay("pcpg", steps).model.list_next_agenda() == {("item", VAN)}
