@@ -248,6 +248,7 @@ CODES: Mapping[str, str] = {
     "not-all-voted": "Members who are there have not voted, and it was not said that they were asked. Facts: seats.",
     "proxy-not-cast": "These seats gave a free proxy that its holder has not cast. Facts: seats.",
     "chair-ruled-out": "The person in the chair is ruled out of the item, and must hand over first. Facts: seat.",
+    "recorder-ruled-out": "Someone who is ruled out of a matter cannot put or ratify it if another can. Facts: none.",
     "new-chair-ruled-out": "Someone who is ruled out of an item cannot take the chair for it. Facts: seat, seats.",
     "others-chair-first": "These seats are present and come first in line for the chair. Facts: seat, seats.",
     "proxy-against": "Not all agree: these seats gave a proxy that votes against. Facts: seats.",

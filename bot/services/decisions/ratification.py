@@ -15,7 +15,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
 from bot.services.record.awaited_rulings import answered, ask_to_rule
 from bot.services.record.disputes import disputed
-from bot.services.record.ratification_meetings import is_meeting_over, recorders
+from bot.services.record.ratification_meetings import is_meeting_over, list_free_recorders, recorders
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemKind, ItemState
@@ -102,13 +102,13 @@ def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew
     data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat()}
     if not anew and not is_meeting_over(tx, terms, meeting):
         about, data = f"{about}:{STARTING}", {**data, STARTING: True}
-    for person in recorders(tx, decision, terms):
+    for person in list_free_recorders(tx, decision, terms):
         notify(tx, "ratification-prompt", decision, person, about, data=data)
 
 
 def redraw_prompts(tx: Transaction, decision: Decision) -> None:
     """Refresh every prompt that was sent about a decision's ratification."""
-    people = recorders(tx, decision, tx.terms_on(decision))
+    people = dict.fromkeys((*recorders(tx, decision, tx.terms_on(decision)), *tx.officers(decision.body, SECRETARIAT)))
     for meeting in tx.meetings(decision.body, after=decision.closed_at):
         about = _about(decision, meeting, anew=False)
         for prompt, person in product((about, f"{about}:{STARTING}", _about(decision, meeting, anew=True)), people):

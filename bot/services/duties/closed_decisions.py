@@ -17,7 +17,7 @@ from bot.services.record.awaited_rulings import answered, awaited, to_rule, unan
 from bot.services.record.dispute_stage import END, NOTICE, goes_to_dispute
 from bot.services.record.disputes import waits_for
 from bot.services.record.first_asked import find_first_asked
-from bot.services.record.ratification_meetings import passed_over, recorders
+from bot.services.record.ratification_meetings import list_free_recorders, passed_over
 from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import is_committed_amount_due, with_cost
@@ -157,7 +157,7 @@ def _ratification(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Duty
         RATIFICATION,
         f"{decision.id}:{meeting.id}",
         here.day(meeting.held_at),
-        recorders(here.tx, decision, terms),
+        list_free_recorders(here.tx, decision, terms),
         "ratify" if meeting.held_at <= here.now else "ratify-later",
         **fields,
     )

@@ -55,6 +55,11 @@ def list_interests(tx: Transaction, matter: str) -> tuple[MatterInterest, ...]:
     return tuple(interests.values())
 
 
+def list_ruled_out(tx: Transaction, matter: str) -> frozenset[str]:
+    """Return the people whom a ruling on their own interest stops from voting on a matter."""
+    return frozenset(interest.declared_by for interest in list_interests(tx, matter) if interest.recuses)
+
+
 def get_interest_id(entry: Conflict | ItemConflict) -> str:
     """Return the ID of the `MatterInterest` that an occasion's entry records."""
     return entry.interest or entry.id

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -18,6 +18,8 @@ from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import ItemQuery, MeetingFacts
     from bot.services.record.roll import MeetingRoll
@@ -35,6 +37,8 @@ class Unheard:
     findings: tuple[Finding, ...]
     terms: Terms
     money: str = ""
+    deputies: Mapping[str, str] = field(default_factory=dict)
+    """The name of each deputy who is present, by the seat in which they vote."""
 
 
 def check_consensus(roll: MeetingRoll) -> Finding | None:
@@ -128,4 +132,7 @@ def still_to_ask(tx: Transaction, query: ItemQuery) -> Unheard | None:
     if not findings:
         return None
     word = _taken_back(tx, decision)
-    return Unheard(findings=findings, terms=tx.terms_on(decision), money=word.id if word else "")
+    acting = {seat: person for seat, person in house.there.items() if person != house.holders.get(seat)}
+    people = tx.people(list(acting.values()))
+    deputies = {seat: people[person].name for seat, person in acting.items() if person in people}
+    return Unheard(findings=findings, terms=tx.terms_on(decision), money=word.id if word else "", deputies=deputies)

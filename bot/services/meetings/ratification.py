@@ -16,7 +16,11 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.form import actors
 from bot.services.decisions.ratification import ask_to_record, record_answer
+from bot.services.matters.interests import list_interests, list_ruled_out
+from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.reported_attendance import list_reported_seats, record_reported_attendance
+from bot.services.meetings.seat_returns import return_seats
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, offices
 from bot.services.people.presiding import in_the_chair
 from bot.services.record.disputes import disputed, list_successors
@@ -33,8 +37,9 @@ from bot.services.record.ratification_votes import (
     too_few,
     unruled_there,
 )
+from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
-from storage.facts import Act, DecisionState, Ratification
+from storage.facts import Act, DecisionState, Ratification, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -158,10 +163,9 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return refuse_unknown("no-such-decision")
-    now = tx.now()
-    facts = load_facts(tx, decision)
+    now, facts = tx.now(), load_facts(tx, decision)
     meeting = meeting_since(tx, decision, now)
-    finding = _check_may_record(tx, facts, meeting, command, now)
+    finding = _check_may_record(tx, facts, meeting, command, now) or _check_not_ruled_out(tx, facts, meeting, command)
     if finding is not None or meeting is None:
         return refuse(tx, "ratification", finding or no_meeting(tx, decision), decision)
     note = clean_text(command.note, lines=True)
@@ -187,6 +191,7 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
         return denial_error
     record_reported_attendance(tx, asked_at(tx, facts, meeting), vote, everyone=EVERYBODY in command.present)
     record_answer(tx, decision, meeting, answer)
+    _end_item(tx, meeting)
     return Ratified(
         decision=decision.id,
         ref=decision.ref,
@@ -195,6 +200,12 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
         ratified=command.ratified,
         waits=waits,
     )
+
+
+def _end_item(tx: Transaction, meeting: Meeting) -> None:
+    """Give members their seats back from deputies, now that the answer has moved the meeting to its next item."""
+    if (held := load_meeting(tx, meeting.id)) is not None:
+        return_seats(tx, held, held.sitting.item)
 
 
 def _check_denials(tx: Transaction, decision: Decision, answer: Ratification) -> FieldErrors | None:
@@ -245,6 +256,26 @@ def _check_may_record(
     findings = [may_ratify(terms, by=actor, decided_on=decided, held_on=held) for actor in person_actors]
     late = (finding for finding in findings if finding.code == "not-ratified-yet")
     return None if any(finding.met for finding in findings) else next(late, findings[0])
+
+
+def _check_not_ruled_out(
+    tx: Transaction, facts: DecisionFacts, meeting: Meeting | None, command: Ratify
+) -> Finding | None:
+    """Return a finding if the actor is ruled out of the matter, unless no one else could record the answer."""
+    decision, held = facts.decision, load_meeting(tx, meeting.id, lock=False) if meeting else None
+    if held is None:
+        return None
+    item = find_ratification_item(tx, decision, held.meeting)
+    roll = take_roll(tx, held, item, list_interests(tx, decision.matter))
+    ruled_out = list_ruled_out(tx, decision.matter) | roll.ruled_out_people
+    if command.act.person not in ruled_out:
+        return None
+    officers = (held.in_post.get(seat) for seat in held.terms.may_preside)
+    others = {*filter(None, (roll.meeting.presider, *officers)), *tx.officers(decision.body, SECRETARIAT)} - ruled_out
+    commands = (replace(command, act=replace(command.act, person=person)) for person in sorted(others))
+    if any(_check_may_record(tx, facts, meeting, other, tx.now()) is None for other in commands):
+        return not_met(held.terms, "recorder-ruled-out", "conflicts")
+    return check_chair_is_free(roll) if held.sitting.state is SittingState.SITTING else None
 
 
 def _chairs_item(tx: Transaction, decision: Decision, meeting: Meeting | None, person: str) -> bool:

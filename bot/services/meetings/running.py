@@ -19,6 +19,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.meetings.attendance import note
+from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import (
     actors_at,
     announce_at,
@@ -130,7 +131,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     note_outcome(tx, house, item, became, note)
     left = unsettled(tx.items(house.meeting.id))
     following = next((one.id for one in left if one.place > item.place), left[0].id if left else "")
-    house = change(tx, house, item=following)
+    house = return_seats(tx, change(tx, house, item=following), following)
     update_agendas(tx, house.body.id)
 
     refresh_panel(tx, house)
@@ -151,7 +152,7 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     if finding is not None:
         return refuse_at(tx, "item", finding, house)
 
-    house = change(tx, house, item=item.id)
+    house = return_seats(tx, change(tx, house, item=item.id), item.id)
     tx.log(house.body.id, "slack:agenda:item-taken", {"item": item.id})
 
     refresh_panel(tx, house)

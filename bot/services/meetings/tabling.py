@@ -26,12 +26,14 @@ from bot.services.decisions.linking import join_linked
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
+from bot.services.matters.interests import list_ruled_out
 from bot.services.matters.resemblance import Wording
 from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.quorum import inquorate
 from bot.services.meetings.replacing import check_motion_keeps_spending, check_replaces, choose_replaced
+from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import (
     actors_at,
     days_off,
@@ -44,6 +46,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import not_the_hour
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.matter_links import SAME, Links, NewBusiness, find_links
 from bot.services.record.matter_questions import record_links
@@ -116,6 +119,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     if item is None or house is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "tabling", house, command.act.person) or _not_now(tx, house.at_item(item.id), item)
+    house = house if finding else return_seats(tx, house, item.id)
     roll = take_roll(tx, house, item)
     if (finding := finding or check_chair_is_free(roll)) is not None:
         return refuse_at(tx, "decision", finding, house)
@@ -138,7 +142,8 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     if (wrong := wrong or _unheard(tx, roll, command.declared, agreed=agreed)) is not None:
         return wrong
     after = choose_replaced(tx, item, draft.text, command.replaces)
-    finding = _permitted(tx, house, draft) or check_no_waiting_tie(tx, [item.matter], draft.text, after)
+    finding = _permitted(tx, house, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
+    finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
     finding = finding or inquorate(tx, house, item, draft.decision_class)
     if finding is not None:
         if finding.code in FIELD_OF:
@@ -209,8 +214,19 @@ def _not_now(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> Finding 
     return still_in_dispute(tx, put_before(tx, item)) or not_in_notice(house, item) or not_the_hour(house, tx.now())
 
 
-def _permitted(tx: Transaction, house: MeetingFacts, draft: Draft) -> Finding | None:
-    """What the terms say about putting this to a meeting, of whoever does it; they have sought consensus."""
+def _check_not_ruled_out(tx: Transaction, roll: MeetingRoll, item: AgendaItem, draft: Draft) -> Finding | None:
+    """Return a finding if the actor is ruled out of the matter, and the item's chair or a secretary can put it."""
+    meeting, ruled_out = roll.meeting, list_ruled_out(tx, item.matter) | roll.ruled_out_people
+    if tx.act.person not in ruled_out:
+        return None
+    others = {meeting.presider or "", *tx.officers(meeting.body.id, SECRETARIAT)} - ruled_out - {""}
+    if any(_permitted(tx, meeting, draft, person) is None for person in others):
+        return not_met(meeting.terms, "recorder-ruled-out", "conflicts")
+    return None
+
+
+def _permitted(tx: Transaction, house: MeetingFacts, draft: Draft, person: str) -> Finding | None:
+    """Return why the terms do not let this person put the motion after seeking consensus, or None if they do."""
     finding = first_met(
         [
             may_open(
@@ -221,7 +237,7 @@ def _permitted(tx: Transaction, house: MeetingFacts, draft: Draft) -> Finding | 
                 reason=draft.reason,
                 consensus_tried=True,
             )
-            for actor in actors_at(tx, house, tx.act.person)
+            for actor in actors_at(tx, house, person)
         ]
     )
     return None if finding.met else finding

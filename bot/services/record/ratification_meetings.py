@@ -6,14 +6,15 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.conduct.meetings import in_time_to_ratify
+from bot.rules.conduct.meetings import in_time_to_ratify, may_ratify
 from bot.rules.days.dates import DAY
 from bot.rules.days.hours import morning, working_day
 from bot.rules.facts.findings import Waiting
 from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import not_met
+from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import days_off
-from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
 from bot.services.record.outcomes import ended
@@ -84,6 +85,16 @@ def recorders(tx: Transaction, decision: Decision, terms: Terms) -> tuple[str, .
         if person is not None:
             return tuple(dict.fromkeys((*presiding, person)))
     return tuple(dict.fromkeys((*presiding, *tx.officers(decision.body, SECRETARIAT))))
+
+
+def list_free_recorders(tx: Transaction, decision: Decision, terms: Terms) -> tuple[str, ...]:
+    """Return who is asked to record a ratification. The secretary is asked in place of anyone who is ruled out."""
+    usual, ruled_out = recorders(tx, decision, terms), list_ruled_out(tx, decision.matter)
+    if ruled_out.isdisjoint(usual):
+        return usual
+    people = dict.fromkeys((*usual, *tx.officers(decision.body, SECRETARIAT)))
+    may_record = may_ratify(terms, by=ROLE_SECRETARIAT).met
+    return tuple(person for person in people if may_record and person not in ruled_out) or usual
 
 
 def no_meeting(tx: Transaction, decision: Decision) -> Finding:

@@ -58,6 +58,11 @@ class MeetingRoll:
         return build_roll(self.meeting.terms, record).recused | barred_alternates
 
     @property
+    def ruled_out_people(self) -> frozenset[str]:
+        """The people present in those seats, including a deputy who is barred by the ruling on their member."""
+        return frozenset(self.meeting.there[seat] for seat in self.ruled_out if seat in self.meeting.there)
+
+    @property
     def possible_chairs(self) -> tuple[str, ...]:
         """The seats that can take over the chair: those with an office if any, then members, then alternates."""
         meeting, terms, ruled_out = self.meeting, self.meeting.terms, self.ruled_out

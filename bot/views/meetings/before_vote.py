@@ -58,6 +58,7 @@ def unheard(left: Unheard, decision: str, words: Words) -> Block:
 
     Where it commits no money after all, what is chosen is the word of which the reader was told.
     """
+    words = words.naming({**words.held, **left.deputies}, words.mine, words.people)
     said = [
         words.say("pair", first=words.finding(one, left.terms, marked=True), second=words.bare(one, left.terms, "next"))
         for one in left.findings

@@ -245,18 +245,19 @@ def current_item(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Bloc
     """The item being taken, with what can be done under it."""
     label = words.say("item-current", item=item_title(one, words))
     row: list[Block] = []
-    kind = one.item.kind.value
+    kind, has_handed_over = one.item.kind.value, _has_handed_over(one, brief)
     if one.in_dispute is not None and one.in_dispute.ended is None:
         due = END if one.in_dispute.noticed else NOTICE
         value = f"{brief.body.id}:{due}:{one.in_dispute.decision.id}"
         row.append(button("duty.done", words.say(f"button-{due}"), value))
     elif one.needs_hand_over:
         row.append(button("meeting.preside", words.say("button-hand-over"), brief.meeting.id))
-    elif kind == "matter" and one.item.state == "accepted" and one.unnamed is None:
+    elif kind == "matter" and one.item.state == "accepted" and one.unnamed is None and not has_handed_over:
         row.append(button("meeting.put", words.say("button-put"), one.item.id))
     if kind == "noting" and one.about is not None:
         row.append(button("decision.explain", words.say("button-explain"), one.about.id))
-    if kind == "ratification" and one.about is not None and one.ratification is None and not one.needs_hand_over:
+    may_record = not one.needs_hand_over and not has_handed_over
+    if kind == "ratification" and one.about is not None and one.ratification is None and may_record:
         if one.dispute is None or one.dispute.stands:
             row.append(button("ratification.ratified", words.say("button-ratified"), one.about.id))
         row.append(button("ratification.refused", words.say("button-not-ratified"), one.about.id))
@@ -283,6 +284,14 @@ def current_item(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Bloc
     blocks = [rich(paragraph(label, bold=True), about), *(rich(paragraph(line)) for line in before)]
     blocks += views_on(one, brief, words)
     return [*blocks, actions("item", *row)]
+
+
+def _has_handed_over(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether the reader is ruled out of an item that someone else now chairs."""
+    reader = brief.reader
+    if reader is None or reader.presides or not item.chair:
+        return False
+    return not set(reader.seats).isdisjoint(item.recused)
 
 
 def _minutes(one: ItemBrief, meeting: str, words: Words) -> list[Block]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from dataclasses import asdict, replace
+from datetime import timedelta
 
 import pytest
 
@@ -11,6 +12,7 @@ from bot.compat.roll import ruled_out_there
 from bot.evidence.verifier.counting import certain
 from bot.evidence.verifier.decisions import at_meeting
 from bot.evidence.verifier.terms import Terms
+from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import THIRD_EDITION, Alternate, Choice, MeetingVote, Proxy, Record, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.common.fields import FieldErrors
@@ -20,6 +22,7 @@ from bot.services.meetings.closing_checks import check_consensus
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.people.at_meeting import load_meeting
+from bot.services.record.ratification_meetings import list_free_recorders
 from bot.services.record.ratification_roll import apply_later_rulings, cast_free_proxies
 from bot.services.record.ratification_votes import judged_there, on_record
 from bot.services.record.roll import take_roll
@@ -29,11 +32,12 @@ from bot.views.votes import decision_forms
 from storage.facts import ItemState
 from tests.services.alternates.naming import answer, lodge
 from tests.services.alternates.naming import meeting as next_meeting
+from tests.services.deciding import adopt
 from tests.services.meeting_world import LEAD
 from tests.services.meetings.test_everybody_heard import sits
 from tests.services.meetings.test_ratification_interests import item_of, records
 from tests.services.meetings.test_roll import EN, assert_verifies, hand_over, name_deputy, rule_out, seat_deputy
-from tests.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SEATS
+from tests.services.world import COLLEAGUE, FILL, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
 
 async def carry(world, ruling=None):
@@ -210,7 +214,9 @@ async def test_the_member_who_takes_over_from_a_ruled_out_lead_records_the_ratif
     item = (await item_of(world, meeting)).id
     await world.do(take_item, TakeItem, LEAD, item=item)
     await rule_out(world, item, "lead")
-    assert isinstance(await records(world, decision), FieldErrors)
+    refused(await records(world, decision), "recorder-ruled-out")
+    too_few = await world.do(ratify, Ratify, SECRETARY, decision=decision, ratified=True, declared="Asked.")
+    assert isinstance(too_few, FieldErrors)
     await hand_over(world, meeting, "gp")
     response = await world.do(ratify, Ratify, PEOPLE["gp"], decision=decision, ratified=True, declared="Asked.")
     assert isinstance(response, Ratified)
@@ -226,3 +232,52 @@ async def test_no_one_learns_whose_proxy_is_against_before_the_vote(world):
     assert "It needs a vote, because a proxy is against." in json.dumps(form)
     on_motion = await world.look(lambda tx: check_consensus(take_roll(tx, load_meeting(tx, meeting, lock=False))))
     assert EN.bare(on_motion, asked.terms).endswith("votes against by proxy")
+
+
+async def rule_lead_out_of_ratification(world):
+    decision, meeting = await carry(world)
+    await convene(world, meeting, 12)
+    item = (await item_of(world, meeting)).id
+    await world.do(take_item, TakeItem, LEAD, item=item)
+    await rule_out(world, item, "lead")
+    return decision, meeting
+
+
+async def list_asked(world, decision):
+    return await world.look(lambda tx: list_free_recorders(tx, vote := tx.decision(decision), tx.terms_on(vote)))
+
+
+@pytest.mark.parametrize("by", [PEOPLE["gp"], SECRETARY])
+async def test_a_ruled_out_lead_leaves_the_ratification_to_the_items_chair_or_the_secretary(world, by):
+    decision, meeting = await rule_lead_out_of_ratification(world)
+    await hand_over(world, meeting, "gp")
+    assert await list_asked(world, decision) == (SECRETARY,)
+    for ratified in (True, False):
+        refused(await records(world, decision, ratified=ratified), "recorder-ruled-out", "3.2.7")
+    assert (await world.do(ratify, Ratify, by, decision=decision, ratified=True, declared="Asked.")).ratified
+
+
+async def test_where_only_the_chair_may_record_a_ruled_out_lead_hands_over(world):
+    terms = terms_data()
+    terms["ratification"]["recorded_by"] = ["chair"]
+    await adopt(world, terms)
+    decision, meeting = await rule_lead_out_of_ratification(world)
+    refused(await records(world, decision), "chair-ruled-out")
+    await hand_over(world, meeting, "gp")
+    refused(await records(world, decision), "recorder-ruled-out")
+    assert (await world.do(ratify, Ratify, PEOPLE["gp"], decision=decision, ratified=True, declared="Asked.")).ratified
+
+
+async def test_a_ruled_out_lead_records_the_answer_if_the_terms_let_no_one_else(world):
+    terms = terms_data()
+    terms["ratification"]["recorded_by"] = ["chair"]
+    await adopt(world, terms, fill={**FILL, "leads_deputy": "outsider"})
+    decision = await world.opened()
+    await world.votes(decision, SEATS)
+    await world.close(decision)
+    meeting = await next_meeting(world)
+    await name_deputy(world, meeting, "lead")
+    await rule_out(world, (await item_of(world, meeting)).id, "lead", Ruling.SEND_ALTERNATE)
+    world.now = MEETING + timedelta(days=1)
+    response = await records(world, decision, present=SEATS)
+    assert not isinstance(response, Refusal), response

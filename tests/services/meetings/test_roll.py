@@ -13,7 +13,7 @@ from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict,
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.closing_checks import still_to_ask
-from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.explanation import VerifyQuery, verify
@@ -21,14 +21,14 @@ from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.text import plainly, words
 from bot.views.decisions.conflicts import declared_line
 from bot.views.decisions.presence import so_far
-from bot.views.meetings import pages
+from bot.views.meetings import before_vote, pages
 from bot.views.meetings.items import declared_on, item_line
 from storage.facts import ItemState
 from tests.services.alternates.naming import answer, appoint, lodge, name
 from tests.services.conflicts.test_item_conflicts import declare, rule
 from tests.services.deciding import adopt
 from tests.services.duties.conftest import PMG_FILL
-from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, here, look, matters, put
+from tests.services.meeting_world import HELD, LEAD, SEVEN, add, called, close, here, look, matters, put
 from tests.services.meetings.test_everybody_heard import CHAIR, GROUP, GROUP_FILL, gives_proxy, sits
 from tests.services.world import COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, refused, terms_data
 
@@ -318,3 +318,71 @@ async def test_the_released_counts_read_the_roll(world):
     record, against, unheard = await world.look(count)
     assert (record.present, record.recused, record.attempt) == ({"lead", *SEVEN}, {"dental"}, 2)
     assert (against, unheard) == (("medicines",), ("ahp",))
+
+
+@pytest.mark.parametrize("by", ["gp", SECRETARY])
+async def test_a_ruled_out_lead_leaves_the_motion_to_the_items_chair_or_the_secretary(world, by):
+    meeting, item = await start(world, SEATS[1:])
+    await rule_out(world, item, "lead")
+    await hand_over(world, meeting, "gp")
+    assert '"meeting.put"' not in await run_screen(world, meeting)
+    refused(await put(world, meeting), "recorder-ruled-out", "3.2.7")
+    assert (await put(world, meeting, by, consensus="agreed")).result == "carried"
+
+
+async def start_with_deputy_instead(world):
+    """Return a meeting and its two items. Dental is present, and has made room for a deputy on the first."""
+    meeting = await called(world)
+    await add(world, meeting, by="lead", title="Car parking")
+    await name_deputy(world, meeting, "dental")
+    await sits(world, meeting, seats=SEATS[1:])
+    first = await reach_item(world, meeting)
+    await rule_out(world, first, "dental", Ruling.SEND_ALTERNATE)
+    await seat_deputy(world, meeting, "dental")
+    return meeting, first, (await matters(world, meeting))[1].id
+
+
+async def get_seated(world, meeting):
+    return await world.look(lambda tx: tx.present_seats(meeting)["dental"])
+
+
+@pytest.mark.parametrize("how", ["finish", "take", "put"])
+async def test_a_deputy_who_voted_instead_gives_the_seat_back_after_the_item(world, how):
+    meeting, first, second = await start_with_deputy_instead(world)
+    decision = (await put(world, meeting)).decision
+    assert await get_seated(world, meeting) == COLLEAGUE
+    await world.vote(decision, COLLEAGUE)
+    await close(world, decision)
+    if how == "finish":
+        await world.do(settle_item, SettleItem, LEAD, item=first, outcome=ItemState.DONE)
+    elif how == "take":
+        await world.do(take_item, TakeItem, LEAD, item=second)
+    assert await get_seated(world, meeting) == (COLLEAGUE if how == "put" else PEOPLE["dental"])
+    following = (await put(world, meeting, item=second, title="Car parking", text="That we mark bays.")).decision
+    await world.vote(following, "dental")
+    assert (await close(world, following)).votes_for == 1
+    await assert_verifies(world)
+
+
+async def test_a_deputy_stays_if_they_may_vote_instead_on_the_next_item_too(world):
+    meeting, _, second = await start_with_deputy_instead(world)
+    await rule_out(world, second, "dental", Ruling.SEND_ALTERNATE)
+    await world.do(take_item, TakeItem, LEAD, item=second)
+    assert await get_seated(world, meeting) == COLLEAGUE
+
+
+async def test_the_deputy_of_an_absent_member_keeps_the_seat(world):
+    meeting, item = await start(world, [seat for seat in SEATS[1:] if seat != "dental"])
+    await seat_deputy(world, meeting, "dental")
+    await rule_out(world, item, "dental", Ruling.SEND_ALTERNATE)
+    await world.do(settle_item, SettleItem, LEAD, item=item, outcome=ItemState.DONE)
+    assert await get_seated(world, meeting) == COLLEAGUE
+
+
+async def test_the_closing_check_names_the_deputy_who_has_not_voted(world):
+    meeting, _, _ = await start_with_deputy_instead(world)
+    decision = (await put(world, meeting)).decision
+    await world.votes(decision, [seat for seat in SEATS if seat != "dental"])
+    left, brief = await world.ask(still_to_ask, ItemQuery, LEAD, about=decision), await look(world, meeting)
+    form = json.dumps(before_vote.unheard(left, decision, EN.naming(brief.held)), ensure_ascii=False)
+    assert f"Here, and not voted yet: {brief.names[COLLEAGUE]}" in form
