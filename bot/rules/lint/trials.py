@@ -81,6 +81,7 @@ class Trial:
             ballots=tuple(ballots),
             signed=True,
             ratified=True,
+            vote_called=self.channel is Channel.REMOTE,  # otherwise no one is asked to vote on planned spending
             opened_at=None if silence is None else _OPENED_AT,
             closes_at=None if silence is None else _OPENED_AT + timedelta(days=silence.after_days),
         )

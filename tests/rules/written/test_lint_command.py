@@ -18,7 +18,8 @@ class TestTheShippedTerms:
         out = io.StringIO()
         assert run_lint("cluster", out=out, err=io.StringIO()) == 0
         said = out.getvalue()
-        assert "6 members are a quorum, and too few to carry a vote (Ordinary and" in said
+        assert "6 members are a quorum, and too few to carry a vote (Ordinary): 7 votes" in said
+        assert "too few to carry a vote (Financial and Agreed in the plan (IMTP)): 9 votes" in said
         assert "It can carry nothing contested" in said
         assert "One ballot turns what the plan settled into an ordinary vote" in said
         assert "No clause says what becomes of a tie" in said

@@ -9,7 +9,8 @@ from types import SimpleNamespace
 import pytest
 
 from bot.handlers.decisions import opening as opening_handlers
-from bot.services.agenda import leftovers
+from bot.services.agenda import coming
+from bot.services.agenda.unfinished import Move
 from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.meetings.tabling import PutDecision
 from bot.services.record.frozen import text_digest
@@ -103,13 +104,11 @@ def test_a_motion_has_every_field_but_urgency_and_what_its_agenda_item_decides()
 
 def test_a_deferred_agenda_item_keeps_every_field_that_its_proposer_wrote(monkeypatch):
     passed = {}
-    monkeypatch.setattr(leftovers, "enter_item", lambda *_, **values: passed.update(values))
-    monkeypatch.setattr(leftovers, "last_tried", lambda *_: "")
-    monkeypatch.setattr(leftovers, "carry_invitations", lambda *_: None)
+    monkeypatch.setattr(coming, "enter_item", lambda *_, **values: passed.update(values))
     item = AgendaItem(**{name: name for name in field_names(AgendaItem)})
-    leftovers._enter_again(None, None, item, None, since=None)
+    coming._add_item(SimpleNamespace(now=lambda: None), None, Move(source=item))
     not_copied = """
-        team id body meeting place kind proposed_by proposed_at late state decision note settled_at notified_at
+        team id body meeting place kind proposed_by proposed_at late state note settled_at notified_at
         left_off_by translated
     """
     assert {name for name in field_names(AgendaItem) if passed.get(name) != name} == set(not_copied.split())

@@ -56,7 +56,7 @@ async def test_words_are_gone_from_everything_that_is_kept_and_the_log_still_hol
     assert any(SAID in rows for rows in (await everything(either)).values())
 
     answer = await erased(either)
-    assert answer.places == 2
+    assert answer.places == 3, "the title, the text, and the title of the item that asks for its ratification"
     assert [name for name, rows in (await everything(either)).items() if SAID in rows] == []
     brief = await either.brief(decision)
     assert (brief.title, brief.text) == (f"Care of {GONE}", f"That we see {GONE} at home.\nSoon.")
@@ -103,7 +103,7 @@ async def test_what_is_typed_wrongly_is_said_at_its_field_and_nothing_is_erased(
 async def test_only_those_in_charge_erase(world):
     await told(world)
     assert isinstance(await erased(world, by=PEOPLE["dental"]), Refusal)
-    assert (await erased(world, by=PEOPLE["lead"])).places == 2
+    assert (await erased(world, by=PEOPLE["lead"])).places == 3
 
 
 async def test_of_somebody_who_has_left_name_and_interests_are_erased(world):
