@@ -33,7 +33,7 @@ def ratification_prompt(brief: DecisionBrief, data: Data, words: Words) -> Messa
     if answered is not None and answered.waits and answered.meeting.id == text_of(data, "meeting"):
         return note([asked, words.say("ratification-waits", seats=on_whom(brief, answered, words))])
     if data.get("starting"):
-        lines = [words.say("ratification-starting", body=own(brief.body.name)), in_short(brief, words)]
+        lines = [words.say("ratification-starting", body=own(brief.body.name, 100)), in_short(brief, words)]
         run = buttons.answer(words, "ratification", text_of(data, "meeting"), ("meeting.run", "button-run"))
         return note([*lines, declared_line(brief, words), objections(brief, words)], run)
     row = buttons.answer(
@@ -53,7 +53,11 @@ def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Messag
     is_open = brief.confidential is None
     lead = words.say("not-ratified-stop", decision=in_short(brief, words) if is_open else brief.ref)
     when = words.iso_date(text_of(data, "held_at"), brief.zone)
-    lines = [lead, words.say("not-ratified-by", body=own(brief.body.name), date=when), words.say("not-ratified-what")]
+    lines = [
+        lead,
+        words.say("not-ratified-by", body=own(brief.body.name, 100), date=when),
+        words.say("not-ratified-what"),
+    ]
     chair = text_of(data, "chair")
     if chair and (brief.reader is None or brief.reader.person.id != chair):
         lines.append(words.say("not-ratified-tell", who=person(chair)))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.clauses.rows import clause
+from tests.stories.deciding.test_same_matter import answer
 
 CHAIR, COUNCIL, CCG = "CHIEFOPERATINGOFFICER", "COUNCILCHIEFEXECUTIVE", "CCGCHIEFFINANCEOFFICER"
 
@@ -67,6 +68,7 @@ async def the_second_time_it_follows_the_dispute_procedure(room):
     await room.types(CCG, "/quorate agenda")
     await room.taps(CCG, "agenda.add")
     await room.sends(CCG, title="Falls pilot")
+    await answer(room, CCG, "Yes")
     await room.types(CHAIR, "/quorate run")
     await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Falls pilot"))
     assert "It can be voted on again once that has ended" in room.window(CHAIR)

@@ -104,9 +104,16 @@ async def test_nobody_rules_that_a_sum_which_is_named_commits_no_money(world):
     refused(await takes_back(world, again, "lead", "It is only a name."), "money-stands")
 
 
+async def test_a_member_who_said_so_on_the_first_vote_and_another_on_the_second_are_two(world):
+    again = await said_a_second_time(world, by="gp")
+    assert isinstance(await takes_back(world, again, "lead", "It is only a name."), MoneySaid)
+    assert isinstance(await says(world, again), MoneySaid)
+    refused(await takes_back(world, again, "lead", "It is only a name."), "money-stands")
+
+
 @pytest.mark.parametrize(
     "so",
-    [{"by": "gp"}, {"before": {"text": "That we take the hub on for £40,000."}}, {"before": {"title": "£40k hub"}}],
+    [{"before": {"text": "That we take the hub on for £40,000."}}, {"before": {"title": "£40k hub"}}],
 )
 async def test_a_matter_is_put_again_in_other_words_and_what_was_said_of_it_before_still_counts(world, so):
     again = await said_a_second_time(world, **so)
