@@ -1,4 +1,4 @@
-"""Sequences on which Quorate once disagreed with the reference model."""
+"""Fixed sequences that Quorate once got wrong, or that a small random sample rarely reaches."""
 
 import pytest
 
@@ -43,3 +43,17 @@ def test_an_item_that_was_deferred_on_a_tie_is_on_the_next_agenda():
         ["close_meeting"],
     ]
     assert replay("pcpg", steps).model.list_next_agenda() == {("item", VAN)}
+
+
+def test_a_successor_must_seek_the_approval_that_their_predecessor_needed():
+    seat = "ccg-chief-finance-officer"
+    steps = [
+        ["add_item", VAN],
+        ["open_meeting", [], [], []],
+        ["put_motion", "d1", VAN, None, False],
+        ["need_authority", seat],
+        ["close_vote"],
+        ["close_meeting"],
+        ["replace_member", seat, "successor"],
+    ]
+    assert [person for _, person in replay("pmg", steps).model.list_approvals_owed()] == ["successor"]
