@@ -313,6 +313,10 @@ class Life:
         self, label: str, matter: str, form: tuple, earlier: Decision | None, is_long: bool, after=""
     ) -> None:
         require(not self.meeting and not self.open_vote and self.is_settled(matter))
+        # No document says whether money committed before a refusal is part of a new vote's amount or comes on top.
+        require(all(each.ratified is not False for each in self.model.list_decisions(matter)))
+        # Nor whether a Lead who is ruled out can pass a proposal without a vote, as agreed in the plan.
+        require(form[1] != PLANNED or not self.model.is_ruled_out(matter, self.chair))
         meeting_time = MEETING_TIMES[self.meeting_number]
         deadline = meeting_time + timedelta(days=1) if is_long else self.database.now + timedelta(days=2)
         require(not self.model.away if is_long else deadline < meeting_time - timedelta(days=2))

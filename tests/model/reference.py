@@ -506,8 +506,7 @@ class Model:
     def get_commitment(self, decision: Decision) -> int:
         """Return what a decision takes from the budget. A proposal and its replacements are counted once."""
         if decision.ratified is False:
-            held = self.get_cost(decision) if decision.already_committed is None else decision.already_committed
-            return max(0, held - sum(map(self.get_commitment, self.list_replacements(decision))))
+            return self.get_cost(decision) if decision.already_committed is None else decision.already_committed
         return self.get_cost(decision) if self.was_carried(decision) and not self.is_replaced(decision) else 0
 
     def get_balance(self) -> int:
