@@ -65,7 +65,11 @@ _STANDING = Prepared(
 
 
 _POSTED = Prepared(select(_outbox.ready_at).where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key")))
-_DATA = Prepared(select(_outbox.data).where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key")))
+_DATA = Prepared(
+    select(_outbox.key, _outbox.data).where(
+        _outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), _outbox.kind == bindparam("kind")
+    )
+)
 
 
 class DigestQueries(NextCheckQueries):
@@ -91,10 +95,9 @@ class DigestQueries(NextCheckQueries):
         row = self._link.row(_POSTED, team=self.team, key=key)
         return None if row is None else row[0]
 
-    def message_data(self, key: str) -> Mapping[str, object]:
-        """Return the data of the message with this key. It is empty if there is no such message."""
-        row = self._link.row(_DATA, team=self.team, key=key)
-        return {} if row is None else row[0]
+    def message_data(self, decision: str, kind: str) -> dict[str, Mapping[str, object]]:
+        """Return the data of each message of this kind about a decision, by the message's key."""
+        return {row[0]: row[1] for row in self._link.rows(_DATA, team=self.team, decision=decision, kind=kind)}
 
     def add_told(self, line: ToldLine) -> None:
         """Keep what a line says; the same line again is nothing new."""

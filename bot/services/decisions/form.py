@@ -145,7 +145,10 @@ def _said_before(tx: Transaction, body: Body, form: OpenDecision) -> Before:
     earlier = tx.decision(form.after) if form.after else None
     if earlier is None or earlier.body != body.id:
         earlier = None
-    had = (*([earlier] if earlier else []), *reversed(tx.matter_decisions(form.matter) if form.matter else ()))
+    occasions = reversed(tx.matter_decisions(form.matter) if form.matter else ())
+    # An open vote is the one that is being corrected, and what was said of it is carried over without a question.
+    over = (occasion for occasion in occasions if occasion.processed_at or form.channel is Channel.URGENT)
+    had = (*([earlier] if earlier else []), *over)
     ref = next((one.ref for one in had if one.said_money or (form.agreed and one.money_class)), "")
     if earlier is None:
         return Before(words=form.under, said_of=ref)

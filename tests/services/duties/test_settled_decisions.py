@@ -28,11 +28,11 @@ async def test_a_decision_is_looked_at_until_it_is_signed_and_ratified(either):
     assert await unsettled(either) == []
 
 
-async def test_a_signature_is_owed_again_once_the_decision_that_took_its_place_is_withdrawn(either):
+async def test_a_signature_is_still_owed_while_a_second_vote_is_open_and_after_it_is_withdrawn(either):
     decision = await carried(either)
     again = await either.opened(after=decision, date="2026-12-09")
-    assert await unsettled(either) == [again]
-    assert f"signature:{decision}" not in await owed(either)
+    assert await unsettled(either) == [again, decision]
+    assert f"signature:{decision}" in await owed(either)
     await either.do(withdraw_decision, WithdrawDecision, PEOPLE["lead"], decision=again, reason="By mistake")
     assert f"signature:{decision}" in await owed(either)
     assert await unsettled(either) == [decision]

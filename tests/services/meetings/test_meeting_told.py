@@ -73,7 +73,8 @@ async def test_whoever_was_there_and_did_not_vote_is_told_apart_from_whoever_was
 async def test_a_vote_that_cannot_be_carried_by_those_there_is_told_before_it_is_put_and_while_it_is_open(world):
     meeting = await gathered(world)
     assert [line for line in await form(world, meeting) if "can vote here" in line] == [
-        "- Financial: 7 can vote here, and 9 must vote for it. Unless somebody else comes, no vote can carry it."
+        f"- {name}: 7 can vote here, and 9 must vote for it. Unless somebody else comes, no vote can carry it."
+        for name in ("Financial", "Agreed in the plan (IMTP)")
     ]
     decision = (await put(world, meeting, **MONEY)).decision
     told = "Only 7 can vote here, and 9 must vote for it"
