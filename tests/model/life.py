@@ -274,8 +274,8 @@ class Life:
         response = self.database.run(service, command_class, person, **fields)
         self.expect("own ruling", self.model.rule(matter, person, ruling, person), response)
         offices = [self.model.get_holder(seat) for seat in (self.committee.chair, self.committee.vice_chair) if seat]
-        last = self.model.meetings[-1:]
-        chairs = [name for meeting in last for name in (*meeting.item_chairs.values(), meeting.presiding)]
+        meetings = reversed(self.model.meetings)
+        chairs = [name for meeting in meetings for name in (*meeting.item_chairs.values(), meeting.presiding)]
         for ruler in dict.fromkeys((*chairs, *offices, SECRETARY, *(f"{name}-deputy" for name in offices))):
             if ruler != person and is_accepted(response := self.database.run(service, command_class, ruler, **fields)):
                 break
