@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import date, datetime
 
-from sqlalchemy import bindparam, or_, select
+from sqlalchemy import bindparam, or_, select, text
 
 from storage import tables as t
 from storage.database.connection import Prepared
@@ -13,6 +13,7 @@ from storage.facts.digests import Reminder, Shown, Standing, ToldLine
 from storage.queries.next_check import NextCheckQueries
 from storage.queries.row_mapper import RowMapper
 from storage.tables.digests import Reminders, ToldLines
+from storage.tables.ledger import REQUESTS
 
 REMINDERS, LINES = RowMapper(Reminder, Reminders, by="number"), RowMapper(ToldLine, ToldLines, by="number")
 _given = tuple(name for name in LINES.names if name != "number")
@@ -67,7 +68,7 @@ _STANDING = Prepared(
 _POSTED = Prepared(select(_outbox.ready_at).where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key")))
 _DATA = Prepared(
     select(_outbox.key, _outbox.data).where(
-        _outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), _outbox.kind == bindparam("kind")
+        _outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(REQUESTS)
     )
 )
 
@@ -95,9 +96,9 @@ class DigestQueries(NextCheckQueries):
         row = self._link.row(_POSTED, team=self.team, key=key)
         return None if row is None else row[0]
 
-    def message_data(self, decision: str, kind: str) -> dict[str, Mapping[str, object]]:
-        """Return the data of each message of this kind about a decision, by the message's key."""
-        return {row[0]: row[1] for row in self._link.rows(_DATA, team=self.team, decision=decision, kind=kind)}
+    def request_data(self, decision: str) -> dict[str, Mapping[str, object]]:
+        """Return the data of each request to sign, confirm or break a tie in a decision, by message key."""
+        return {row[0]: row[1] for row in self._link.rows(_DATA, team=self.team, decision=decision)}
 
     def add_told(self, line: ToldLine) -> None:
         """Keep what a line says; the same line again is nothing new."""

@@ -16,6 +16,8 @@ ASKING = (
     " 'concern-raised', 'statement-receipt', 'proxy-reminder', 'rule-changed')"
 )
 """The messages about a decision that ask for something and are drawn anew when it is settled; an index knows them."""
+REQUESTS = "kind IN ('signature-request', 'casting-request', 'confirmation-request')"
+"""The messages whose first sending starts a deadline."""
 
 
 class Heads(Row, table=True):
@@ -150,6 +152,7 @@ class Outbox(Row, table=True):
         where("leased_until IS NOT NULL", "ix_outbox_leased", "team", "to", "leased_until"),
         where("kind = 'card'", "ix_outbox_cards", "team", "sent_channel", "sent_ts"),
         where(ASKING, "ix_outbox_asking", "team", "decision"),
+        where(REQUESTS, "ix_outbox_requests", "team", "decision"),
     )
 
 

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 def find_first_asked(tx: Transaction, kind: str, decision: Decision, people: Iterable[str]) -> datetime | None:
     """Return when the first of `people` was sent a request of this kind, or None if no request records that."""
-    sent = tx.message_data(decision.id, kind)
+    sent = tx.request_data(decision.id)
     requests = (sent.get(f"{kind}:{decision.id}:{person}", {}) for person in people)
     return min((datetime.fromisoformat(str(data["asked_at"])) for data in requests if "asked_at" in data), default=None)
 
