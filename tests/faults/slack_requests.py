@@ -5,8 +5,10 @@ from __future__ import annotations
 import hashlib
 import hmac
 import json
+import secrets
 import time
 from datetime import UTC, datetime, timedelta
+from string import ascii_lowercase
 from typing import Any
 from urllib.parse import quote
 
@@ -65,10 +67,11 @@ def signed(payload: dict[str, Any], secret: str = SECRET) -> tuple[bytes, dict[s
 
 
 async def open_another(store: Store, body: str, by: str = "U0LEAD", team: str = TEAM) -> str:
-    """One more financial decision of a body that has adopted its terms; its id."""
+    """Open a financial decision and return its ID. Its words are random, so it resembles no earlier matter."""
+    title = "".join(secrets.choice(ascii_lowercase) for _ in range(24))
     date = (datetime.now(UTC).date() + timedelta(days=300)).isoformat()
     command = OpenDecision(
-        act=Act(team=team, person=by, request="", via="test"), body=body, title="A clinic", text="Why",
+        act=Act(team=team, person=by, request="", via="test"), body=body, title=title, text=title,
         decision_class="financial", channel=Channel.REMOTE, amount="12500", date=date, time="17:00",
     )  # fmt: skip
     opened = await store.run(open_decision, command)
