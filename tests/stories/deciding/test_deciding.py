@@ -113,23 +113,25 @@ async def test_views_are_shared_and_are_no_vote(workspace):
     assert "5 of 12" in workspace.card()["text"]
 
 
-async def test_a_member_calls_a_vote_on_what_the_plan_agreed(workspace):
-    now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
-    await workspace.slack.command("U0LEAD", CHANNEL, "/quorate open")
+async def test_a_member_calls_a_vote_on_what_the_plan_agreed(demo, visit):
+    now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    await demo.slack.command("U0LEAD", CHANNEL, "/quorate open")
     facts = {"title": "Falls classes", "text": "That they continue.", "class": "planned", "amount": "900"}
     facts |= {"date": (now + timedelta(days=3)).date().isoformat(), "time": "17:00"}
-    await workspace.slack.press_view("U0LEAD", "open.class", "planned")
-    await workspace.until(lambda: "plan_line" in page(workspace, "U0LEAD"), "the field for the plan's line")
-    assert (await workspace.fill_in("U0LEAD", **facts, plan_line="IMTP 4.2")).result == "update"
-    card = await workspace.said("goes to the next meeting for ratification without a vote")
+    await demo.slack.press_view("U0LEAD", "open.class", "planned")
+    await demo.until(lambda: "plan_line" in page(demo, "U0LEAD"), "the field for the plan's line")
+    assert (await demo.fill_in("U0LEAD", **facts, plan_line="IMTP 4.2")).result == "update"
+    card = await demo.said("goes to the next meeting for ratification without a vote")
     assert "Any member can call a vote until" in card["text"]
     assert "vote.for" not in str(card["blocks"])
     assert "quorum" not in card["text"]
-    await workspace.slack.press("U0GP", CHANNEL, card["ts"], "plan.call-vote")
-    await workspace.said("has called a vote on this proposal")
-    assert "9 of the 12" in (await workspace.told("U0DENTAL", "A member has called a vote"))["text"]
-    await workspace.answer("U0DENTAL", "A member has called a vote", "vote.for")
-    assert "without a vote" not in (await workspace.said("1 of 12 ha"))["text"]
+    window = await visit("U0GP", CHANNEL)
+    await window.tap(await window.sees("Falls classes", "Any member can call a vote"), "plan.call-vote")
+    await window.page.locator("dialog[open]").get_by_role("button", name="Call a vote").click()
+    await demo.said("has called a vote on this proposal")
+    assert "9 of the 12" in (await demo.told("U0DENTAL", "A member has called a vote"))["text"]
+    await demo.answer("U0DENTAL", "A member has called a vote", "vote.for")
+    assert "without a vote" not in (await demo.said("1 of 12 ha"))["text"]
 
 
 async def tie_after_seeking_agreement(workspace):
