@@ -27,6 +27,7 @@ async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(w
     assert not [m for m in workspace.slack.dms("U0SECRETARY") if "no longer in the channel" in m["text"]]
 
 
+@pytest.mark.provokes("undeliverable")
 async def test_a_channel_that_is_archived_twice_in_a_day_is_told_twice(workspace):
     world = workspace.slack.stage.world
     for times in (1, 2):
