@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import EDITION, Channel
+from bot.services.matters.entries import choose_seat
 from bot.services.matters.interests import list_interests
 from bot.services.people.at_meeting import lasts, put_there
 from bot.services.people.on_decision import doubled_seats
@@ -163,7 +164,7 @@ def _as_conflict(meeting: MeetingFacts, interest: MatterInterest | ItemConflict)
         team=meeting.meeting.team,
         id=interest.id,
         decision="",
-        seat=held[0] if held and interest.seat not in held else interest.seat,
+        seat=choose_seat(interest.seat, held),
         declared_by=interest.declared_by,
         kind=interest.kind,
         nature=interest.nature,

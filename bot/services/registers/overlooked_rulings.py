@@ -10,15 +10,16 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import THIRD_EDITION, Channel, Ruling
+from bot.services.conflicts.standing_rulings import get_occasion
 from bot.services.matters.interests import get_interest_id
 from bot.services.record.lost_before import bare
 from bot.services.record.rules_input import load_facts
-from storage.facts import Act, Conflict, DecisionState
+from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from storage.facts import AgendaItem, Decision, ItemConflict
+    from storage.facts import AgendaItem, Conflict, Decision, ItemConflict
     from storage.transaction import Transaction
 
 SAME_TITLE_WITHIN = timedelta(days=366)
@@ -43,7 +44,7 @@ class OverlookedRuling:
 def list_overlooked_rulings(tx: Transaction, query: OverlookedRulingsQuery) -> tuple[OverlookedRuling, ...]:
     """List a committee's decisions in which a person who had been ruled out had a vote, oldest first."""
     stored: list[Conflict | ItemConflict] = [*tx.conflicts_of(query.body), *tx.item_conflicts_of(query.body)]
-    rulings = [(entry, occasion) for entry in stored if entry.ruling and (occasion := _get_occasion(tx, entry))]
+    rulings = [(entry, occasion) for entry in stored if entry.ruling and (occasion := get_occasion(tx, entry))]
     overlooked = []
     for decision_id in reversed(tx.decision_ids(query.body)) if rulings else ():
         decision = tx.decision(decision_id)
@@ -58,10 +59,6 @@ def list_overlooked_rulings(tx: Transaction, query: OverlookedRulingsQuery) -> t
                     OverlookedRuling(ref=decision.ref, is_open=is_open, name=name, ruled_at=entry.ruled_at)
                 )
     return tuple(overlooked)
-
-
-def _get_occasion(tx: Transaction, entry: Conflict | ItemConflict) -> Decision | AgendaItem | None:
-    return tx.decision(entry.decision) if isinstance(entry, Conflict) else tx.item(entry.item)
 
 
 def _is_same_matter(decision: Decision, occasion: Decision | AgendaItem) -> bool:
@@ -83,7 +80,7 @@ def _find_ruled_out(
         for at, entry in latest.values()
         if entry.ruling and entry.ruling.recuses and entry.declared_by not in ruled_again
         if opened - at < SAME_TITLE_WITHIN
-        or (occasion := _get_occasion(tx, entry)) is None
+        or (occasion := get_occasion(tx, entry)) is None
         or occasion.matter == decision.matter
     }
 
