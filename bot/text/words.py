@@ -95,7 +95,7 @@ class Words(Tongue):
             return self.say(f"otherwise-{part}" if part else f"finding-{UNKNOWN}")
 
     def _say_with_names(self, key: str, finding: Finding, facts: Mapping[str, object]) -> str:
-        """Render a finding, naming the group that it counted and whoever blocked the proposal."""
+        """Render a finding, naming the group that it counted and anyone who blocked the proposal."""
         if "blocked_by" in facts and finding.code == "ceiling":
             return self.say("vetoed-by-group" if "group" in facts else "vetoed-by", **facts)
         if "group" in facts and finding.code in {"quorum-some", "votes-of-some"}:

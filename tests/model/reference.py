@@ -321,7 +321,7 @@ class Model:
         decision.without_authority.add(self.get_seat(person))
 
     def list_approvals_owed(self) -> list[tuple[Decision, str]]:
-        """List who must seek their organisation's approval for a deferred motion: whoever holds the seat now."""
+        """List who must seek their organisation's approval for a deferred motion: the seat's current holder."""
         deferred = [each for each in self.decisions if self.get_result(each) == "deferred"]
         undecided = {"deferred", "referred", "inquorate"}
         waiting = [

@@ -15,10 +15,11 @@ if TYPE_CHECKING:
 
 
 def asked_to_rule(tx: Transaction, house: MeetingFacts, conflict: ItemConflict) -> str | None:
-    """Who rules: whoever presides; where it is their own or they are barred, the next who may, or the secretariat.
+    """Return who rules on an interest in an item, or None if no one can.
 
-    Whoever was asked keeps the right to, while they may. Nobody rules who acts in the seat, or for a member who has not
-    said that they sent them. Members who are there go before those who are not.
+    The person who was first asked keeps that right while they are able to rule. Otherwise it is the person in the
+    chair, then the other office holders (those present first), then the secretariat. No one rules on their own seat,
+    in a seat that is ruled out, or as an unconfirmed deputy.
     """
     house = house.at_item(conflict.item)
     recused = {

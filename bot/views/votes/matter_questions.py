@@ -1,4 +1,4 @@
-"""The message that asks the Chair, or whoever rules in their place, whether two matters are the same."""
+"""The message that asks the Chair, or the person who rules instead, whether two matters are the same."""
 
 from __future__ import annotations
 
