@@ -266,9 +266,9 @@ class Life:
         """Rule on an interest, or change the ruling, after the person has tried to do so themselves."""
         require(self.model.get_rulings(matter).get(person, ruling) != ruling and self.model.get_seat(person))
         require(ruling != DEPUTY_INSTEAD or not person.endswith("-deputy"))
-        # Between meetings, Quorate does not give a vote back to a deputy who was stopped.
-        is_deputy_stopped = person.removesuffix("-deputy") in self.model.away
-        require(not (is_deputy_stopped and self.model.get_rulings(matter)[person] == NO_PART))
+        # The terms do not say whether a proxy for one vote revives with its member's or holder's right to vote.
+        proxies = self.open_vote.proxies if self.open_vote and self.model.is_ruled_out(matter, person) else []
+        require(all(self.model.get_seat(person) not in (proxy.seat, proxy.holder) for proxy in proxies))
         service, command_class, interest = self._find_interest(matter, person)
         fields = {"conflict": interest, "ruling": RULINGS[ruling], "reason": "The facts are now clear"}
         response = self.database.run(service, command_class, person, **fields)

@@ -157,6 +157,9 @@ class Model:
             elif not decision.closed:
                 for ballot in decision.ballots:
                     ballot.is_void |= self._is_barred(rulings, ballot.person, ballot.seat)
+                for proxy in self.list_proxies(decision):
+                    if any(self.is_ruled_out(matter, self.get_holder(seat)) for seat in (proxy.seat, proxy.holder)):
+                        decision.proxy_votes.pop(proxy.seat, None)
         return True
 
     def _is_barred(self, rulings: dict, person: str, seat: str) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -78,6 +79,38 @@ def _join(tx: Transaction, ident: str, lasting: list[Mandate]) -> None:
         refresh_card(tx, decision)
 
 
+def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> None:
+    """Apply again each deputy and proxy that the `earlier` rulings stopped and the present ones allow.
+
+    At a meeting this covers only proxies, because attendance decides who deputises there.
+    """
+    ruled = recusals_on(tx, decision.id)
+    if ruled == earlier or tx.terms_on(decision).channels[decision.channel].alone:
+        return
+    tabled, now = tx.tabled(decision.id), tx.now()
+    meeting = tabled.meeting if tabled else None
+    freed = [
+        mandate
+        for mandate in tx.mandates(decision.body)
+        if _is_barred(mandate, earlier) and (tabled is None or mandate.kind is MandateKind.PROXY)
+        if (lasts(mandate, decision.opened_at, meeting) or lasts(mandate, now, meeting))
+        and _wanted(tx, decision, mandate)
+    ]
+    if freed:
+        holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
+        _carry(tx, decision, holders, freed, now, renewable=_list_ended_by_rulings(tx, decision))
+
+
+def _list_ended_by_rulings(tx: Transaction, decision: Decision) -> frozenset[str]:
+    """Return the IDs of the nominations and proxies that a ruling ended. Only the audit log keeps the reason."""
+    events = (
+        (key, json.loads(event.bytes)["data"])
+        for kind, key in (("alternate", "nomination"), ("proxy", "proxy"))
+        for event in tx.entries_of(decision.body, f"slack:{kind}:ended")
+    )
+    return frozenset(data[key] for key, data in events if data.get("why") in ("recused", "holder-recused"))
+
+
 def begin_mandates(tx: Transaction, command: BeginMandates) -> bool:
     """The first day of a period has come: whoever acts from it on may vote on what is open."""
     tx.lock_mandates(command.body)
@@ -115,11 +148,20 @@ def _wanted(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:
 
 
 def _carry(
-    tx: Transaction, decision: Decision, sitting: Mapping[str, str | None], lasting: Iterable[Mandate], at: datetime
+    tx: Transaction,
+    decision: Decision,
+    sitting: Mapping[str, str | None],
+    lasting: Iterable[Mandate],
+    at: datetime,
+    *,
+    renewable: frozenset[str] = frozenset(),
 ) -> list[Mandate]:
-    """Those of the mandates that give a right on this decision now. `at`: from when on."""
-    there = {n.mandate for n in tx.nominations(decision=decision.id)}
-    there |= {p.mandate for p in tx.proxies(decision.id)}
+    """Apply mandates to a decision from the moment `at`, and return those that took effect.
+
+    A mandate is applied once, unless the ID of its earlier nomination or proxy is in `renewable`.
+    """
+    applied: tuple[Nomination | LodgedProxy, ...] = (*tx.nominations(decision=decision.id), *tx.proxies(decision.id))
+    there = {offer.mandate for offer in applied if offer.id not in renewable}
     ruled = recusals_on(tx, decision.id)
     wanted = [
         one

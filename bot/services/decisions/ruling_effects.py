@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Capacity
 from bot.services.agenda.coming import update_agendas
+from bot.services.alternates.applied_mandates import restore_mandates
 from bot.services.alternates.at_meetings import restore_deputies
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -38,9 +39,11 @@ def carry_out_ruling(
     tx: Transaction, decision: Decision, conflict: Conflict, ruling: Ruling, *, by: str, at: datetime, told: str = ""
 ) -> tuple[str, ...]:
     """Record a ruling and what it takes away; the ballots that it made void. `told`: as for `withhold`."""
+    earlier = recusals_on(tx, decision.id)
     tx.rule_conflict(conflict.id, ruling, by, at)
     voided = withhold(tx, decision, told) if ruling.recuses else ()
     restore_deputies(tx, decision)
+    restore_mandates(tx, decision, earlier)
     data = {"conflict": conflict.id, "ruling": ruling.value, "voided": list(voided), "of_seat": conflict.seat}
     tx.log(decision.body, "slack:conflict:ruled", data, decision=decision.id)
     refresh_card(tx, decision)
