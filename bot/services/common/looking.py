@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.references import decision_typed
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
-from storage.facts import OfferState
+from storage.facts import OfferState, SittingState
 
 if TYPE_CHECKING:
     from storage.facts import Body, Decision, Mandate
     from storage.transaction import Transaction
 
 LIVE_OFFER_STATES = frozenset({OfferState.OFFERED, OfferState.ACCEPTED})
+MEETING_LENGTH = timedelta(days=1)
+"""How long after its start a meeting counts as over, if no one ran it in Quorate."""
 
 
 def get_viewer_roles(tx: Transaction, body: str, person: str, channel: str = "") -> frozenset[Role]:
@@ -36,8 +39,16 @@ def get_viewer_roles(tx: Transaction, body: str, person: str, channel: str = "")
 
 
 def is_current(tx: Transaction, mandate: Mandate) -> bool:
-    """Return whether a nomination has been accepted and has not expired. Its period may still lie ahead."""
-    return mandate.state is OfferState.ACCEPTED and (mandate.ends_at is None or tx.now() < mandate.ends_at)
+    """Return whether a nomination has been accepted and has not expired. Its period or meeting may still lie ahead."""
+    if mandate.state is not OfferState.ACCEPTED:
+        return False
+    if mandate.meeting is None:
+        return mandate.ends_at is None or tx.now() < mandate.ends_at
+    states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(mandate.body)}
+    state = states.get(mandate.meeting, SittingState.CALLED)
+    if state is not SittingState.CALLED:
+        return state is SittingState.SITTING
+    return any(meeting.id == mandate.meeting for meeting in tx.meetings(mandate.body, tx.now() - MEETING_LENGTH))
 
 
 def can_see_in_body(tx: Transaction, shown: Shown, body: str, person: str, channel: str = "") -> bool:

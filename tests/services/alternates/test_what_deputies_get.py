@@ -13,14 +13,18 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
+from bot.services.common.looking import can_see_in_body
+from bot.services.common.visibility import Shown
 from bot.services.decisions.reminding import RemindNow, remind_now
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
+from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
 from bot.views.duties.home import home
 from tests.services.alternates.naming import answer, end, name
 from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.meeting_world import agree, called
+from tests.services.meeting_world import HELD, LEAD, agree, called
+from tests.services.meetings.test_everybody_heard import sits
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE
 from tests.views.reading import read
 
@@ -155,3 +159,24 @@ async def test_a_deputy_for_one_vote_gets_that_vote_and_its_result_and_no_other(
     await world.close(other)
     await world.close(decision)
     assert [message["decision"] for message in await list_sent(world, "result-notice")] == [decision]
+
+
+async def can_read_confidential(world):
+    return await world.look(lambda tx: can_see_in_body(tx, Shown.CONFIDENTIAL, world.body, COLLEAGUE))
+
+
+async def test_a_deputy_for_one_meeting_loses_access_when_it_closes(world):
+    meeting = await called(world)
+    await answer(world, await name(world, scope="meeting", meeting=meeting))
+    assert await can_read_confidential(world)
+    await sits(world, meeting)
+    assert await can_read_confidential(world)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
+    assert not await can_read_confidential(world)
+
+
+@pytest.mark.parametrize(("seconds", "has_access"), [(-1, True), (0, False), (1, False)])
+async def test_access_ends_a_day_after_a_meeting_that_no_one_ran(world, seconds, has_access):
+    await answer(world, await name(world, scope="meeting", meeting=await called(world)))
+    world.now = HELD + timedelta(days=1, seconds=seconds)
+    assert await can_read_confidential(world) is has_access
