@@ -155,6 +155,7 @@ class Model:
                 decision.counts = [pair for pair in decision.counts if pair[0].get(person, ruling) == ruling]
                 decision.counts = [(_without(assumed, person), counted) for assumed, counted in decision.counts]
             elif not decision.closed:
+                decision.is_called |= decision.kind == PLANNED and self.is_ruled_out(matter, self.get_holder("lead"))
                 for ballot in decision.ballots:
                     ballot.is_void |= self._is_barred(rulings, ballot.person, ballot.seat)
                 for proxy in self.list_proxies(decision):
@@ -297,7 +298,7 @@ class Model:
         )
         if meeting and self._count(replace(decision, objectors=set()), self.get_rulings(matter)).result == "inquorate":
             return None
-        decision.is_called = bool(replaces and replaces.is_called)
+        decision.is_called |= bool(replaces and replaces.is_called)
         self.decisions.append(decision)
         if channel == URGENT:
             self.close(decision)

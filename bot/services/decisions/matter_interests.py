@@ -19,6 +19,7 @@ from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.people.on_decision import get_seat_holders, seats_of
 from bot.services.people.presiding import Presiding, presiding_over
 from bot.services.record.ruling_notices import announce_earlier_ruling, announce_predecessors_ruling
+from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Conflict, DecisionState, ItemConflict, MatterRuling
 
 if TYPE_CHECKING:
@@ -70,6 +71,7 @@ def apply_interests(tx: Transaction, matter: str) -> None:
     for decision in _lock_decisions(tx, matter, DecisionState.OPEN):
         if decision.closes_at is None or tx.now() < decision.closes_at:
             apply_to_decision(tx, decision)
+            call_vote_if_opposed(tx, decision)
 
 
 def _lock_decisions(tx: Transaction, matter: str, state: DecisionState) -> list[Decision]:

@@ -80,15 +80,17 @@ def _check_caller(tx: Transaction, decision: Decision, terms: Terms, right: Righ
 
 
 def needs_vote_called(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a ballot or proxy counts against a planned proposal on which no vote has been called."""
+    """Return whether a planned proposal with no vote called has a ballot or proxy against, or a ruled-out proposer."""
     terms = tx.terms_on(decision)
     if not is_planned(terms, decision) or not can_call_vote(terms, decision, tx.steps(decision.id)):
         return False
+    if decision.opened_by in recusals_on(tx, decision.id).people:
+        return True
     return is_opposed(build_roll(terms, build_record(load_facts(tx, decision))))
 
 
 def call_vote_if_opposed(tx: Transaction, decision: Decision) -> datetime | None:
-    """Call a vote if a ballot or proxy against requires one, and return the new deadline.
+    """Call a vote if a ballot, a proxy or a ruling requires one, and return the new deadline.
 
     No one is named as the caller, because that would show how they voted.
     """

@@ -177,6 +177,16 @@ async def test_it_is_a_vote_if_its_proposer_is_ruled_out(world, seat, needs_no_v
     assert (await world.brief(second)).needs_no_vote is needs_no_vote
 
 
+@pytest.mark.parametrize(("seat", "needs_no_vote"), [("lead", False), ("dental", True)])
+async def test_it_becomes_a_vote_if_its_proposer_is_ruled_out_later(world, seat, needs_no_vote):
+    decision = await propose(world)
+    conflict = await declare(world, decision, seat)
+    await rule(world, conflict, who=conflict.asked)
+    brief = await world.brief(decision)
+    assert brief.needs_no_vote is needs_no_vote
+    assert brief.closes_at == (DEADLINE if needs_no_vote else FRESH_DEADLINE)
+
+
 @pytest.mark.parametrize("ratified", [True, False])
 async def test_it_is_a_vote_after_a_refused_ratification(world, ratified):
     first = await propose(world)

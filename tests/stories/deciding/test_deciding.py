@@ -129,8 +129,8 @@ async def test_a_member_calls_a_vote_on_what_the_plan_agreed(demo, visit):
     await window.tap(await window.sees("Falls classes", "Any member can call a vote"), "plan.call-vote")
     await window.page.locator("dialog[open]").get_by_role("button", name="Call a vote").click()
     await demo.said("has called a vote on this proposal")
-    assert "9 of the 12" in (await demo.told("U0DENTAL", "A member has called a vote"))["text"]
-    await demo.answer("U0DENTAL", "A member has called a vote", "vote.for")
+    assert "9 of the 12" in (await demo.told("U0DENTAL", "now needs a vote"))["text"]
+    await demo.answer("U0DENTAL", "now needs a vote", "vote.for")
     assert "without a vote" not in (await demo.said("1 of 12 ha"))["text"]
 
 
