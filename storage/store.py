@@ -170,6 +170,10 @@ class Store:
         database_time, read_at = self._last_clock_reading
         return database_time + timedelta(seconds=time.monotonic() - read_at)
 
+    def estimate_now(self) -> datetime:
+        """Like `time`, but with the demo's offset."""
+        return self.time() + self._offset()
+
     async def claim(self, limit: int, now: datetime | None, lease_seconds: int) -> list[OutboxMessage]:
         """Lease up to `limit` ready messages, oldest first and at most one per recipient.
 

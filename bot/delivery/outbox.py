@@ -177,7 +177,8 @@ class Delivery:
             about, language = await load_message_data(self.store, parcel)
             if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
                 about = await self._carry_over_digest(parcel, about)
-            message = render(parcel.kind, about, parcel.data, tongues(language), again=bool(parcel.sent_ts))
+            languages = tuple(words.at(self.clock.now()) for words in tongues(language))
+            message = render(parcel.kind, about, parcel.data, languages, again=bool(parcel.sent_ts))
         except Exception as error:
             from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  only needed after an error
 

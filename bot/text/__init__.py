@@ -5,7 +5,20 @@ User-facing sentences belong in the Fluent files under `en` and `cy`. Views get 
 
 from bot.text.catalogue import CatalogueError
 from bot.text.clean import clean, cut, escape, one_line, width
-from bot.text.marks import as_text, elements, linked, own, own_lines, person, pieces, plainly, stress
+from bot.text.marks import (
+    as_markup,
+    as_text,
+    elements,
+    linked,
+    live_date,
+    own,
+    own_lines,
+    person,
+    pieces,
+    plainly,
+    stress,
+    strong,
+)
 from bot.text.naming import HOME_ZONE, body_words, holder_of, kind_of_meeting, title_of, titles_of
 from bot.text.words import BOTH, Words, spoken, tongues, words
 
@@ -14,6 +27,7 @@ __all__ = [
     "HOME_ZONE",
     "CatalogueError",
     "Words",
+    "as_markup",
     "as_text",
     "body_words",
     "clean",
@@ -23,6 +37,7 @@ __all__ = [
     "holder_of",
     "kind_of_meeting",
     "linked",
+    "live_date",
     "one_line",
     "own",
     "own_lines",
@@ -31,6 +46,7 @@ __all__ = [
     "plainly",
     "spoken",
     "stress",
+    "strong",
     "title_of",
     "titles_of",
     "tongues",

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from datetime import datetime
 from typing import Any, Literal
 
 from bot.rules.parsing.links import LINK
@@ -16,6 +17,10 @@ from bot.text.clean import clean, cut, escape, one_line
 from bot.text.welsh import PERSON
 
 _PERSON, _BOLD, _END, _LINK = PERSON, "\ue001", "\ue002", "\ue003"
+_STRONG, _DATE = "\ue004", "\ue005"
+_LIVE_DATE = re.compile(f"{_DATE}([^|{_DATE}]*)\\|([^{_DATE}]*){_DATE}")
+_LOOKALIKES = {"*": "\N{ASTERISK OPERATOR}", "_": "\N{FULLWIDTH LOW LINE}", "~": "\N{TILDE OPERATOR}", "`": "\u02cb"}
+_EMOJI_CODE = re.compile(r":(?=[a-z+][\w+-]*:)")
 _MARKED = re.compile(f"([{_PERSON}{_BOLD}{_LINK}])([^{_PERSON}{_BOLD}{_END}{_LINK}]*){_END}")
 _AFTER_IT = ".,;:!?)]}'’”»"
 """What follows a web address in a sentence, and belongs to the sentence."""
@@ -43,6 +48,34 @@ def stress(words: str) -> str:
     return each(words, lambda said: f"{_BOLD}{said}{_END}") if words else ""
 
 
+def strong(sentence: str) -> str:
+    """Mark one whole line of a `section` as bold. Unlike `stress`, it may contain people and dates."""
+    return f"{_STRONG}{sentence.replace(_STRONG, '').strip()}{_STRONG}" if sentence else ""
+
+
+def live_date(moment: datetime, pattern: str, written: str) -> str:
+    """Mark a time for Slack to format by `pattern` in a `section`. Anywhere else, it is shown as `written`."""
+    return f"{_DATE}{int(moment.timestamp())}^{pattern}|{written}{_DATE}" if pattern else written
+
+
+def _drop_section_marks(sentence: str) -> str:
+    return _LIVE_DATE.sub(r"\2", sentence).replace(_STRONG, "")
+
+
+def as_markup(sentence: str) -> str:
+    """Convert a marked sentence to mrkdwn in which nothing that people wrote can become markup.
+
+    Slack has no escape for its formatting characters, so any that could form a pair are replaced by lookalikes.
+    """
+    for character, lookalike in _LOOKALIKES.items():
+        if character == "*" or _LIVE_DATE.sub("", sentence).count(character) > 1:
+            parts = re.split(f"({_DATE}[^{_DATE}]*{_DATE})", sentence)
+            sentence = "".join(part if _DATE in part else part.replace(character, lookalike) for part in parts)
+    shapes = {"": "{}", "link": "{}", "person": "<@{}>", "bold": "{}" if _STRONG in sentence else "*{}*"}
+    markup = "".join(shapes[kind].format(escape(text)) for kind, text in _split(sentence))
+    return _LIVE_DATE.sub(r"<!date^\1|\2>", _EMOJI_CODE.sub(":\u2060", markup)).replace(_STRONG, "*")
+
+
 def own(text: str, most: int = MAX_TEXT_LENGTH) -> str:
     """What a person wrote, made safe to stand in a sentence: cleaned, on one line, cut."""
     return each(text, lambda said: cut(one_line(said), most))
@@ -65,6 +98,10 @@ def _followed(found: re.Match[str]) -> str:
 
 def pieces(sentence: str) -> Iterator[tuple[Mark, str]]:
     """A sentence with marks, a piece at a time: what it is, and its words, the person's id, or the address."""
+    return _split(_drop_section_marks(sentence))
+
+
+def _split(sentence: str) -> Iterator[tuple[Mark, str]]:
     at = 0
     for found in _MARKED.finditer(sentence):
         if at < found.start():
@@ -96,16 +133,9 @@ def plainly(sentence: str, somebody: str = "", names: Mapping[str, str] = _NAMEL
     def said(found: re.Match[str]) -> str:
         return own(names.get(found[2], ""), 100) or somebody or found[2] if found[1] == _PERSON else found[2]
 
-    return _MARKED.sub(said, sentence)
+    return _MARKED.sub(said, _drop_section_marks(sentence))
 
 
 def as_text(sentence: str) -> str:
     """The sentence for a message's top-level text, in which nothing of what people wrote can become markup."""
-    out: list[str] = []
-    at = 0
-    for found in _MARKED.finditer(sentence):
-        out.append(escape(sentence[at : found.start()]))
-        out.append(f"<@{found[2]}>" if found[1] == _PERSON else escape(found[2]))
-        at = found.end()
-    out.append(escape(sentence[at:]))
-    return "".join(out)
+    return "".join(f"<@{text}>" if kind == "person" else escape(text) for kind, text in pieces(sentence))

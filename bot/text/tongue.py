@@ -16,9 +16,12 @@ from babel.numbers import format_currency, format_decimal
 
 from bot.rules.terms.titles import Title
 from bot.text.catalogue import ENGLISH, catalogue, has, sentence
+from bot.text.marks import live_date
 from bot.text.welsh import WELSH, at_the_end, joined, within
 
 PENCE_IN_A_POUND = 100
+HALF_A_YEAR = dt.timedelta(days=183)
+MIDDAY = dt.time(12)
 OWN_WORDS = ("alternate", "chair")
 ENGLAND = Locale.parse("en_GB")
 """Whose names of time zones (GMT, BST) are used in Welsh too: Babel knows no others for it."""
@@ -36,6 +39,12 @@ class Tongue:
     """The seats of the reader, who is "you" in them."""
     people: Mapping[str, str] = field(default_factory=dict, compare=False)
     """Names of people, by their id: for places where Slack shows no marks."""
+    now: dt.datetime | None = field(default=None, compare=False)
+    """When the screen is rendered. Without it, every date on a screen has its year."""
+
+    def at(self, now: dt.datetime) -> Self:
+        """Return the same words for a screen that is rendered at `now`."""
+        return replace(self, now=now)
 
     def naming(
         self, held: Mapping[str, str], mine: frozenset[str] = frozenset(), people: Mapping[str, str] | None = None
@@ -122,6 +131,41 @@ class Tongue:
         """An instant whole: Tuesday 1 December 2026 at 17:00 GMT."""
         return self._in(moment, zone, "pattern-moment")
 
+    def deadline(self, moment: dt.datetime, zone: str) -> str:
+        """Format a deadline or a meeting for a screen: Wed 30 Dec, 5pm."""
+        return self.say("day-and-time", day=self.due(moment, zone), time=self.clock(moment, zone))
+
+    def live_deadline(self, moment: dt.datetime, zone: str) -> str:
+        """Like `deadline`, but within a day of it Slack writes "today" or "tomorrow". For Home and digests."""
+        written = self.deadline(moment, zone)
+        is_near = self.now is not None and self.now <= moment and _to_day(moment, zone) <= self._tomorrow(zone)
+        return live_date(moment, self.say("date-token-short"), written) if is_near else written
+
+    def due(self, day: dt.date, zone: str = "") -> str:
+        """Format a coming day for a screen: Wed 30 Dec. A moment needs its `zone`."""
+        return self._day(self._on_screen(_to_day(day, zone), "pattern-due"))
+
+    def past(self, day: dt.date, zone: str = "") -> str:
+        """Format a past day, or one end of a period, for a screen: 30 Dec. A moment needs its `zone`."""
+        return self._on_screen(_to_day(day, zone), "pattern-past")
+
+    def clock(self, moment: dt.datetime, zone: str) -> str:
+        """Format a time of day for a screen: 5pm, 9:30am or midday. Welsh uses the 24-hour clock."""
+        local = moment.astimezone(ZoneInfo(zone)).time().replace(second=0, microsecond=0)
+        if self.language == WELSH:
+            return f"{local:%H:%M}"
+        if local == MIDDAY:
+            return self.say("midday")
+        minutes = f":{local:%M}" if local.minute else ""
+        return f"{local.hour % 12 or 12}{minutes}{'am' if local < MIDDAY else 'pm'}"
+
+    def _tomorrow(self, zone: str) -> dt.date:
+        return _to_day(self.now or dt.date.min, zone) + dt.timedelta(days=1)
+
+    def _on_screen(self, day: dt.date, pattern: str) -> str:
+        has_year = self.now is None or abs(day - self.now.date()) > HALF_A_YEAR
+        return format_date(day, self.say(pattern) + (" y" if has_year else ""), locale=self.locale)
+
     def listing(self, names: Iterable[str], *, of_choices: bool = False) -> str:
         """a, b and c (or: a, b or c); for none of them the catalogue's word for nobody."""
         titles = tuple(names)
@@ -149,3 +193,7 @@ class Tongue:
 
     def _day(self, said: str) -> str:
         return within(said) if self.language == WELSH else said
+
+
+def _to_day(day: dt.date, zone: str) -> dt.date:
+    return day.astimezone(ZoneInfo(zone)).date() if isinstance(day, dt.datetime) else day

@@ -61,12 +61,23 @@ class Window:
 
     def card(self, ref: str) -> Locator:
         """The card of a decision in the channel."""
-        return self.page.locator("#messages li[data-ts]").filter(has_text=f"{ref}. ").first
+        return self.page.locator("#messages li[data-ts]").filter(has_text=re.compile(rf"{ref}(?!\d)")).first
 
     async def tap(self, message: Locator, action: str) -> None:
-        """Tap a button of a message, and wait until the page says that it went through."""
+        """Tap a button, or choose that command from a menu, and wait until the page says that it went through."""
         button = message.locator(f'[data-action-id="{action}"]')
-        await button.click()
+        menu = message.locator(f'[data-options*=" {action}|"]')
+        select = message.locator(f'select:has(option[value^="{action}|"])')
+        await expect(button.or_(menu).or_(select).first).to_be_visible()
+        if await button.count():
+            await button.click()
+        elif await menu.count():
+            commands = [value.partition("|")[0] for value in (await menu.get_attribute("data-options")).split()]
+            await menu.click()
+            await self.page.get_by_role("menuitem").filter(visible=True).nth(commands.index(action)).click()
+        else:
+            await select.select_option(await select.locator(f'option[value^="{action}|"]').get_attribute("value"))
+        await self.answered()
         await expect(button.locator("xpath=self::*[@aria-busy]")).to_have_count(0)
 
     @property

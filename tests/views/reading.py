@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import html
+import re
+
 
 def read(blocks) -> list[str]:
     """Every line that is shown, without buttons; a quotation begins with "> ", an entry of a list with "- "."""
@@ -12,17 +15,37 @@ def read(blocks) -> list[str]:
                 for part in block["elements"]:
                     shown += _part(part)
             case "section" | "header":
-                shown += block["text"]["text"].split("\n")
+                shown += _text(block["text"]).split("\n")
             case "context":
-                shown += [element["text"] for element in block["elements"]]
+                shown += [_text(element) for element in block["elements"]]
             case "input":
                 shown += _question(block)
     return [line for line in shown if line]
 
 
 def buttons(blocks) -> list[dict]:
-    """The buttons, in their order."""
-    return [one for block in blocks if block["type"] == "actions" for one in block["elements"]]
+    """The buttons in their order, including those beside a section. A command in a menu counts as a button."""
+    return [button for element in controls(blocks) for button in _commands(element)]
+
+
+def controls(blocks) -> list[dict]:
+    """The buttons and menus, in their order."""
+    rows = (block["elements"] if block["type"] == "actions" else [block.get("accessory")] for block in blocks)
+    return [element for row in rows for element in row if element]
+
+
+def _commands(element) -> list[dict]:
+    if element["action_id"] != "menu":
+        return [element]
+    options = ((option["text"], *option["value"].split("|", 1)) for option in element["options"])
+    return [{"type": "option", "text": text, "action_id": name, "value": value} for text, name, value in options]
+
+
+def _text(text) -> str:
+    if text["type"] != "mrkdwn":
+        return text["text"]
+    unmarked = re.sub(r"<!date\^[^|]*\|([^>]*)>|<(@\w+)>", lambda match: match[1] or match[2], text["text"])
+    return html.unescape(unmarked.replace("*", "").replace("\u2060", ""))
 
 
 def _part(part) -> list[str]:

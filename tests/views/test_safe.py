@@ -23,7 +23,7 @@ HOSTILE = [
 ]  # fmt: skip
 SOME = [own if at % 3 == 0 else pytest.param(own, marks=pytest.mark.long) for at, own in enumerate(HOSTILE)]
 """For whatever is drawn by the same blocks: every third in each run, and all where the long proofs run."""
-OURS = re.compile(r"<@U[A-Z0-9]+>|<!date\^\d+\^\{date_long_pretty\} at \{time\}\|[^<>|]*>")
+OURS = re.compile(r"<@U[A-Z0-9]+>|<!date\^\d+\^\{date_(?:long|short)_pretty\} at \{time\}\|[^<>|]*>")
 PEOPLE = {"U0ALTERNATE1", "U0SIGNATORY", *(b.person_of(seat.id) for seat in b.terms().seats)}
 TOP_TEXT = 4_000
 """Slack's limit for the text of `chat.update`."""

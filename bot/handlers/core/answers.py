@@ -1,4 +1,4 @@
-"""Shared handler code that opens a decision's modal, and responds to a form with a receipt or a refusal."""
+"""Shared handler code that opens a decision's modal, and responds to a form with its outcome or a refusal."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from bot.services.read_models.register import BriefQuery, brief
 from bot.services.record.matter_links import FIELD_PREFIX
 from bot.text import Words
 from bot.views.components import pages
+from bot.views.components.blocks import note
 from bot.views.decisions.money import MONEY, asking
 from bot.views.decisions.same_matter import add_questions
 from bot.views.decisions.translation import read_in
@@ -101,10 +102,10 @@ async def render_refusal_page(desk: HandlerContext, tap: Interaction, finding: F
 
 
 async def respond_to_form(desk: HandlerContext, tap: Interaction, result: object, done: str, **facts: str) -> Answer:
-    """Respond to a form with a receipt, a refusal, or errors on its fields. `done` is the receipt's message key."""
+    """Respond to a form with its outcome, a refusal, or errors on its fields. `done` is the outcome's message key."""
     words = await desk.words(tap)
     if not isinstance(result, FieldErrors | Refusal):
-        return {"response_action": "update", "view": pages.receipt(words.say(done, **facts), words)}
+        return await desk.confirm(tap, note([words.say(done, **facts)]))
     context = await read_refusal_context(desk, tap)
     terms, words_with_names = context.terms if context else None, knowing(words, context)
     if isinstance(result, FieldErrors):

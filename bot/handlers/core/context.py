@@ -23,6 +23,7 @@ from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.common.fields import FieldErrors
 from bot.tenant import TEAM
 from bot.text import Words, words
+from bot.views.components.blocks import Message
 from storage.store import Command, Store
 from storage.transaction import Transaction
 
@@ -40,6 +41,8 @@ _stale: ContextVar[bool] = ContextVar("stale", default=False)
 _deadline: ContextVar[float] = ContextVar("deadline", default=math.inf)
 FROM_HOME = "home."
 """The prefix of the external ID of a modal that was opened from Home, directly or through another modal."""
+FROM_CHANNEL = "in."
+"""The same for a modal that was opened in a conversation. The conversation's ID follows."""
 
 
 class Handler(Protocol):
@@ -114,7 +117,7 @@ class HandlerContext:
 
     def home_is_stale(self, tap: Interaction) -> bool:
         """Return True if the request came from Home and changed something, so that Home needs refreshing."""
-        return _stale.get() and (tap.view.get("type") == "home" or bool(_home_marker(tap)))
+        return _stale.get() and _is_from_home(tap)
 
     async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
         """Run a service in a transaction. It has committed when this returns."""
@@ -134,7 +137,7 @@ class HandlerContext:
         key = (tap.act.team, tap.act.person)
         if key not in self._languages:
             self._languages[key] = await self.read(language_of, LanguageQuery(act=tap.act))
-        return words(self._languages[key])
+        return words(self._languages[key]).at(self.store.estimate_now())
 
     def forget_language(self, tap: Interaction) -> None:
         """Drop the cached language after the person changes it."""
@@ -142,8 +145,9 @@ class HandlerContext:
 
     async def open_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
         """Open a modal. Its trigger expires in three seconds, so this cannot go through the outbox."""
-        from_home = tap.view.get("type") == "home" or bool(_home_marker(tap))
-        shown = {**view, "external_id": f"{FROM_HOME}{secrets.token_hex(8)}"} if from_home else dict(view)
+        channel = find_origin(tap)
+        origin = FROM_HOME if _is_from_home(tap) else f"{FROM_CHANNEL}{channel}." if channel else ""
+        shown = {**view, "external_id": f"{origin}{secrets.token_hex(8)}"} if origin else dict(view)
         await self.call_with_deadline(
             self.client.views_push(trigger_id=tap.trigger, view=shown)
             if tap.view.get("type") == "modal"
@@ -157,12 +161,25 @@ class HandlerContext:
             with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
                 await self.call_with_deadline(posting)
 
+    async def confirm(self, tap: Interaction, outcome: Message) -> Answer:
+        """Close a submitted form. Show its outcome privately where it was opened, or else by direct message."""
+        self.run_in_background(self._send_privately(find_origin(tap), tap.act.person, outcome))
+        return {"response_action": "clear"}
+
+    async def _send_privately(self, channel: str, person: str, outcome: Message) -> None:
+        content: dict[str, Any] = {"text": outcome.text, "blocks": outcome.blocks}
+        if channel:
+            with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
+                await self.client.chat_postEphemeral(channel=channel, user=person, **content)
+                return
+        await self.client.chat_postMessage(channel=person, unfurl_links=False, unfurl_media=False, **content)
+
     async def update_modal(self, tap: Interaction, view: Mapping[str, Any]) -> bool:
         """Replace the open modal, unless a later change in it has already done so.
 
         Return False if the view was not shown: it was superseded, the modal was closed, or Slack was too slow.
         """
-        view_id, shown = str(tap.view["id"]), {**add_suffixes(view, tap.view, tap.marks), **_home_marker(tap)}
+        view_id, shown = str(tap.view["id"]), {**add_suffixes(view, tap.view, tap.marks), **_origin_marker(tap)}
         if len(self._changed_at) >= MAX_FORMS:
             self._changed_at.clear()
         self._changed_at[view_id] = max(tap.act.action_ts, self._changed_at.get(view_id, ""))
@@ -189,20 +206,30 @@ class HandlerContext:
     whisper = send_ephemeral
 
 
-def _home_marker(tap: Interaction) -> dict[str, str]:
-    """Return the external ID to carry over to the next view, if this one was opened from Home."""
+def _origin_marker(tap: Interaction) -> dict[str, str]:
+    """Return the external ID to carry over to the next view, which says where the first one was opened."""
     external_id = str(tap.view.get("external_id") or "")
-    return {"external_id": external_id} if external_id.startswith(FROM_HOME) else {}
+    return {"external_id": external_id} if external_id.startswith((FROM_HOME, FROM_CHANNEL)) else {}
+
+
+def _is_from_home(tap: Interaction) -> bool:
+    return tap.view.get("type") == "home" or str(tap.view.get("external_id") or "").startswith(FROM_HOME)
+
+
+def find_origin(tap: Interaction) -> str:
+    """Return the conversation in which the person acted or opened this modal, or "" if it was Home."""
+    external_id = str(tap.view.get("external_id") or "")
+    return tap.channel or (external_id.split(".")[1] if external_id.startswith(FROM_CHANNEL) else "")
 
 
 def restore_slack_ids(tap: Interaction, answer: Mapping[str, Any]) -> dict[str, Any]:
     """Give the fields in a form's answer the block IDs that they have in Slack (see `choices`).
 
-    A replacement view also keeps the marker that shows it was opened from Home.
+    A replacement view also keeps the marker that shows where it was opened.
     """
     match answer.get("response_action"):
         case "update":
-            return {**answer, "view": {**add_suffixes(answer["view"], tap.view, tap.marks), **_home_marker(tap)}}
+            return {**answer, "view": {**add_suffixes(answer["view"], tap.view, tap.marks), **_origin_marker(tap)}}
         case "errors":
             return {**answer, "errors": {tap.marks.get(name, name): text for name, text in answer["errors"].items()}}
         case _:

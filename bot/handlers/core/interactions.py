@@ -10,6 +10,7 @@ from typing import Any
 
 from bot.handlers.core.choices import strip_suffixes
 from bot.rules.parsing.commands import command_typed
+from bot.views.components.blocks import MENU
 from storage.facts import Act
 
 Payload = Mapping[str, Any]
@@ -99,12 +100,15 @@ def from_action(body: Payload, received: Payload) -> Interaction:
     trigger = str(body.get("trigger_id", ""))
     key = _request_key(team, "action", trigger, action["action_id"], stamp, person)
     view, marks = strip_suffixes(body.get("view") or {})
+    name, value = str(action["action_id"]), action.get("value")
+    if name == MENU:
+        name, _, value = str(action["selected_option"]["value"]).partition("|")
     return Interaction(
         act=Act(
             team=team, person=person, request=key, via="button", action_ts=stamp, payload_sha=_digest(body, received)
         ),
-        name=str(action["action_id"]),
-        value=str(action.get("value") or view.get("private_metadata", "")),
+        name=name,
+        value=str(value or view.get("private_metadata", "")),
         trigger=trigger,
         channel=str((body.get("channel") or {}).get("id", "")),
         message=str((body.get("container") or {}).get("message_ts", "")),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from bot.slack_simulator.blocks.elements import elements_of
+from bot.slack_simulator.blocks.elements import elements_of, options_of
 from bot.slack_simulator.deliveries import Answer
 from bot.slack_simulator.errors import DeskError, Json
 from bot.slack_simulator.frontend import picture
@@ -49,8 +49,7 @@ class Hands:
         message = self.stage.world.find(place, ts, user)
         if message is None:
             raise DeskError("message_not_found", "That message is gone.")
-        action = {"action_id": action_id, "block_id": block_id, "value": value}
-        return await self.acts.press(user, place, message, action, state)
+        return await self.acts.press(user, place, message, _aim(message.blocks, action_id, block_id, value), state)
 
     async def press_view(
         self, user: str, action_id: str, value: Any = None, *, block_id: str | None = None, home: bool = False
@@ -59,8 +58,7 @@ class Hands:
         view = self.stage.modals.homes.get(user) if home else self.stage.modals.top(user)
         if view is None:
             raise DeskError("view_not_found", "No window is open.")
-        action = {"action_id": action_id, "block_id": block_id, "value": value}
-        return await self.acts.press(user, view, None, action)
+        return await self.acts.press(user, view, None, _aim(view.blocks, action_id, block_id, value))
 
     def hand_in(self, name: str, data: bytes) -> dict[str, Any]:
         """A file as a form's field holds it."""
@@ -103,7 +101,8 @@ class Hands:
 
     def actions(self, message: Json) -> list[str]:
         """The action ids in a message or view that `messages`, `dms` or `view` gave."""
-        return [element["action_id"] for block in message["blocks"] for _, element in elements_of(block)]
+        elements = [element for block in message["blocks"] for _, element in elements_of(block)]
+        return [name for element in elements for name in _list_commands(element) or [element["action_id"]]]
 
     def remove_message(self, channel: str, ts: str) -> None:
         """Take a message away as a workspace admin can, whoever wrote it."""
@@ -120,6 +119,22 @@ class Hands:
     def revoke(self, code: str | None = "token_revoked") -> None:
         """From now on every token is refused with that code; None: they work again."""
         self.stage.world.token_error = code
+
+
+def _list_commands(element: Json) -> dict[str, Json]:
+    """Return a menu's options whose value has the form `name|value`, by name. They can be pressed like buttons."""
+    options = options_of(element) if element["type"] in {"overflow", "static_select"} else ()
+    return {option["value"].partition("|")[0]: option for option in options if "|" in option["value"]}
+
+
+def _aim(blocks: list[Json], action_id: str, block_id: str | None, value: Any) -> Json:
+    """Return the action that presses a button or, if there is no such button, chooses that command from a menu."""
+    elements = [(block["block_id"], element) for block in blocks for _, element in elements_of(block)]
+    if all(element["action_id"] != action_id for _, element in elements):
+        for block, element in elements:
+            if block_id in (None, block) and (option := _list_commands(element).get(action_id)):
+                return {"action_id": element["action_id"], "block_id": block, "value": option}
+    return {"action_id": action_id, "block_id": block_id, "value": value}
 
 
 def spread(view: View, values: dict[str, Any]) -> Raw:

@@ -46,6 +46,11 @@ pattern-date = EEEE d MMMM y
 pattern-time = HH:mm z
 pattern-moment = EEEE d MMMM y 'am' HH:mm z
 # Nid yw Slack yn ysgrifennu dyddiadau yn Gymraeg, felly fe’u hysgrifennir gan Quorate, yn ôl cloc y corff.
+pattern-due = EEEE d MMMM
+pattern-past = d MMMM
+day-and-time = { $day }, { $time }
+midday = hanner dydd
+date-token-short = {""}
 date-token = { "" }
 with-clause = { $sentence } (cymal { $clause }).
 with-clauses = { $sentence } (cymalau { $clause }).

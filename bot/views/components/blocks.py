@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from bot.text import as_text, cut, elements, plainly, width
+from bot.text import as_markup, as_text, cut, elements, plainly, width
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -27,6 +27,9 @@ A_BLOCK = 125
 """All that a message's blocks may weigh: their text, and so much for each. Slack refuses more than about 13,200."""
 TOP_TEXT = 3500
 PARAGRAPH = 2900
+FOOTER = "footer"
+MENU = "menu"
+"""The action ID of every menu of commands. Each option's value is the action ID and value of a button."""
 MODAL_WORD = 24
 INPUT_LABEL = 2000
 HINT = 2000
@@ -45,12 +48,14 @@ class Message:
     blocks: list[Block]
 
 
-def message(lines: Sequence[str], blocks: Sequence[Block], *, rest: str = "") -> Message:
+def message(lines: Sequence[str], blocks: Sequence[Block], *, rest: str = "", footer: str = "") -> Message:
     """A message whose top-level text is `lines`; what exceeds Slack's limits gives way to the sentence `rest`.
 
-    Buttons are never what gives way: they stand last, and the blocks before them are shortened.
+    Buttons are never what gives way: they stand last, and the blocks before them are shortened. `footer` is the
+    small print below the buttons.
     """
     buttons = [block for block in blocks if block["type"] == "actions"]
+    buttons += [{**context(footer), "block_id": FOOTER}] if footer else []
     said = [block for block in blocks if block["type"] != "actions"]
     room = TEXT_IN_MESSAGE - sum(map(weight, buttons))
     kept = fitted(said, BLOCKS_IN_MESSAGE - len(buttons), room, rest)
@@ -181,6 +186,41 @@ def by_own_clock(at: datetime, official: str, words: Words) -> str:
 def markup(text: str) -> Block:
     """A section that Slack reads as markup: only for our own words and Slack's date tokens, never for people's."""
     return {"type": "section", "text": {"type": "mrkdwn", "text": text, "verbatim": True}}
+
+
+def section(*lines: str, accessory: Block | None = None) -> Block:
+    """Return a section of marked sentences, one per line, with an optional button or menu. Empty lines are dropped."""
+    kept = [line for line in lines if line]
+    text, most = "\n".join(map(as_markup, kept)), PARAGRAPH
+    while width(text) > PARAGRAPH:
+        most = most * 3 // 4
+        text = "\n".join(as_markup(_cut_marked(line, max(most // len(kept), 1))) for line in kept[:most])
+    return {**markup(text or "–"), **({"accessory": accessory} if accessory else {})}
+
+
+def primary(made: Block) -> Block:
+    """Highlight a button. A screen has at most one, and it is never a vote, a ruling or a ratification."""
+    return {**made, "style": "primary"}
+
+
+def menu(*buttons: Block | None) -> Block | None:
+    """Return an overflow menu of up to five buttons, or None if empty. A choice reaches its button's handler."""
+    options = _as_options(buttons)
+    return {"type": "overflow", "action_id": MENU, "options": options} if options else None
+
+
+def select_menu(label: str, *buttons: Block | None) -> Block:
+    """Like `menu`, but as a labelled select, which has room for more buttons."""
+    return {
+        "type": "static_select",
+        "action_id": MENU,
+        "placeholder": plain(label, LABEL),
+        "options": _as_options(buttons),
+    }
+
+
+def _as_options(buttons: Iterable[Block | None]) -> list[Block]:
+    return [{"text": made["text"], "value": f"{made['action_id']}|{made['value']}"} for made in buttons if made]
 
 
 def button(action_id: str, label: str, value: str, accessible: str = "") -> Block:

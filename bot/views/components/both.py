@@ -10,6 +10,7 @@ from bot.views.components.blocks import (
     CONFIRM_TEXT,
     CONFIRM_TITLE,
     CONFIRM_WORD,
+    FOOTER,
     LABEL,
     TEXT_IN_MESSAGE,
     Block,
@@ -28,9 +29,11 @@ _CONFIRM = {"title": CONFIRM_TITLE, "text": CONFIRM_TEXT, "confirm": CONFIRM_WOR
 
 def both(first: Message, second: Message, tongues: tuple[Words, Words]) -> Message:
     """The first message above the second. Where one is too long for its half, it says that there is more."""
-    said = [[block for block in one.blocks if block["type"] != "actions"] for one in (first, second)]
+    said = [[block for block in one.blocks if not _is_row(block)] for one in (first, second)]
     said[1] = _unquoted(said[1], [part for block in said[0] for part in _parts(block)])
     rows = _rows(first, second, tongues[0])
+    footers = [block for one in (first, second) for block in one.blocks if block.get("block_id") == FOOTER]
+    rows += [*footers[:1], *(_renamed(block) for block in footers[1:] if block != footers[0])]
     blocks = (BLOCKS_IN_MESSAGE - len(rows) - 1) // 2
     room = (TEXT_IN_MESSAGE - weight(divider()) - sum(map(weight, rows))) // 2
     above, below = (
@@ -40,6 +43,10 @@ def both(first: Message, second: Message, tongues: tuple[Words, Words]) -> Messa
     below = [_renamed(block) if block.get("block_id") in taken else block for block in below]
     text = f"{half(first.text)}\n\n{half(second.text)}"
     return Message(text, [*above, divider(), *below, *rows])
+
+
+def _is_row(block: Block) -> bool:
+    return block["type"] == "actions" or block.get("block_id") == FOOTER
 
 
 def _parts(block: Block) -> list[Block]:
@@ -90,6 +97,9 @@ def _row(row: Block, other: Block, words: Words) -> Block:
 
 def _element(one: Block, other: Block, words: Words) -> Block:
     """A button in both languages; what else stands in a row of them keeps its own."""
+    if one["type"] == "overflow" and len(one["options"]) == len(other["options"]):
+        pairs = zip(one["options"], other["options"], strict=True)
+        return {**one, "options": [{**a, "text": _pair(a["text"], b["text"], LABEL, words)} for a, b in pairs]}
     if one["type"] != "button" or one == other:
         return one
     made = {**one, "text": _pair(one["text"], other["text"], LABEL, words)}

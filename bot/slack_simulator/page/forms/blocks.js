@@ -49,7 +49,7 @@ function button(spec, block, form) {
 
 function overflow(spec, block, form) {
   const label = `More choices${block.text ? `: ${plain(block.text).slice(0, 60)}` : ""}`;
-  const node = el("button", { type: "button", class: "icon-button", "aria-label": "More choices", "aria-description": label, title: "More choices", "aria-haspopup": "menu", "aria-expanded": "false", data: { blockId: block.block_id ?? "", actionId: spec.action_id ?? "" } }, icon("dots"));
+  const node = el("button", { type: "button", class: "icon-button", "aria-label": "More choices", "aria-description": label, title: "More choices", "aria-haspopup": "menu", "aria-expanded": "false", data: { blockId: block.block_id ?? "", actionId: spec.action_id ?? "", options: (spec.options ?? []).map((option) => ` ${option.value}`).join("") } }, icon("dots"));
   const entries = (spec.options ?? []).map((option) => ({ name: plain(option.text), about: plain(option.description), option }));
   node.addEventListener("click", () => menu({ anchor: node, label: "More choices", entries, onPick: ({ option }) => form.act(block, spec, option, node) }));
   return node;
