@@ -67,7 +67,7 @@ class Window:
         """Tap a button, or choose that command from a menu, and wait until the page says that it went through."""
         button = message.locator(f'[data-action-id="{action}"]')
         menu = message.locator(f'[data-options*=" {action}|"]')
-        select = message.locator(f'select:has(option[value^="{action}|"])')
+        select = message.locator(f'select:has(option[data-value^="{action}|"])')
         await expect(button.or_(menu).or_(select).first).to_be_visible()
         if await button.count():
             await button.click()
@@ -76,7 +76,7 @@ class Window:
             await menu.click()
             await self.page.get_by_role("menuitem").filter(visible=True).nth(commands.index(action)).click()
         else:
-            await select.select_option(await select.locator(f'option[value^="{action}|"]').get_attribute("value"))
+            await select.select_option(await select.locator(f'option[data-value^="{action}|"]').get_attribute("value"))
         await self.answered()
         await expect(button.locator("xpath=self::*[@aria-busy]")).to_have_count(0)
 

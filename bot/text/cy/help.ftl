@@ -1,4 +1,4 @@
-## The terminal, the command and our own faults
+### Help and commands.
 
 help = Dyma bopeth y gellir ei deipio. Nid yw dim a deipiwch byth yn bleidlais, ac mae bron popeth ar fotwm hefyd: ar gerdyn y penderfyniad, yn fy negeseuon atoch, neu ar y tab Home. I enwi penderfyniad, ychwanegwch ei gyfeirnod: “/quorate withdraw cluster-2026-1”.
 help-first = Beth hoffech chi ei wneud?
@@ -92,3 +92,31 @@ verified = Gwiriwyd { $bodies ->
  }.
 replay-agrees = O’i gyfrifo eto o’r cofnod, mae’r canlyniad yr un fath.
 replay-differs = O’i gyfrifo eto o’r cofnod, mae’r canlyniad yn wahanol i’r un a gyhoeddwyd. Rhowch wybod i’r ysgrifenyddiaeth ar unwaith.
+
+## Naming
+
+nothing-asked = Nid oes neb yn gofyn hynny ynghylch { $ref } ar hyn o bryd. Mae /quorate decisions yn dangos hynt pob penderfyniad.
+own-word = { $alternate }
+
+## Help
+
+help-meet-coming = dweud y byddwch yno wedi’r cyfan
+help-meet-reschedule = symud y cyfarfod nesaf i ddiwrnod arall
+help-meet-uninvite = tynnu gwahoddiad yn ôl
+help-meet-nothing = dweud nad oes gennych ddim i’w ddatgan ar gyfer y cyfarfod nesaf
+help-meet-share = dweud ymlaen llaw beth yw eich barn, pan na allwch ddod
+help-meet-copies = anfon y cofnodion at y rhai y mae’r cylch gorchwyl yn eu henwi
+help-find-budgets = cyllidebau, beth a benderfynwyd a beth sydd ar ôl
+help-vote-approval = rhaid i’ch sefydliad gytuno o hyd cyn ei roi ar waith
+help-look-after-parent = dweud i ba gorff y mae eich corff chi’n adrodd
+help-look-after-report = anfon adroddiad, cynllun neu gofnodion at y corff uwch
+help-meet-dates = dyddiadau ar gyfer y cyfarfodydd nesaf; mae dewis un yn llenwi’r ffurflen
+help-find-calendar = eich cyfarfodydd, dyddiadau cau a dyletswyddau yn ôl dyddiad; cyfeiriad preifat ar gyfer eich calendr eich hun
+help-find-duties = yr hyn sydd gennych i’w wneud, ac erbyn pryd; i’r rhai sy’n rhedeg corff, yr hyn sydd gan bawb
+help-look-after-done = dweud bod rhywbeth wedi’i wneud, neu nad oes ei angen mwyach: adolygiad, cynllun, adroddiad
+help-look-after-earlier = cymryd i mewn yr hyn oedd gan gorff cyn Quorate
+help-look-after-letterhead = cael ffeiliau Word corff wedi’u hysgrifennu yn ei ffeil ei hun
+help-look-after-outside = cofnodi, newid neu ddileu pobl y tu allan i Slack sydd mewn swydd
+help-find-attendance = pa mor aml y daethoch o fewn blwyddyn; mae’r rhai sy’n rhedeg corff yn gweld pawb
+help-look-after-risks = risgiau a materion sydd angen sylw, sydd i’w gweld ar bob agenda
+help-look-after-groups = is-grwpiau: pam, pwy, a than pryd

@@ -1,32 +1,86 @@
-## Declarations of interest, and yearly confirmations
+### Declarations and the register of interests.
 
-title-interest = Datgan buddiant
-title-interest-change = Newid datganiad
-title-interest-end = Buddiant wedi dod i ben
+## Confirming
+
+confirm-done-membership = Cofnodwyd: byddwch yn parhau’n aelod.
+confirm-done-declarations = Cofnodwyd: mae eich datganiadau yn gywir ac yn gyflawn.
+confirm-done-stops = Cofnodwyd: ni fyddwch yn parhau’n aelod. Mae’r rhai sy’n rhedeg y corff wedi cael gwybod.
+confirm-done-nothing = Cofnodwyd: does gennych ddim i’w ddatgan.
+confirm-done-neither = Ni wnaethoch ateb yr un o’r ddau gwestiwn, felly ni chofnodwyd dim.
+
+## Interests
+
+open-votes-need-interest = Dewiswch y math o fuddiant sydd gennych yn y bleidlais.
+open-vote-confidential = Ni chafodd eich buddiant ei ychwanegu at y gofrestr, gan fod y bleidlais yn gyfrinachol.
+interest-late-done = Mae’r gofrestr yn dangos eich bod wedi datgan hyn { $days ->
+    [one] { $days } diwrnod
+    [two] { $days } ddiwrnod
+   *[other] { $days } diwrnod
+ } ar ôl iddo ddechrau{ $cited }.
+interest-change-late-done = Mae’r gofrestr yn dangos eich bod wedi datgan hyn { $days ->
+    [one] { $days } diwrnod
+    [two] { $days } ddiwrnod
+   *[other] { $days } diwrnod
+ } ar ôl iddo newid{ $cited }.
+interest-declared-done = Mae eich buddiant yn y gofrestr.
+interest-declared-suggested = Mae eich buddiant yn y gofrestr. { $count ->
+    [one] Mae un penderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch amdano.
+    [two] Mae { $count } benderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch am bob un.
+    [few] Mae { $count } phenderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch am bob un.
+    [many] Mae { $count } phenderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch am bob un.
+   *[other] Mae { $count } penderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch am bob un.
+ }
+interest-nothing-done = Cofnodwyd: does gennych ddim i’w ddatgan.
+interest-changed-done = Cofnodwyd. Mae’r gofrestr yn dangos y geiriau newydd.
+interest-ended-done = Cofnodwyd. Nid yw’r buddiant yn y gofrestr mwyach.
+
+## Conflicts
+
+own-ruling-done-withdraw = Cofnodwyd: nid ydych yn cymryd rhan yn hyn, ac nid yw unrhyw bleidlais a fwriwyd gennych yn cyfrif mwyach. Os newidiwch eich meddwl, datganwch eto.
+own-ruling-done-take-part = Cofnodwyd: rydych yn pleidleisio ar hyn serch hynny. Os newidiwch eich meddwl, datganwch eto.
+change-ruling-choose = Dewiswch y dyfarniad newydd.
+change-ruling-done = Newidiwyd y dyfarniad. Mae’n berthnasol o hyn ymlaen.
+item-declared-done = Cofnodwyd. Mae { $who } wedi cael cais i ddyfarnu, a chewch wybod beth yw’r dyfarniad.
+item-declared-nobody = Cofnodwyd. Ni all neb ddyfarnu arno ar hyn o bryd: rhowch wybod i’r ysgrifenyddiaeth.
+run-ruling-done = Cofnodwyd y dyfarniad.
+abstain-done = Cofnodwyd eich cais i ymatal. Anfonwyd at: { $who }.
+
+## Open votes
+
+open-vote-not-declared = Ni chafodd eich buddiant ei ddatgan ar y bleidlais. { $reason } Os gallai effeithio ar y canlyniad, dywedwch wrth yr ysgrifennydd.
+
+## Declarations
+
+declare-answered = Rydych wedi ateb. Os daw rhywbeth i’r amlwg, datganwch ef ar yr eitem.
+declare-silent = Heb ddweud eto a oes ganddynt rywbeth i’w ddatgan{ $cited }: { $people }.
+declare-agenda = Arni: { $items }.
+tomorrow-conflict = A oes gennych wrthdaro buddiannau ag unrhyw beth arni{ $cited }?
+
+## Item conflicts
+
+item-ruling-asked = Mae { $who } ({ $seat }) wedi datgan gwrthdaro buddiannau ar “{ $title }”, ar yr agenda ({ $date }).
+item-ruling-please = Dyfarnwch arno. Tan hynny caiff yr aelod bleidleisio. Bydd eich dyfarniad hefyd yn berthnasol os daw hyn yn ôl yn nes ymlaen.
+item-ruling-done = Rydych wedi dyfarnu: { $ruling }. Gallwch newid eich dyfarniad nes i’r eitem ddod i ben.
+item-ruled-take-part = Cewch gymryd rhan yn “{ $title }” ({ $date }), a phleidleisio. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
+item-ruled-speak = Cewch siarad am “{ $title }” ({ $date }), ond nid pleidleisio. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
+item-ruled-withdraw = Peidiwch â chymryd rhan yn “{ $title }” ({ $date }): ni chewch bleidleisio. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
+item-ruled-send-alternate = Ni chewch bleidleisio ar “{ $title }” ({ $date }), ond caiff { $alternate } sydd heb wrthdaro buddiannau weithredu drosoch. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
+item-conflict-intro = Gall pawb yn y corff ddarllen yr hyn rydych yn ei ddatgan yma. Cewch wybod a gewch bleidleisio ar yr eitem hon.
+item-conflict-intro-own = Gall pawb yn y corff ddarllen yr hyn rydych yn ei ddatgan yma. Chi sy’n penderfynu a fyddwch yn pleidleisio ar yr eitem hon.
+item-which = Pa eitem ar yr agenda?
+item-none = Nid oes eitem ar agenda lle gallwch ddatgan buddiant nawr. Gallwch ei ddatgan ar benderfyniad, o’i gerdyn, neu ei roi yn y gofrestr: teipiwch /quorate declare.
+item-option = { $title } ({ $date })
+meeting-heading = { $body }, { $date }
+item-ratification = I’w gadarnhau: { $decision }
+
+## Interests
+
+home-no-body = Nid ydych yn perthyn i unrhyw gorff yma eto. Os yw hynny’n anghywir, rhowch wybod i’r ysgrifenyddiaeth.
 title-interests = Buddiannau a ddatganwyd
-title-confirm = Cadarnhau am y flwyddyn
-submit-interest = Datgan
-submit-interest-change = Cofnodi’r newid
-submit-interest-end = Cofnodi
-submit-confirm = Cofnodi fy atebion
 interest-intro = Gall y pwyllgor ddarllen yr hyn a ddatganwch yma. Cewch eich atgoffa os bydd cynnig diweddarach yn enwi’r sefydliad.
 interest-change-intro = Bydd y gofrestr yn dangos yr hyn a nodwch nawr. Bydd yr hyn a ddatganwyd o’r blaen yn aros ar gofnod.
 interest-end-intro = Bydd y buddiant hwn yn cael ei dynnu o’r gofrestr, ac yn aros ar gofnod:
 interest-body = Ym mha gorff?
-open-votes = { $count ->
-    [one] A yw hyn yn ymwneud â’r bleidlais agored?
-   *[other] Â pha bleidleisiau agored y mae hyn yn ymwneud?
- }
-    .hint = Caiff eich buddiant ei ddatgan ar bob pleidlais a ddewiswch.
-open-votes-none = { $count ->
-    [one] Nac ydy, mae’n ymwneud â rhywbeth arall
-   *[other] Dim un ohonynt
- }
-open-votes-need-interest = Dewiswch y math o fuddiant sydd gennych yn y bleidlais.
-open-vote-not-covered = Nid yw hyn yn cynnwys y bleidlais agored { $vote }
-open-vote-not-declared = Ni chafodd eich buddiant ei ddatgan ar y bleidlais. { $reason } Os gallai effeithio ar y canlyniad, dywedwch wrth yr ysgrifennydd.
-open-vote-confidential = Ni chafodd eich buddiant ei ychwanegu at y gofrestr, gan fod y bleidlais yn gyfrinachol.
-button-declare-for-vote = Datgan ar y bleidlais
 interest-kind = Pa fath o fuddiant yw hwn?
 interest-kind-nothing = Dim i’w ddatgan
     .gloss = Bydd hyn yn cael ei gofnodi hefyd. Gadewch y gweddill yn wag
@@ -39,8 +93,6 @@ interest-starts_on = Ers pryd?
 interest-ends_on = Tan pryd?
     .hint = Gadewch yn wag os yw’n parhau.
 interest-last-day = Beth oedd ei ddiwrnod olaf?
-interest-entry = { $kind }: “{ $nature }”.
-interest-of = Sefydliad: { $organisation }.
 interest-since = Ers { $date }.
 interest-until = Hyd { MEDDAL($date) }.
 interest-declared = Datganwyd: { $date }.
@@ -56,16 +108,6 @@ interest-changed-late = Diwygiwyd: { $date }, { $days ->
  } ar ôl y newid{ $cited }.
 interest-changed_on = Pryd newidiodd?
     .hint = Gadewch yn wag os nad ydych yn gwybod.
-interest-late-done = Mae’r gofrestr yn dangos eich bod wedi datgan hyn { $days ->
-    [one] { $days } diwrnod
-    [two] { $days } ddiwrnod
-   *[other] { $days } diwrnod
- } ar ôl iddo ddechrau{ $cited }.
-interest-change-late-done = Mae’r gofrestr yn dangos eich bod wedi datgan hyn { $days ->
-    [one] { $days } diwrnod
-    [two] { $days } ddiwrnod
-   *[other] { $days } diwrnod
- } ar ôl iddo newid{ $cited }.
 interest-within = Datganwch fuddiant o fewn { $days ->
     [one] { $days } diwrnod
     [two] { $days } ddiwrnod
@@ -73,84 +115,34 @@ interest-within = Datganwch fuddiant o fewn { $days ->
  } ar ôl iddo ddechrau neu newid.
 interest-change-which = Newid y datganiad: { $which }
 interest-end-which = Mae hwn wedi dod i ben: { $which }
-button-declare = Cofrestru buddiant
 button-nothing = Does gen i ddim i’w gofrestru
-button-interests = Buddiannau a ddatganwyd
 button-interests-of = Buddiannau a ddatganwyd: { $body }
 button-interest-change = Newid y datganiad hwn
 button-interest-end = Mae’r buddiant wedi dod i ben
-button-use-interest = Datgan hyn ar y penderfyniad
 button-confirm = Cadarnhau am y flwyddyn
-button-confirm-again = Newid fy ateb
-button-confirm-membership = Rhoi ateb arall
-button-confirm-declarations = Gwirio fy natganiadau
-button-go-on = Byddaf yn parhau’n aelod
 interests-open = Gall yr aelodau, eraill sy’n mynychu a’r ysgrifenyddiaeth ddarllen yr hyn a ddatgenir yma{ $cited }.
 interests-yours = Eich rhai chi
 interests-everybody = Pawb
 interests-nothing = Dim i’w ddatgan. Cofnodwyd: { $date }.
 interests-none-yet = Dim wedi’i ddatgan eto.
 interests-none-standing = Dim buddiant yn y gofrestr eto.
-interests-on-matter = { $entry } Datganwyd: { $date }, ar gyfer { $about }: { $ruling }.
-interests-item = yr eitem “{ $title }” ar yr agenda, { $date }
 interests-confirmed = Cadarnhawyd ddiwethaf: { $date }.
 interests-stops = Ni fydd yn parhau’n aelod.
 interests-inherited = Yn dilyn y sedd: { $entry }
 interests-alternate = { $person } ({ $alternate } yn sedd { $seats })
-interests-cut = Mae mwy nag sy’n ffitio yma. Mae’r gofrestr gyfan gan yr ysgrifenyddiaeth.
-interest-declared-done = Mae eich buddiant yn y gofrestr.
-interest-declared-suggested = Mae eich buddiant yn y gofrestr. { $count ->
-    [one] Mae un penderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch amdano.
-    [two] Mae { $count } benderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch am bob un.
-    [few] Mae { $count } phenderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch am bob un.
-    [many] Mae { $count } phenderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch am bob un.
-   *[other] Mae { $count } penderfyniad agored yn enwi’r sefydliad hwn: rwyf wedi anfon neges atoch am bob un.
- }
-interest-nothing-done = Cofnodwyd: does gennych ddim i’w ddatgan.
-interest-changed-done = Cofnodwyd. Mae’r gofrestr yn dangos y geiriau newydd.
-interest-ended-done = Cofnodwyd. Nid yw’r buddiant yn y gofrestr mwyach.
+confirm-silent-membership = Heb ddweud eto a fyddant yn parhau, er y cais i ateb erbyn { $date }{ $cited }: { $people }.
+confirm-silent-declarations = Heb wirio eu datganiadau eto, er y cais i wneud hynny erbyn { $date }{ $cited }: { $people }.
+
+## Yearly
+
+button-interests = Buddiannau a ddatganwyd
+button-use-interest = Datgan hyn ar y penderfyniad
+button-confirm-again = Newid fy ateb
+button-go-on = Byddaf yn parhau’n aelod
 suggested-own = Mae { $decision } yn enwi’r sefydliad hwn: { $organisation }. Rydych wedi datgan buddiant yno ({ $kind }).
 suggested-with-the-seat = Mae { $decision } yn enwi’r sefydliad hwn: { $organisation }. Mae’r aelod rydych yn gweithredu drosto ({ $seat }) wedi datgan buddiant yno ({ $kind }), ac mae’n berthnasol i chi hefyd.
 suggested-yours = A yw’n berthnasol i’r penderfyniad hwn? Os ydyw, datganwch hynny cyn { $moment }; cewch wybod a gewch bleidleisio. Os nad yw, nid oes angen i chi wneud dim.
 suggested-declared = Rydych wedi datgan buddiant ar y penderfyniad hwn.
-item-ruling-asked = Mae { $who } ({ $seat }) wedi datgan gwrthdaro buddiannau ar “{ $title }”, ar yr agenda ({ $date }).
-item-ruling-please = Dyfarnwch arno. Tan hynny caiff yr aelod bleidleisio. Bydd eich dyfarniad hefyd yn berthnasol os daw hyn yn ôl yn nes ymlaen.
-item-ruling-done = Rydych wedi dyfarnu: { $ruling }. Gallwch newid eich dyfarniad nes i’r eitem ddod i ben.
-item-ruled-take-part = Cewch gymryd rhan yn “{ $title }” ({ $date }), a phleidleisio. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
-item-ruled-speak = Cewch siarad am “{ $title }” ({ $date }), ond nid pleidleisio. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
-item-ruled-withdraw = Peidiwch â chymryd rhan yn “{ $title }” ({ $date }): ni chewch bleidleisio. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
-item-ruled-send-alternate = Ni chewch bleidleisio ar “{ $title }” ({ $date }), ond caiff { $alternate } sydd heb wrthdaro buddiannau weithredu drosoch. { CAP($who) } sydd wedi dyfarnu hyn{ $cited }.
-ruled-still-barred = Ni chewch bleidleisio ar { $decision } o hyd. Mae { $who } wedi clirio un o’ch buddiannau, ond mae’r dyfarniad ar un arall yn dal yn berthnasol.
-earlier-ruling-own = Dyfarnodd { $who } ar eich buddiant ({ $date }). Mae’r dyfarniad hwnnw’n dal yn berthnasol.
-    .heading = Ni chewch bleidleisio ar hyn
-earlier-ruling-member = Mae gan { $member } fuddiant ac ni chaiff bleidleisio. { CAP($who) } a ddyfarnodd hyn ({ $date }).
-    .heading = Mae dyfarniad cynharach yn dal yn berthnasol
-earlier-ruling-successor = Dyfarnwyd na châi { $member } bleidleisio ar hyn ({ $date }). { CAP($successor) } sydd yn y rôl honno nawr, a chaiff bleidleisio.
-    .heading = Caiff olynydd bleidleisio
-earlier-ruling-alternate = Caiff { $alternate } sydd heb y buddiant bleidleisio yn lle’r aelod.
-button-change-ruling = Newid y dyfarniad
-title-change-ruling = Newid y dyfarniad
-submit-change-ruling = Newid y dyfarniad
-change-ruling-intro = Y dyfarniad presennol ({ $member }): { $ruling }.
-change-ruling-which = Dyfarniad newydd
-change-ruling-choose = Dewiswch y dyfarniad newydd.
-change-ruling-reason = Pam mae wedi newid?
-    .hint = Bydd hyn yn mynd i’r gofrestr buddiannau.
-change-ruling-none = Ni chewch newid y dyfarniad hwn nawr. Dim ond y sawl sy’n dyfarnu ar bleidlais neu eitem agenda agored a gaiff wneud hynny.
-change-ruling-because = Y rheswm dros newid y dyfarniad: { $reason }
-change-ruling-done = Newidiwyd y dyfarniad. Mae’n berthnasol o hyn ymlaen.
-item-conflict-intro = Gall pawb yn y corff ddarllen yr hyn rydych yn ei ddatgan yma. Cewch wybod a gewch bleidleisio ar yr eitem hon.
-item-conflict-intro-own = Gall pawb yn y corff ddarllen yr hyn rydych yn ei ddatgan yma. Chi sy’n penderfynu a fyddwch yn pleidleisio ar yr eitem hon.
-item-which = Pa eitem ar yr agenda?
-item-none = Nid oes eitem ar agenda lle gallwch ddatgan buddiant nawr. Gallwch ei ddatgan ar benderfyniad, o’i gerdyn, neu ei roi yn y gofrestr: teipiwch /quorate declare.
-item-declared-done = Cofnodwyd. Mae { $who } wedi cael cais i ddyfarnu, a chewch wybod beth yw’r dyfarniad.
-item-declared-nobody = Cofnodwyd. Ni all neb ddyfarnu arno ar hyn o bryd: rhowch wybod i’r ysgrifenyddiaeth.
-item-option = { $title } ({ $date })
-title-item-conflict = Datgan ar eitem
-submit-item-conflict = Datgan
-title-item-none = Datgan ar eitem
-button-item-conflict = Datgan buddiant ar eitem
-
 confirm-membership = Fyddwch chi’n parhau’n aelod?
 confirm-yes = Byddaf yn parhau’n aelod
     .gloss = Am flwyddyn arall
@@ -168,51 +160,7 @@ confirm-asked-membership = { $body }: fyddwch chi’n parhau’n aelod am flwydd
 confirm-asked-declarations = { $body }: a yw’r hyn rydych wedi’i ddatgan yn dal yn gywir ac yn gyflawn{ $cited }? Atebwch erbyn { $date }.
 confirm-how-membership = Byddwch yn cadw eich sedd os na fyddwch yn ateb, ond bydd y rhai sy’n rhedeg y corff yn gweld hynny.
 confirm-how-declarations = Os nad oes gennych ddim i’w ddatgan, bydd hynny’n cael ei gofnodi hefyd.
-confirm-done-membership = Cofnodwyd: byddwch yn parhau’n aelod.
-confirm-done-declarations = Cofnodwyd: mae eich datganiadau yn gywir ac yn gyflawn.
-confirm-done-stops = Cofnodwyd: ni fyddwch yn parhau’n aelod. Mae’r rhai sy’n rhedeg y corff wedi cael gwybod.
-confirm-done-nothing = Cofnodwyd: does gennych ddim i’w ddatgan.
-confirm-done-neither = Ni wnaethoch ateb yr un o’r ddau gwestiwn, felly ni chofnodwyd dim.
-confirm-silent-membership = Heb ddweud eto a fyddant yn parhau, er y cais i ateb erbyn { $date }{ $cited }: { $people }.
-confirm-silent-declarations = Heb wirio eu datganiadau eto, er y cais i wneud hynny erbyn { $date }{ $cited }: { $people }.
 confirm-missing-membership = { $body }: nid yw’r aelodau hyn wedi dweud a fyddant yn parhau, er y cais i ateb erbyn { $date }{ $cited }: { $people }.
 confirm-missing-declarations = { $body }: nid yw’r aelodau hyn wedi gwirio eu datganiadau, er y cais i wneud hynny erbyn { $date }{ $cited }: { $people }.
 confirm-missing-next = Maent yn dal yn aelodau. Efallai yr hoffech ofyn iddynt.
 confirm-stops = Ni fydd { $who } yn parhau’n aelod o’r corff hwn: { $body }. Bydd yn cadw’r sedd nes i rywun arall ei chymryd.
-
-finding-not-of-this-body = Dim ond pobl sy’n perthyn i’r corff hwn sy’n datgan buddiannau yma ac yn darllen yr hyn a ddatganwyd
-    .next = Os dylech berthyn iddo, gofynnwch i’w ysgrifenyddiaeth.
-finding-not-a-member-here = Dim ond aelodau sy’n cael cwestiwn am barhau, ac nid oes gennych sedd yma
-    .next = Nid oes angen i chi wneud dim.
-finding-no-seat-to-declare-for = Nid oes gennych sedd yma ac nid ydych yn gweithredu dros neb, felly nid oes angen i chi ddatgan dim
-    .next = I roi’r buddiant yn y gofrestr beth bynnag, teipiwch /quorate declare.
-finding-not-your-interest = Dim ond yr un a ddatganodd fuddiant all ei newid neu ddod ag ef i ben
-    .next = Gofynnwch i’r person hwnnw wneud hynny.
-finding-no-such-interest = Nid yw’r buddiant hwnnw yn y gofrestr mwyach
-    .next = Teipiwch /quorate interests i weld beth sydd wedi’i ddatgan.
-finding-interest-ended = Mae’r buddiant hwnnw wedi dod i ben, neu wedi newid ers hynny
-    .next = Teipiwch /quorate interests i weld beth sydd wedi’i ddatgan nawr.
-finding-interests-stand = Rydych wedi datgan { $count ->
-    [one] buddiant
-    [two] { $count } fuddiant
-    [many] { $count } buddiant
-   *[other] { $count } buddiant
- }, felly ni allwch ddweud nad oes gennych ddim i’w ddatgan
-    .next = Teipiwch /quorate interests, a dewch â’r hyn nad yw’n wir mwyach i ben.
-finding-organisation-too-long = Mae hyn yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-last-day-before-first = Mae hynny cyn iddo ddechrau ({ $first })
-    .next = Dewiswch ddiwrnod diweddarach.
-finding-change-before-first = Mae hynny cyn iddo ddechrau ({ $first })
-    .next = Dewiswch ddiwrnod diweddarach, neu gadewch yn wag.
-finding-last-day-ahead = Mae buddiant sydd wedi dod i ben eisoes wedi cael ei ddiwrnod olaf; heddiw yw { $today }
-    .next = Os daw i ben yn ddiweddarach, dewiswch “Newid y datganiad hwn” a rhowch ei ddiwrnod olaf yno.
-
-## Datganiad cyntaf aelod newydd; ateb a all fod yn rhwystr
-
-
-## Darlleniadau y mae gwrthodiad yn sefyll arnynt
-
-refusal-reading = { $refusal } Sut mae hyn yn cael ei ddarllen: { $said }{ $cited }.

@@ -1,4 +1,4 @@
-## Remarks on a set of terms (quorate lint): what it is, .why it matters, .mend says how to mend it
+### Problems in a terms file, and the linter's remarks.
 
 lint-place = { $name }:{ $line }: { $grade }: { $said }
 lint-place-all = { $name }: { $grade }: { $said }
@@ -20,7 +20,6 @@ lint-summary = { $name }: { $errors ->
  }.
 lint-one-at-a-time = mae’n cynnwys cylch gorchwyl, nid achosion: mae lint yn darllen un cylch gorchwyl ar y tro
 lint-fill-unclear = Ni ellir darllen “{ $word }”: ysgrifennwch enw bwlch, =, a’i werth, er enghraifft quorum=7.
-
 lint-malformed = { $problem }
     .why = Dim ond cylch gorchwyl yn y ffurf y mae Quorate yn ei darllen all gael ei ddefnyddio, felly nid edrychwyd ar ddim arall.
     .mend = Cywirwch y llinell. Mae “quorate schema” yn argraffu’r ffurf, a gall golygydd sy’n ei hadnabod gwblhau pob allwedd.
@@ -162,11 +161,6 @@ lint-tie-unsettled = Mae’r cylch gorchwyl yn rhoi pleidlais fwrw, ac ni all ne
 lint-tie-silent = Nid oes cymal yn dweud beth sy’n digwydd i bleidlais gyfartal ({ $class }): mae’r cynnig yn cael ei wrthod gyda { $votes } o blaid, { $votes } yn erbyn.
     .why = Gall aelodau ddisgwyl i’r { $chair } benderfynu, ac nid yw’r cylch gorchwyl yn dweud hynny.
     .mend = Ychwanegwch gymal ar bleidleisiau cyfartal at y cylch gorchwyl a’i ddyfynnu o dan “tie”, gyda casting_vote yn true neu false.
-
-## Beth sydd o'i le ar gylch gorchwyl na ellir ei ddarllen
-##
-## Y Saesneg yw'r neges yn bot/rules neu bot/reading.py, air am air; drwyddo y'i ceir.
-
 told-problem-value = { $said } (“{ $value }”)
 told-problem-near = { $said }; ai “{ $near }” oedd gennych mewn golwg?
 told-problem-line = llinell { $line }: { $said }

@@ -1,4 +1,4 @@
-## The terminal, the command and our own faults
+### Help and commands.
 
 help = Here is all that can be typed. Nothing typed is ever a vote, and nearly everything is on a button too: on a decision’s card, in my messages to you, or on the Home tab. To name a decision, add its reference: “/quorate withdraw cluster-2026-1”.
 help-first = What would you like to do?
@@ -85,3 +85,31 @@ verified = { $bodies ->
  } checked.
 replay-agrees = Worked out again from the record: the same result.
 replay-differs = Worked out again from the record, the result is different from the one announced. Please tell the secretariat at once.
+
+## Naming
+
+nothing-asked = Nobody is being asked that about { $ref } at present. /quorate decisions shows how each decision stands.
+own-word = { $alternate }
+
+## Help
+
+help-meet-coming = say that you will be there after all
+help-meet-reschedule = move the next meeting to another day
+help-meet-uninvite = take an invitation back
+help-meet-nothing = say that you have nothing to declare for the next meeting
+help-meet-share = say beforehand what you think, when you cannot come
+help-meet-copies = send the minutes to those whom the terms name
+help-find-budgets = budgets, with what was decided on and what is left
+help-vote-approval = your organisation must still agree before it is carried out
+help-look-after-parent = say to which body yours reports
+help-look-after-report = send a report, a plan or minutes to the body above
+help-meet-dates = dates for the next meetings; choosing one fills in the form
+help-find-calendar = your meetings, deadlines and duties by date; a private address for your own calendar
+help-find-duties = what you have to do and by when; for those who run a body, what everybody has to do
+help-look-after-done = say that something is done, or no longer needed: a review, a plan, a report
+help-look-after-earlier = take in what a body had before Quorate
+help-look-after-letterhead = have a body’s Word files written into its own
+help-look-after-outside = enter, change or end people outside Slack who hold an office
+help-find-attendance = how often you came within a year; those who run a body see everybody
+help-look-after-risks = risks and matters for somebody’s attention, which each agenda shows
+help-look-after-groups = sub-groups: what for, who, and until when

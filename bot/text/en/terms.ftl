@@ -1,4 +1,4 @@
-## Remarks on a set of terms (quorate lint): what it is, .why it matters, .mend says how to mend it
+### Problems in a terms file, and the linter's remarks.
 
 lint-place = { $name }:{ $line }: { $grade }: { $said }
 lint-place-all = { $name }: { $grade }: { $said }
@@ -19,7 +19,6 @@ lint-summary = { $name }: { $errors ->
  }.
 lint-one-at-a-time = holds terms, and no cases: lint reads one file of terms at a time
 lint-fill-unclear = “{ $word }” cannot be read: write the name of a blank, =, and its value, such as quorum=7.
-
 lint-malformed = { $problem }
     .why = Terms can only be applied if they are written in the form that Quorate reads, so nothing else was looked at.
     .mend = Correct the line. “quorate schema” prints the form, and an editor that knows it completes each key.
@@ -164,11 +163,6 @@ lint-tie-unsettled = The terms give a casting vote, and nobody can use it: no se
 lint-tie-silent = No clause says what becomes of a tie ({ $class }): { $votes } for and { $votes } against is lost.
     .why = Members may expect the { $chair } to decide, and the terms do not say so.
     .mend = Add a clause on ties to the terms and cite it under “tie”, with casting_vote true or false.
-
-## What is wrong with terms that cannot be read
-##
-## Whoever adds one: the English is the message in bot/rules or bot/reading.py, word for word; it is found by it.
-
 told-problem-value = { $said } (“{ $value }”)
 told-problem-near = { $said }; did you mean “{ $near }”?
 told-problem-line = line { $line }: { $said }

@@ -4,8 +4,91 @@
 ### $alternate and $chair are the body's own words (a "deputy", the "Lead"); A(…) puts "a" or "an" before a word,
 ### CAP(…) a capital on it. What people wrote ($title, $text, $nature, $reason) comes in already made safe.
 
-## The languages, each by its own name; what each calls the words by which bodies call an alternate and a chair
-
+proxy-instruction-free = As they decide
+    .hint = Nobody sees your choice until voting closes, not even the member who carries it. “As they decide” leaves it to that member.
+button-share-view = Share my views
+consulted = Consulted: { $who }.
+result-vetoed = Vetoed
+result-vetoed-waiting = Vetoed
+button-agree = I agree
+button-agree-long = I agree with { $ref }
+button-concern = I have a concern
+button-concern-long = I have a concern about { $ref }
+button-block = I block this
+button-block-long = I block { $ref }
+button-money-plan = This is not in the plan
+button-confirm-result = Confirm that the vote was in order
+result-carried = Carried
+result-carried-waiting = Carried, but not final: it still needs { $waits }
+result-carried-heading = Carried, not yet final
+result-tied-heading = Tied, waiting for the casting vote
+result-lost = Not carried
+result-lost-waiting = Not carried
+result-inquorate = No decision, as there was no quorum
+result-inquorate-waiting = No decision, as there was no quorum
+result-tied-waiting = Tied: it now needs { $waits }
+result-no-consensus = Not agreed by all, so it needs a vote
+result-no-consensus-waiting = Not agreed by all, so it needs a vote
+result-referred = Not agreed by all, so it goes to the next meeting
+result-referred-waiting = Not agreed by all, so it goes to the next meeting
+result-disputed = Not agreed a second time, so it goes to the dispute procedure
+result-disputed-waiting = Not agreed a second time, so it goes to the dispute procedure
+result-deferred = Deferred to the next meeting
+result-deferred-waiting = Deferred to the next meeting
+result-not-ratified = Not ratified, so the decision has ended
+result-not-ratified-waiting = Not ratified, so the decision has ended
+result-undetermined = Not carried, as a fact is missing
+result-undetermined-waiting = Not decided yet: it still needs { $waits }
+result-undetermined-heading-member = Not decided yet, waiting for a member’s answer
+result-undetermined-heading-signature = Not decided yet, waiting for a signature
+result-undetermined-heading = Not decided yet, waiting for a ruling
+button-for = For
+button-against = Against
+button-abstain = Abstain
+button-for-long = Vote for { $ref }
+button-against-long = Vote against { $ref }
+button-abstain-long = Abstain on { $ref }
+button-needed = What is still needed?
+button-about = { $label } ({ $ref })
+button-count-in = Count them
+button-count-out = Leave them out
+button-ratified = Ratified
+button-not-ratified = Not ratified
+button-explain = Explain
+must-plan = This is in the agreed plan, so it goes to the next meeting for ratification without a vote.
+declared-label = Interests declared:
+declared = { $seat } ({ $ruling })
+close-form = Cancel
+close-page = Close
+conflict-kind-financial = Financial
+    .gloss = You, or a business of yours, could gain or lose money
+conflict-kind-professional = Professional
+    .gloss = It touches your employer, your profession or your standing in it
+conflict-kind-personal = Personal
+    .gloss = You could gain or lose in some other way
+conflict-kind-indirect = Indirect
+    .gloss = Somebody close to you has such an interest
+decline-intro = You are declining to sign { $decision }. Until it is signed it takes no effect, and no money may be committed.
+button-declare = Declare an interest
+button-item-conflict = Declare a conflict on an item
+meeting-state-called = It has not begun yet.
+meeting-state-sitting = The meeting is being held.
+meeting-state-closed = The meeting is over.
+stood-down = The meeting of { $body } on { $moment } has been called off.
+button-agenda = Show the agenda
+button-run = Run the meeting
+button-nobody-declares = Nobody has anything to declare
+button-nobody-else-declares = Nobody else has anything to declare
+button-notes-minutes = Edit the notes
+button-dispute-notice = Notice of the dispute was given
+button-dispute-end = The dispute procedure has ended
+receipt = { $choice ->
+    [for] You voted for { $decision }.
+    [against] You voted against { $decision }.
+   *[abstain] You abstained on { $decision }.
+ } Your receipt is { $ballot }.
+refusal = { $why } Nothing was recorded. { $next }
+button-appoint = Appoint or end an appointment
 language-name = English
 language-read = Read in English
 language-title = Your language
@@ -34,9 +117,6 @@ channel-language-set = The channel is now in: { $languages }. Open decisions the
 button-channel-en = Channel in English
 button-channel-cy = Channel in Welsh
 button-channel-both = Channel in both
-
-## Small words
-
 nobody = nobody
 somebody = that person
 the-secretariat = the secretariat
@@ -76,23 +156,49 @@ cut-here-closed = … (shortened here; “Explain” shows it all)
 cut-duties = There is more than fits here. You will see it once some of this is done.
 cut-list = There is more than fits here. Type /quorate decisions to see every decision.
 cut-explained = There is more than fits here. “Explain” shows the rest.
-
 choice-for = For
 choice-against = Against
 choice-abstain = Abstain
-
 channel-meeting = at a meeting
 channel-remote = remotely
 channel-urgent = urgently, by the { $chair } alone
-
 role-chair = { $chair }
 role-vice-chair = vice-chair
 role-alternate-chair = alternate { $chair }
 role-alternate = the { $alternate } of the { $chair }
 role-secretariat = the secretariat
-
 waits-signature = the authorised signatory’s signature
 waits-ratification = ratification at the next meeting
 waits-casting-vote = a casting vote
 waits-member = a member’s answer on who was there
 waits-ruling = a ruling on a declared conflict of interest
+
+## Incidents
+
+record-frozen = Nothing can be done here for now, and nothing was recorded. The record was put back to a backup, and what was done after { $when } is missing. Whoever looks after the group has been asked to go on from there.
+
+## Naming
+
+group-classes = the { $classes } members
+group-classes-of = the { $classes } members from { $organisations }
+meeting-kind-ordinary = Ordinary meeting
+meeting-kind-additional = Additional meeting
+meeting-kind-extraordinary = Extraordinary meeting
+sum-at-least = { $share } of { $base } is { $exact }
+sum-rounded = { $share } of { $base } is { $exact }, rounded up
+sum-more-than = { $share } of { $base } is { $exact }, and it takes more than that
+sum-plus = { $base } plus { $count }
+sum-minus = { $base } minus { $count }
+sum-all = all { $base }
+mixed = { $whole } { $rest }
+actor-chair = the { $chair }
+actor-vice-chair = the vice-chair
+actor-alternate-chair = an alternate chair
+actor-member = a member
+actor-voting-member = a member with a vote
+actor-secretariat = the secretariat
+
+## Pages
+
+page-not-found = This decision is not in this workspace. It may have been opened elsewhere.
+page-nothing-to-open = You belong to no body here that can open a decision. If that is wrong, please tell the secretariat.

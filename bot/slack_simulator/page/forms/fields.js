@@ -102,7 +102,7 @@ function staticSelect(spec, port) {
   const options = [];
   const add = (parent, option) => {
     const about = option.description ? ` – ${plain(option.description)}` : "";
-    parent.append(el("option", { value: options.push(option) - 1, selected: sameOption(option, port.value) && port.value }, plain(option.text) + about));
+    parent.append(el("option", { value: options.push(option) - 1, data: { value: option.value }, selected: sameOption(option, port.value) && port.value }, plain(option.text) + about));
   };
   field.append(el("option", { value: "", disabled: !port.optional && port.value }, empty));
   for (const group of spec.option_groups ?? []) {
