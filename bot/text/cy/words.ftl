@@ -205,3 +205,11 @@ actor-secretariat = yr ysgrifenyddiaeth
 
 page-not-found = Nid yw’r penderfyniad hwn yn y man gwaith Slack hwn. Efallai ei fod wedi’i agor yn rhywle arall.
 page-nothing-to-open = Nid ydych yn perthyn i unrhyw gorff yma sy’n gallu agor penderfyniad. Os yw hynny’n anghywir, rhowch wybod i’r ysgrifenyddiaeth.
+
+## Buttons that several screens share
+
+button-declare-interest = Datgan buddiant
+button-away = Rwy’n absennol
+button-new-decision = Penderfyniad newydd
+button-details = Manylion
+button-how-decided = Sut y penderfynwyd

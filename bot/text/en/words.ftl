@@ -202,3 +202,11 @@ actor-secretariat = the secretariat
 
 page-not-found = This decision is not in this workspace. It may have been opened elsewhere.
 page-nothing-to-open = You belong to no body here that can open a decision. If that is wrong, please tell the secretariat.
+
+## Buttons that several screens share
+
+button-declare-interest = Declare an interest
+button-away = I’m away
+button-new-decision = New decision
+button-details = Details
+button-how-decided = How this was decided
