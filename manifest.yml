@@ -4,20 +4,20 @@ _metadata:
   major_version: 1
 display_information:
   name: Quorate
-  description: Enforces your group's own terms of reference
+  description: Runs your committee's votes, meetings and minutes
   background_color: "#1d4e4a"
 features:
   app_home:
     home_tab_enabled: true
     messages_tab_enabled: true
-    messages_tab_read_only_enabled: true
+    messages_tab_read_only_enabled: false
   bot_user:
     display_name: Quorate
     always_online: true
   slash_commands:
     - command: /quorate
-      description: Decisions, votes and what is still needed
-      usage_hint: "[open | decisions | language | help]"
+      description: Votes, meetings and minutes
+      usage_hint: "[vote | declare | away | meetings | help]"
       should_escape: false
 oauth_config:
   scopes:
@@ -58,6 +58,7 @@ settings:
       - member_joined_channel
       - message.channels
       - message.groups
+      - message.im
       - tokens_revoked
       - user_change
   interactivity:

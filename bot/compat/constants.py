@@ -48,3 +48,12 @@ MEETING_BUTTONS = {
     "meeting-minutes": ("minutes.send", "button-send-minutes"),
     "action": ("action.done", "button-done"),
 }
+
+FIRST_HELP_BUTTONS = {
+    "vote": "decision.chosen",
+    "duties": "home.duties",
+    "decisions": "home.decisions",
+    "open": "decision.open",
+    "meeting": "home.meetings",
+    "alternate": "decision.chosen",
+}

@@ -9,7 +9,16 @@ import pytest
 from tests.text.sentences import sentences
 from tests.text.test_welsh import PLURALS
 
-SAME = {"agenda-label", "title-agenda", "appoint-person", "paper-agenda", "paper-items", "document-agenda", "form-word"}
+SAME = {
+    "button-agenda",
+    "agenda-label",
+    "title-agenda",
+    "appoint-person",
+    "paper-agenda",
+    "paper-items",
+    "document-agenda",
+    "form-word",
+}
 """Agenda and person are Welsh words too."""
 
 

@@ -39,6 +39,8 @@ class Interaction:
     event: Payload = field(default_factory=dict)
     bot: str = ""
     """Quorate's own user ID in this workspace. Only events carry it."""
+    app: str = ""
+    """Quorate's app ID. Commands and events carry it."""
 
     def entered(self, block: str) -> str:
         """Return a form field's value as text: what was typed, a date, a time or the chosen option."""
@@ -150,6 +152,7 @@ def from_command(body: Payload, received: Payload) -> Interaction:
         trigger=str(body.get("trigger_id", "")),
         channel=str(body.get("channel_id", "")),
         response_url=str(body.get("response_url", "")),
+        app=str(body.get("api_app_id", "")),
     )
 
 
@@ -169,4 +172,5 @@ def from_event(body: Payload, received: Payload) -> Interaction:
         channel=str(channel.get("id", "") if isinstance(channel, Mapping) else channel),
         event=event,
         bot=str(authorization.get("user_id") or ""),
+        app=str(body.get("api_app_id", "")),
     )

@@ -14,8 +14,11 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral, make_decision_command
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.people.in_body import TermsQuery, find_standing
 from bot.services.read_models.register import RegisterQuery, register
 from bot.services.registers.earlier import EarlierQuery, earlier_shown
+from bot.services.votes.typed_votes import is_like_a_vote
+from bot.views.components.blocks import Message, note
 from bot.views.components.help import first as first_help
 from bot.views.components.help import page as help_page
 from bot.views.decisions.register import register as register_message
@@ -57,13 +60,27 @@ async def redraw_home(desk: HandlerContext, tap: Interaction) -> None:
 
 
 async def help_(desk: HandlerContext, tap: Interaction) -> Answer:
-    """`/quorate help`: what is typed most; all of it on request; and the answer to a sub-verb that nobody knows."""
-    said = await desk.words(tap)
+    """Answer `/quorate help`, All commands, or a command that does not exist."""
     if tap.name == "home.help" or tap.text == "all":
-        message = help_page(said)
+        message = help_page(await desk.words(tap))
     else:
-        message = first_help(said) if tap.name == "help" else first_help(said, tap.name, tap.text)
+        message = await _render_help(desk, tap, "" if tap.name == "help" else tap.name)
     return build_ephemeral(message.text, message.blocks)
+
+
+async def answer_direct_message(desk: HandlerContext, tap: Interaction) -> None:
+    """Answer anything typed in the app's Messages tab with help, and warn that a typed vote does not count."""
+    message = await _render_help(desk, tap)
+    if is_like_a_vote(str(tap.event.get("text", ""))):
+        warning = note([(await desk.words(tap)).say("help-typed-vote")])
+        message = Message(f"{warning.text}\n{message.text}", [*warning.blocks, *message.blocks])
+    await desk.send_ephemeral(tap, message.text, message.blocks)
+
+
+async def _render_help(desk: HandlerContext, tap: Interaction, unknown: str = "") -> Message:
+    standing = await desk.read(find_standing, TermsQuery(act=tap.act))
+    home_url = f"slack://app?team={tap.act.team}&id={tap.app}&tab=home" if tap.app else ""
+    return first_help(await desk.words(tap), unknown, tap.text, standing=standing, home_url=home_url)
 
 
 needed = make_modal_handler(explanation.needed)

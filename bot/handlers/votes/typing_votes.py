@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.handlers.bodies.channels import message_deleted
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.decisions.looking_up import answer_direct_message
 from bot.services.votes.typed_votes import TypedWords, is_like_a_vote, nudge
 
 
@@ -16,7 +17,9 @@ async def said(desk: HandlerContext, tap: Interaction) -> Answer:
         return None
     thread = str(event.get("thread_ts", ""))
     is_from_a_person = tap.act.person and not event.get("subtype") and not event.get("bot_id")
-    if is_from_a_person and is_like_a_vote(str(event.get("text", ""))):
+    if is_from_a_person and event.get("channel_type") == "im":
+        await answer_direct_message(desk, tap)
+    elif is_from_a_person and is_like_a_vote(str(event.get("text", ""))):
         await desk.run(nudge, TypedWords(act=tap.act, channel=tap.channel, thread=thread))
     return None
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from bot.services.common.looking import is_current
@@ -98,3 +99,18 @@ def bodies_of(tx: Transaction, person: str) -> tuple[Body, ...]:
         mandate.body for mandate in tx.mandates_of(person) if mandate.person == person and is_current(tx, mandate)
     }
     return tuple(body for body in tx.bodies() if body.id in named or person in tx.attendees(body.id).values())
+
+
+class Standing(StrEnum):
+    """The most senior part that someone has in any body."""
+
+    NONE = "none"
+    MEMBER = "member"
+    OFFICER = "officer"
+
+
+def find_standing(tx: Transaction, query: TermsQuery) -> Standing:
+    roles = {role for body in tx.bodies() for role in roles_in(tx, body, query.act.person)}
+    if roles & {Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}:
+        return Standing.OFFICER
+    return Standing.MEMBER if roles else Standing.NONE

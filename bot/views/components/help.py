@@ -1,21 +1,26 @@
-"""What can be typed, by what one wants to do; everything in it is on a button too."""
+"""Help: the few commands that each role needs, the full list, and other words for a command."""
 
 from __future__ import annotations
 
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
-from bot.text import body_words, own, stress
-from bot.views.components.blocks import Message, actions, bullets, button, message, note, paragraph, rich
+from bot.services.people.in_body import Standing
+from bot.text import body_words, own
+from bot.text.welsh import WELSH
+from bot.views.components.blocks import Block, Message, actions, button, markup, message, section
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping, Sequence
 
     from bot.text import Words
 
 GROUPS = {
     "find": (
+        "todo",
         "duties",
+        "status",
+        "quorum",
         "decisions",
         "explain",
         "votes",
@@ -43,11 +48,12 @@ GROUPS = {
         "object",
         "money",
     ),
-    "stand-in": ("alternate", "proxy"),
+    "stand-in": ("away", "alternate", "proxy"),
     "declare": ("declare", "confirm"),
-    "decide": ("open", "urgent", "withdraw", "again", "move-on", "casting", "attest", "practice"),
+    "decide": ("new", "open", "urgent", "ratify", "withdraw", "again", "move-on", "casting", "attest", "practice"),
     "meet": (
         "meeting",
+        "extraordinary",
         "dates",
         "agenda",
         "reschedule",
@@ -63,6 +69,7 @@ GROUPS = {
         "run",
     ),
     "look-after": (
+        "admin",
         "setup",
         "terms",
         "appoint",
@@ -81,9 +88,19 @@ GROUPS = {
     ),
     "other": ("language", "notify", "help"),
 }
-"""Every sub-verb under what it is for."""
+"""Every command, by purpose."""
+UNLISTED = frozenset(
+    {
+        *("agree", "concern", "block", "position", "authority", "authorised", "approval", "object", "money"),
+        *("attest", "casting", "move-on", "here", "leaving", "uninvite", "copies", "done", "quorum"),
+        *("duties", "alternate", "proxy", "apologies", "coming", "share", "views", "nothing", "confirm", "help"),
+    }
+)
+"""Commands that the full list leaves out, because a button or another command does the same."""
+FOR_MEMBERS = ("vote", "declare", "away", "meetings", "decisions", "todo")
+FOR_OFFICERS = ("new", "run", "admin")
 ALIASES = frozenset({"meetings", "iaith", "extend", "register", "find"})
-"""Sub-verbs that say the same as another, or only why something is not done."""
+"""Commands that repeat another, or only explain why something is not possible."""
 
 IN_WELSH = {
     "cymorth": "help",
@@ -111,40 +128,40 @@ IN_WELSH = {
     "yma": "here",
     "egluro": "explain",
     "ffeil": "file",
+    "absennol": "away",
+    "tasgau": "todo",
+    "newydd": "new",
+    "cynnal": "run",
+    "gweinyddu": "admin",
+    "sefydlu": "setup",
 }
-"""Sub-verbs as they are typed in Welsh."""
+"""Commands in Welsh."""
+_WELSH_NAMES = {verb: name for name, verb in reversed(IN_WELSH.items())}
 
 MEANT = {
     **dict.fromkeys(("decision", "search", "results"), "decisions"),
-    **dict.fromkeys(("duty", "tasks", "todo"), "duties"),
-    **dict.fromkeys(("deputy", "substitute", "away"), "alternate"),
+    **dict.fromkeys(("duty", "tasks"), "duties"),
+    **dict.fromkeys(("deputy", "substitute", "nominate"), "alternate"),
     **dict.fromkeys(("member", "people", "who"), "members"),
     **dict.fromkeys(("conflict", "interest"), "declare"),
     **dict.fromkeys(("why", "result"), "explain"),
-    **dict.fromkeys(("new", "propose"), "open"),
+    **dict.fromkeys(("propose", "poll"), "open"),
     **dict.fromkeys(("cymraeg", "welsh", "english"), "language"),
     "action": "actions",
     "budget": "budgets",
     "cancel": "withdraw",
     "rules": "clauses",
 }
-"""What people type for a sub-verb that is called otherwise; each of these only shows something, or opens a form."""
+"""Other words for a command. Each only shows something or opens a form."""
 
 CHOSEN = "decision.chosen"
-"""A button that does what is typed; of these Slack takes one in a row."""
-FIRST = {
-    "vote": CHOSEN,
-    "duties": "home.duties",
-    "decisions": "home.decisions",
-    "open": "decision.open",
-    "meeting": "home.meetings",
-    "alternate": CHOSEN,
-}
-"""What most people want, in that order, each with its button."""
+"""The action ID of a button that runs the command in its value."""
+OPEN_HOME = "open-home"
+_HEADINGS = dict.fromkeys(("stand-in", "declare"), "help-group-vote")
 
 
 def called_otherwise(typed: str, rest: str, verbs: Iterable[str], words: Words) -> tuple[str, str] | None:
-    """The sub-verb that somebody means, with what stands after it: the label of a button of the home tab, or a word."""
+    """Return the command and argument meant by a synonym or by the name of a page on Home, or None."""
     whole, keys = f"{typed} {rest}".strip().lower(), {f"button-home-{verb}": verb for verb in verbs}
     labels = {words.say(key, **body_words(None)).lower(): verb for key, verb in keys.items() if words.has(key)}
     if whole in labels:
@@ -152,42 +169,46 @@ def called_otherwise(typed: str, rest: str, verbs: Iterable[str], words: Words) 
     return (MEANT[typed], rest) if typed in MEANT else None
 
 
-def first(words: Words, unknown: str = "", rest: str = "") -> Message:
-    """What most people want, each with its button; and the way to all sub-verbs.
-
-    `unknown`: what was typed and is none of them, `rest`: what stood after it; the nearest is then one tap away.
-    """
-    intro = words.say("help-first")
-    every = button("home.help", words.say("button-help-all"), "all")
+def first(
+    words: Words, unknown: str = "", rest: str = "", *, standing: Standing = Standing.MEMBER, home_url: str = ""
+) -> Message:
+    """Render the commands for a role. If `unknown` was typed, followed by `rest`, offer the nearest command first."""
+    lists = {"help-first": ("setup",) if standing is Standing.NONE else FOR_MEMBERS}
+    lists |= {"help-officers": FOR_OFFICERS} if standing is Standing.OFFICER else {}
+    lines, blocks = _list_commands(lists, words)
+    home = {**button(OPEN_HOME, words.say("button-open-home"), "home"), "url": home_url} if home_url else None
+    buttons = [home, button("home.help", words.say("button-help-all"), "all")]
     if unknown:
-        typed = own(unknown, 40)
-        if near := _nearest(unknown):
-            after = own(rest, 40)
-            meant = f"{near} {after}".strip()
-            tried = button(CHOSEN, f"/quorate {meant}", f"{IN_WELSH.get(near, near)} {after}".strip())
-            return note([words.say("help-unknown-near", typed=typed, near=meant)], actions("help", tried, every))
-        intro = f"{words.say('help-unknown', typed=typed)} {intro}"
-    made = [button(action, words.say(f"button-help-{verb}"), verb) for verb, action in FIRST.items()]
-    rows = actions("help", *made[:-1]), actions("help-more", made[-1], every)
-    return note([intro, words.say("help-first-typed", verbs=", ".join(FIRST))], *rows)
+        lines.insert(0, words.say("help-unknown", typed=own(unknown, 40)))
+        blocks.insert(0, section(lines[0]))
+        buttons.insert(0, _suggest(unknown, own(rest, 40)))
+    return message(lines, [*blocks, actions("help", *buttons)])
 
 
-def _nearest(typed: str) -> str:
+def _suggest(typed: str, argument: str) -> Block | None:
     known = {*(verb for verbs in GROUPS.values() for verb in verbs), *ALIASES, *IN_WELSH}
-    return next(iter(get_close_matches(typed, sorted(known), 1)), "")
+    for near in get_close_matches(typed, sorted(known), 1):
+        return button(CHOSEN, f"/quorate {near} {argument}".strip(), f"{IN_WELSH.get(near, near)} {argument}".strip())
+    return None
 
 
-def _line(group: str, verb: str, words: Words) -> str:
-    return f"{stress(f'/quorate {verb}')} – {words.say(f'help-{group}-{verb}')}"
+def _list_commands(lists: Mapping[str, Sequence[str]], words: Words) -> tuple[list[str], list[Block]]:
+    """Return the plain lines and the sections for these lists of commands, each under the heading with its key."""
+    lines, blocks = [], []
+    for key, verbs in lists.items():
+        names = (_WELSH_NAMES.get(verb, verb) if words.language == WELSH else verb for verb in verbs)
+        rows = [(f"/quorate {name}", words.say(f"help-{verb}")) for name, verb in zip(names, verbs, strict=True)]
+        lines += [words.say(key), *(f"{command}: {purpose}" for command, purpose in rows)]
+        blocks.append(
+            markup("\n".join([f"*{words.say(key)}*", *(f"`{command}` {purpose}" for command, purpose in rows)]))
+        )
+    return lines, blocks
 
 
 def page(words: Words) -> Message:
-    """The sub-verbs with what each does; the text without blocks, which Slack holds short, only names them."""
-    intro = words.say("help")
-    lines, blocks = [intro], [rich(paragraph(intro))]
+    """Render the full list of commands."""
+    lists: dict[str, list[str]] = {}
     for group, verbs in GROUPS.items():
-        heading = words.say(f"help-{group}")
-        said = [_line(group, verb, words) for verb in verbs]
-        blocks.append(rich(paragraph(heading, bold=True), bullets(said)))
-        lines.append(f"{heading}: {', '.join(f'/quorate {verb}' for verb in verbs)}")
-    return message(lines, blocks, rest=words.say("cut-list"))
+        lists.setdefault(_HEADINGS.get(group, f"help-group-{group}"), []).extend(v for v in verbs if v not in UNLISTED)
+    lines, blocks = _list_commands(lists, words)
+    return message([words.say("help"), *lines], [section(words.say("help")), *blocks])

@@ -43,6 +43,7 @@ function button(spec, block, form) {
   node.addEventListener("click", async () => {
     if (spec.url && /^https?:\/\//i.test(spec.url)) window.open(spec.url, "_blank", "noopener,noreferrer");
     await form.act(block, spec, spec.value ?? null, node);
+    if (/^slack:\/\/app\?.*\btab=home\b/.test(spec.url ?? "")) location.hash = "#home";
   });
   return node;
 }
