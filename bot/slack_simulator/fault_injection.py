@@ -67,7 +67,7 @@ KEYS = frozenset(
 )
 
 PRESETS: dict[str, tuple[str, str, tuple[dict[str, Any], ...]]] = {
-    "fair": ("None", "Everything arrives, once and at once.", ()),
+    "fair": ("None", "Everything arrives once, without delay.", ()),
     "slow": (
         "Slow",
         "Slack takes 0.8 seconds to answer the bot.",
@@ -90,12 +90,12 @@ PRESETS: dict[str, tuple[str, str, tuple[dict[str, Any], ...]]] = {
     ),
     "impatient": (
         "Forms sent twice",
-        "Each form is sent off twice: the first answer came too late.",
+        "Each form is submitted twice, as after a timeout.",
         ({"on": "form", "kind": "sent_again"},),
     ),
     "stormy": (
         "All at once",
-        "Errors, lost answers, delays and doubles, all at once.",
+        "Errors, lost responses, delays and duplicates together.",
         (
             {"kind": "latency", "seconds": 0.3, "probability": 0.5},
             {"kind": "server_error", "method": "chat.*", "status": 503, "probability": 0.1},

@@ -57,7 +57,7 @@ class ClockRoutes:
         try:
             await self._move_clock(payload)
         except (KeyError, TypeError, ValueError) as error:
-            return web.json_response({"error": f"The clock stays: {error}"}, status=400)
+            return web.json_response({"error": f"The clock was not moved: {error}"}, status=400)
         if payload.get("settle"):
             return web.json_response({"settled": await self._run_until_idle(), **await self._describe_clock()})
         await self.sweep()

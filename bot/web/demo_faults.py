@@ -12,13 +12,13 @@ from storage.store import Store
 
 PATH = "/rehearsal/faults"
 WORDS = {
-    "only_reads": ("It only reads", "After a failover the bot still reaches the old server. Nothing can be recorded."),
-    "silent": ("It does not answer", "Whoever acts waits, and is told that nothing is recorded."),
-    "away": ("It is away", "Connections are lost. With the next choice, another server has taken over."),
-    "clock_ahead": ("The host's clock is two minutes ahead", "Nothing comes twice, and nothing late."),
+    "only_reads": ("The database is read-only", "After a failover, Quorate is still connected to the old server. Nothing can be recorded."),
+    "silent": ("The database doesn’t respond", "People wait, then hear that nothing was recorded."),
+    "away": ("The database is down", "Connections are lost. When you choose another option, a new server takes over."),
+    "clock_ahead": ("The host's clock is two minutes ahead", "Nothing is sent twice or late."),
     "clock_back": (
         "The host's clock went back an hour",
-        "Messages go on; deadlines wait until the clock has caught up.",
+        "Messages continue. Deadlines wait until the clock catches up.",
     ),
 }
 

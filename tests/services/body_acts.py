@@ -72,7 +72,7 @@ async def acts(world):
         "matter-closing": (close_matter, CloseMatter, {"mark": marked.mark}),
         "sub-group": (keep_sub_group, KeepSubGroup, {"body": world.body, **GROUP}),
         "parent-naming": (name_parent, NameParent, {"body": body, "parent": "outside", "name": "The Board"}),
-        "report-up": (send_up, SendUp, {"body": world.body, "title": "Update", "words": "All is well", "asks": "note"}),
+        "report-up": (send_up, SendUp, {"body": world.body, "title": "Update", "words": "No fault", "asks": "note"}),
         "publishing": (set_public, SetPublic, {"body": body, "public": True}),
         "earlier": (take_earlier, TakeEarlier, {"body": body, "sheets": {"Minutes": []}}),
         "letterhead": (keep_letterhead, KeepLetterhead, {"body": body, "name": "own.docx", "data": b"PK"}),

@@ -24,7 +24,7 @@ async def test_the_home_that_was_published_meanwhile_stays(visit, slack, withhel
 
 async def test_what_is_switched_while_the_weather_changes_stays_switched(visit, room):
     page = await visit()
-    await page.get_by_role("button", name="Faults: none").click()
+    await page.get_by_role("button", name="Simulated faults: none").click()
     panel = page.locator("#weather-body")
     await expect(panel.get_by_role("checkbox").first).to_be_visible()
     changed = []

@@ -92,7 +92,7 @@ async def nameless(page):
 async def test_every_control_has_a_name(visit, full, window):
     page = await visit()
     assert await nameless(page) == []
-    await page.get_by_role("button", name="Faults: none").click()
+    await page.get_by_role("button", name="Simulated faults: none").click()
     await expect(page.get_by_role("checkbox", name="Slack is slow")).to_be_visible()
     assert await nameless(page) == []
     await page.keyboard.press("Escape")

@@ -83,7 +83,7 @@ async def test_a_clock_that_refuses_says_why(visit, room, app):
     page = await visit()
     room.clock_url = "http://127.0.0.1:9/closed"
     await page.get_by_role("button", name="+1 hour").click()
-    await expect(page.locator("#toasts")).to_contain_text("The bot does not answer. Is it running?")
+    await expect(page.locator("#toasts")).to_contain_text("Quorate isn’t responding. Check that it’s running.")
 
 
 async def test_whoever_leaps_over_days_reads_that_their_reminders_were_skipped(visit, room, app):
@@ -93,9 +93,9 @@ async def test_whoever_leaps_over_days_reads_that_their_reminders_were_skipped(v
     await expect(page.locator(".clock-face")).to_contain_text(told("Europe/London", days=1))
     await expect(page.locator(".toast")).to_have_count(0)
     await page.get_by_role("button", name="+1 week").click()
-    await expect(page.locator("#toasts")).to_contain_text("The reminders of these 7 days were skipped.")
+    await expect(page.locator("#toasts")).to_contain_text("Reminders for those 7 days were skipped.")
     await page.locator("#toasts").get_by_role("button", name="Open").click()
-    await expect(page.get_by_role("heading", name="What went out")).to_be_visible()
+    await expect(page.get_by_role("heading", name="Message log")).to_be_visible()
 
 
 async def test_on_a_phone_the_clock_unfolds(visit, room, app):
@@ -109,49 +109,49 @@ async def test_on_a_phone_the_clock_unfolds(visit, room, app):
 
 async def test_the_weather_is_made_bad_and_fair_again(visit, room):
     page = await visit()
-    await page.get_by_role("button", name="Faults: none").click()
+    await page.get_by_role("button", name="Simulated faults: none").click()
     await page.get_by_role("checkbox", name="Slack is slow").check()
     await page.get_by_label("by").fill("250")
     await page.keyboard.press("Tab")
-    await expect(page.get_by_role("button", name="Faults: mixed")).to_be_visible()
+    await expect(page.get_by_role("button", name="Simulated faults: mixed")).to_be_visible()
     await page.get_by_role("checkbox", name="Every click reaches the bot twice").check()
     await expect(page.get_by_role("checkbox", name="Every click reaches the bot twice")).to_be_focused()
     await expect(page.locator("#weather-body[aria-busy]")).to_have_count(0)
     assert [(rule.kind, rule.seconds) for rule in room.weather.rules if rule.kind == "latency"] == [("latency", 0.25)]
     assert {rule.kind for rule in room.weather.rules} == {"latency", "duplicate"}
     await page.get_by_role("radio", name=re.compile("^All at once")).check()
-    await expect(page.locator("#weather-words")).to_have_text("Faults: all at once")
+    await expect(page.locator("#weather-words")).to_have_text("Simulated faults: all at once")
     await page.get_by_role("button", name="No faults").click()
-    await expect(page.locator("#weather-words")).to_have_text("Faults: none")
+    await expect(page.locator("#weather-words")).to_have_text("Simulated faults: none")
     assert room.weather.rules == []
 
 
 async def test_the_bots_own_side_is_broken_and_mended(visit, room, app):
     page = await visit()
-    weather = page.get_by_role("button", name="Faults: none")
+    weather = page.get_by_role("button", name="Simulated faults: none")
     await weather.click()
     await expect(page.locator("#weather-body")).to_contain_text("What goes wrong")
     await expect(page.locator("#faults")).to_be_hidden()
     await weather.click()
     room.clock_url = f"{app.url}/clock"
     await weather.click()
-    await page.get_by_role("radio", name=re.compile("^It does not answer")).check()
+    await page.get_by_role("radio", name=re.compile("^The database doesn’t respond")).check()
     await expect(page.locator("#faults[aria-busy]")).to_have_count(0)
     assert app.fault == "silent"
-    await page.get_by_role("radio", name=re.compile("^All is well")).check()
+    await page.get_by_role("radio", name=re.compile("^No fault")).check()
     await expect(page.locator("#faults[aria-busy]")).to_have_count(0)
     assert app.fault == ""
 
 
 async def test_any_weather_is_put_together_by_method_and_stopped_again(visit, room):
     page = await visit()
-    await page.get_by_role("button", name="Faults: none").click()
+    await page.get_by_role("button", name="Simulated faults: none").click()
     await page.get_by_text("More faults").click()
-    await page.get_by_label("What happens").select_option(label="Slack's answer breaks off")
+    await page.get_by_label("What happens").select_option(label="Slack's response is cut short")
     await page.get_by_label("To which").select_option("views.open")
     await page.get_by_label("How often").select_option(label="once")
     await page.get_by_role("button", name="Add it").click()
-    stop = page.get_by_role("button", name="Stop: Slack's answer breaks off: views.open, happened 0 times")
+    stop = page.get_by_role("button", name="Stop: Slack's response is cut short: views.open, happened 0 times")
     await expect(stop).to_be_visible()
     assert [(rule.kind, rule.method, rule.count) for rule in room.weather.rules] == [("cut_off", "views.open", 1)]
     await page.get_by_label("What happens").select_option(label="Out of order: the next one arrives first")
@@ -167,7 +167,7 @@ async def test_any_weather_is_put_together_by_method_and_stopped_again(visit, ro
 
 async def test_every_rule_of_the_weather_can_be_chosen(visit):
     page = await visit()
-    await page.get_by_role("button", name="Faults: none").click()
+    await page.get_by_role("button", name="Simulated faults: none").click()
     await page.get_by_text("More faults").click()
     offered = await page.get_by_label("What happens").locator("option").evaluate_all("all => all.map((o) => o.value)")
     wanted = {f"call {kind}" for kind in CALL_KINDS} | {f"delivery {kind}" for kind in DELIVERY_KINDS}
@@ -176,10 +176,10 @@ async def test_every_rule_of_the_weather_can_be_chosen(visit):
 
 async def test_slack_says_no_in_any_word_and_a_channel_is_shared_archived_and_restored(visit, room):
     page = await visit()
-    await page.get_by_role("button", name="Faults: none").click()
+    await page.get_by_role("button", name="Simulated faults: none").click()
     await page.get_by_text("More faults").click()
     await page.get_by_label("What happens").select_option("call error")
-    await page.get_by_label("Slack's word for no").fill("message_limit_exceeded")
+    await page.get_by_label("Error code").fill("message_limit_exceeded")
     await page.get_by_role("button", name="Add it").click()
     await expect(page.get_by_role("button", name="Stop: Slack says message_limit_exceeded")).to_be_visible()
     (place, *_) = [one for one in room.world.channels.values() if not one.is_im]

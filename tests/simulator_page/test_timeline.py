@@ -1,4 +1,4 @@
-"""The page of what went out, and the clock that runs."""
+"""The page of message log."""
 
 import asyncio
 import re
@@ -32,7 +32,7 @@ def read(visit):
     async def go(**settings):
         page = await visit(**settings)
         await page.keyboard.press("Alt+T")
-        await expect(page.get_by_role("heading", name="What went out")).to_be_visible()
+        await expect(page.get_by_role("heading", name="Message log")).to_be_visible()
         await expect(page.locator("html[data-ready]")).to_be_attached()
         return page
 
@@ -61,14 +61,14 @@ async def test_it_is_filtered_and_the_address_keeps_the_filter(sent, read):
     await expect(rows(page)).to_have_count(1)
     await expect(page.locator("#count")).to_have_text("1 message")
     await page.get_by_label("To", exact=True).select_option(label="everybody")
-    await page.get_by_label("Kind").select_option(label="Signature request (1)")
+    await page.get_by_label("Type").select_option(label="Signature request (1)")
     await expect(rows(page)).to_have_count(1)
-    await page.get_by_label("Kind").select_option(label="everything")
-    await page.get_by_label("Words").fill("BONJOUR paule")
+    await page.get_by_label("Type").select_option(label="everything")
+    await page.get_by_label("Search").fill("BONJOUR paule")
     await expect(rows(page)).to_have_count(1)
-    await page.get_by_label("Words").fill("nobody said this")
-    await expect(page.locator("#count")).to_have_text("Nothing that went out is like that.")
-    await page.get_by_label("Words").fill("")
+    await page.get_by_label("Search").fill("nobody said this")
+    await expect(page.locator("#count")).to_have_text("No messages match.")
+    await page.get_by_label("Search").fill("")
     await page.get_by_label("Messages that were changed").check()
     await expect(rows(page)).to_have_count(4)
     await page.get_by_label("Order").select_option(label="oldest first")
@@ -93,7 +93,7 @@ async def test_a_message_that_was_taken_away_says_so(sent, read, room, slack):
     message = next(iter(room.world.channels["C0CLUSTER"].messages.values()))
     room.remove_message("C0CLUSTER", message.ts)
     await page.get_by_role("link", name="Open this message to #cluster").click()
-    await expect(page.locator("#toasts")).to_contain_text("That message is no longer there.")
+    await expect(page.locator("#toasts")).to_contain_text("That message has been deleted.")
     await page.go_back()
     await expect(rows(page).filter(has_text="A decision is open")).to_contain_text("No longer there")
 
@@ -125,7 +125,7 @@ async def test_a_run_is_paused_gone_on_with_and_stopped(read, room, app):
     await page.get_by_role("button", name="Play").click()
     await page.get_by_role("button", name="Pause").click()
     await expect(page.locator("#progress-words")).to_contain_text("Paused. Day")
-    await expect(page.get_by_role("button", name="Go on")).to_be_focused()
+    await expect(page.get_by_role("button", name="Continue")).to_be_focused()
     await page.keyboard.press("Enter")
     await expect(page.get_by_role("button", name="Pause")).to_be_visible()
     await page.get_by_role("button", name="Stop").click()
@@ -200,7 +200,7 @@ async def test_on_a_phone_nothing_hangs_over_the_edge_and_the_way_here_is_in_the
     room.clock_url = f"{app.url}/clock"
     page = await visit(size=NARROW)
     await page.get_by_role("button", name="Conversations").click()
-    await page.get_by_role("link", name="What went out").click()
+    await page.get_by_role("link", name="Message log").click()
     await expect(rows(page)).to_have_count(3)
     for place in ("html", "#main", "#player", "#filters"):
         wide = await page.locator(place).evaluate("node => node.scrollWidth - node.clientWidth")

@@ -1,4 +1,4 @@
-"""What went out, and the run of the clock: with the workspace alone and an app's clock that does as it is told."""
+"""Message log, and the run of the clock: with the workspace alone and an app's clock that does as it is told."""
 
 import asyncio
 from datetime import datetime, timedelta
@@ -177,7 +177,7 @@ async def test_a_run_whose_app_goes_away_says_so(r, app_clock, post):
     r.clock_url = "http://127.0.0.1:9/clock"
     app_clock.gate.set()
     await until(lambda: r.player.state == "failed")
-    assert r.player.trouble == "The bot does not answer. Is it running?"
+    assert r.player.trouble == "Quorate isn’t responding. Check that it’s running."
 
 
 async def test_the_page_is_served_and_loads_nothing_from_elsewhere(desk):

@@ -79,7 +79,7 @@ async def test_on_a_stormy_day_a_vote_that_was_confirmed_is_recorded_once(demo, 
     window = await visit("U0DENTAL", reduced_motion="no-preference")
     await window.page.locator("#weather-button").click()
     await window.page.get_by_role("radio", name=re.compile("^All at once")).check()
-    await expect(window.page.locator("#weather-words")).to_have_text("Faults: all at once")
+    await expect(window.page.locator("#weather-words")).to_have_text("Simulated faults: all at once")
     await window.page.keyboard.press("Escape")
     await window.tap(window.card(REF), "vote.for")
     await demo.told("U0DENTAL", "is recorded.")

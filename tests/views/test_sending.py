@@ -22,7 +22,7 @@ def went(**changes):
         "here": True,
         "email": "",
         "title": "Update",
-        "words": "All is well.",
+        "words": "No fault.",
     }
     return read(sending.went(WentUp(**{**facts, "held_at": HELD, "zone": "Europe/London", **changes}), SAY)["blocks"])
 
@@ -35,7 +35,7 @@ def test_whoever_sends_it_reads_on_which_agenda_it_is():
 def test_for_a_body_outside_there_is_a_text_to_send_and_to_whom():
     said = "\n".join(went(here=False, email="board@example.org", held_at=""))
     assert "Please send this text to board@example.org" in said
-    assert "All is well." in said
+    assert "No fault." in said
 
 
 @pytest.mark.parametrize("asks", ["approve", "note", "nothing"])
@@ -43,7 +43,7 @@ def test_those_who_get_it_read_what_is_asked(asks):
     data = {
         "from": "North",
         "title": "Update",
-        "text": "All is well.",
+        "text": "No fault.",
         "asks": asks,
         "held_at": HELD,
         "zone": "Europe/London",

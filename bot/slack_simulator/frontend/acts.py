@@ -61,7 +61,7 @@ class Acts:
         """Somebody who can act here now."""
         person = self.stage.world.people.get(user)
         if person is None or person.kind == "bot":
-            raise DeskError("user_not_found", f"Nobody here has the id {user}.")
+            raise DeskError("user_not_found", f"No one here has the ID {user}.")
         if person.kind == "deactivated":
             raise DeskError("account_inactive", f"{person.real_name}'s account is closed.")
         return person

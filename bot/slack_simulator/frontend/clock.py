@@ -45,10 +45,10 @@ class Clock:
                 answer = await response.json()
         except (aiohttp.ClientError, TimeoutError, ValueError) as why:
             world.offset = before
-            raise DeskError("no_clock", "The bot does not answer. Is it running?") from why
+            raise DeskError("no_clock", "Quorate isn’t responding. Check that it’s running.") from why
         if response.status >= 400 or "now" not in answer:  # noqa: PLR2004  # HTTP's line between yes and no
             world.offset = before
-            words = answer.get("message") or answer.get("error") or "The clock stays."
+            words = answer.get("message") or answer.get("error") or "The clock was not moved."
             raise DeskError("clock_refused", str(words))
         clock = self._take(answer)
         if tell:

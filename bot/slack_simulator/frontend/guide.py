@@ -65,7 +65,7 @@ class Guide:
         order = await body(request)
         if order.get("do") == "again":
             if self.begin_anew is None:
-                raise DeskError("no_anew", "End the program and start it again.")
+                raise DeskError("no_anew", "Stop the demo and start it again.")
             self.begin_anew()
             return {}
         step = self.steps[min(self.reached, len(self.steps) - 1)]
@@ -87,7 +87,7 @@ class Guide:
             clock = await self.clock.read()
             ahead = [one for one in (clock or {}).get("moments", ()) if re.search(deed["moment"], one["label"])]
             if not ahead:
-                raise DeskError("no_moment", "The clock is past that already.")
+                raise DeskError("no_moment", "That time has already passed.")
             await self.clock.move({"moment": ahead[0]["id"], "settle": True})
             return
         for user in deed["by"]:

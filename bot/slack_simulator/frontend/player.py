@@ -136,7 +136,7 @@ class Player:
             if face.get("settled", True):
                 return face
             order = stay
-        raise DeskError("not_settled", "The bot does not come to an end with what it has to send.")
+        raise DeskError("not_settled", "Quorate is still sending messages.")
 
     async def _taken(self) -> None:
         """Give the app a while to take every event; one that it refuses is brought again meanwhile, as Slack does."""
@@ -167,7 +167,7 @@ def _instant(face: Json) -> datetime:
     """The time that the app's clock shows. Raises DeskError."""
     now = _read(face.get("now"))
     if now is None:
-        raise DeskError("no_clock", "The bot does not say what time it is.")
+        raise DeskError("no_clock", "Quorate didn’t report the time.")
     return now
 
 

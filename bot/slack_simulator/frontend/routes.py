@@ -250,7 +250,7 @@ def guard(request: web.Request) -> None:
     """Only pages that were opened on this very machine may ask (a name that points here is not enough)."""
     host = request.host.rpartition(":")[0] or request.host
     if host not in HERE:
-        raise web.HTTPForbidden(text="The rehearsal answers on this machine only.")
+        raise web.HTTPForbidden(text="The demo is only available on this computer.")
 
 
 def answering(run: Answering) -> Callable[[web.Request], Awaitable[web.StreamResponse]]:

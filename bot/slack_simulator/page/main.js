@@ -96,7 +96,7 @@ async function become(as) {
 }
 
 function lost(problem) {
-  at("#room-name").textContent = "The workspace is not there";
+  at("#room-name").textContent = "The demo isn’t running";
   at("#no-messages").hidden = false;
   at("#no-messages").replaceChildren(problem.message, " ", el("button", { type: "button", class: "button", onClick: () => location.reload() }, "Try again"));
   return false;

@@ -90,10 +90,14 @@ channels:
       - group: Partnership Management Group
       - {people: [U0SECRETARY]}
       - bot
+  - id: C0BOARD
+    name: board
+    topic: A spare channel, for trying the set-up of another committee
+    members: everyone
 
 messages:
-  - {channel: C0GENERAL, from: U0SECRETARY, text: "Bore da, good morning all. This is our practice room: nothing said or decided here leaves it."}
-  - {channel: C0CLUSTER, from: U0DEVELOPMENTMANAGER, text: "Morning everyone. The wound-care clinic cannot wait for the next meeting, so Carys is putting it to us here."}
+  - {channel: C0GENERAL, from: U0SECRETARY, text: "Bore da, good morning all. This is a demo, and everyone in it is sample data."}
+  - {channel: C0CLUSTER, from: U0DEVELOPMENTMANAGER, text: "Morning everyone. Carys has started a vote on the wound-care clinic, so that we can decide before the next meeting."}
   - {channel: C0CLUSTER, from: U0NURSING, text: "Thank you. The district nurses have been asking for this since the summer."}
   - {channel: C0CLUSTER, from: U0OPTOMETRY, text: "Happy to vote here, as long as it comes back to the next meeting for ratification."}
   - {channel: C0PCPG, from: U0DIRECTOROFPUBLICHEALTH, text: "Draft integrated plan is with secretariat. Comments by Friday please."}

@@ -54,7 +54,7 @@ async def programme_updates_reach_the_planning_group(room):
     """An update is owed every three months. The button of the duty opens it, with what was decided since the last one; once it is sent, the duty is done."""
     assert "Programme update for the PCPG" in await room.types("LEAD", "/quorate duties")
     await room.taps("LEAD", "report.up", on="Programme update for the PCPG")
-    await room.sends("LEAD", title="Programme update", words="All is well.", asks="note")
+    await room.sends("LEAD", title="Programme update", words="No fault.", asks="note")
     await room.told("SECRETARY", "asks your group to note this: Programme update")
 
 

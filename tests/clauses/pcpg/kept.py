@@ -39,5 +39,5 @@ async def reports_go_to_the_committee_above(room):
     """A report names the committee to which the group reports. That is outside Slack, so the secretariat gets the text to send, and it stays on record."""
     form = await room.types("SECRETARY", "/quorate report")
     assert "This goes to Planning and Performance Committee, which is not in this Slack" in form
-    sent = await room.sends("SECRETARY", title="Report of the last meeting", words="All is well.", asks="note")
+    sent = await room.sends("SECRETARY", title="Report of the last meeting", words="No fault.", asks="note")
     assert "Please send this text to" in sent

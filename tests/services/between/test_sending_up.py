@@ -45,7 +45,7 @@ async def above(world):
 
 
 async def send(world, by=LEAD, **changes):
-    facts = {"body": world.body, "duty": UPDATE, "title": "Update", "words": "All is well.", "asks": "note"}
+    facts = {"body": world.body, "duty": UPDATE, "title": "Update", "words": "No fault.", "asks": "note"}
     return await world.do(send_up, SendUp, by, **{**facts, **changes})
 
 
@@ -69,9 +69,9 @@ async def test_a_report_settles_its_duty_reaches_the_secretary_and_stands_on_the
     assert (went.to, went.here, went.held_at) == ("Planning Group", True, MET.isoformat())
     assert UPDATE not in await owed(two, MET)
     (came,) = await two.parcels("report-came")
-    assert (came["to"], came["data"]["asks"], came["data"]["text"]) == (COLLEAGUE, "note", "All is well.")
+    assert (came["to"], came["data"]["asks"], came["data"]["text"]) == (COLLEAGUE, "note", "No fault.")
     (item,) = [one for one in await matters(two, two.meeting) if "Update" in one.title]
-    assert (item.title, item.words) == ("Cwm Taf North Cluster: Update", "All is well.")
+    assert (item.title, item.words) == ("Cwm Taf North Cluster: Update", "No fault.")
 
 
 async def test_a_plan_is_approved_there_and_its_senders_hear_of_it(two):

@@ -18,7 +18,7 @@ REPORTS = (
         who=LEAD,
         on=("For you to do", "Programme update"),
         taps="report.up",
-        fills={"words": "All is well.", "asks": "Note it"},
+        fills={"words": "No fault.", "asks": "Note it"},
         shows=("Sent to",),
     ),
 )

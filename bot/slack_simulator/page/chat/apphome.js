@@ -31,7 +31,7 @@ export async function enterHome() {
   form = null;
   clear(at("#home-blocks"));
   at("#home-title").textContent = `${world.app.name} – Home`;
-  at("#no-home").textContent = `${world.app.name} has published nothing for you yet.`;
+  at("#no-home").textContent = `${world.app.name} has nothing to show yet.`;
   try {
     await desk.openHome(world.me);
   } catch (problem) {

@@ -21,7 +21,7 @@ const atBottom = (node) => node.scrollHeight - node.scrollTop - node.clientHeigh
 /** Why nobody can write here now; null if one can. */
 function closed(found) {
   if (found?.archived) return "This channel is archived";
-  if (found?.kind === "channel" && !found.member) return "You are not in this channel: you can read it, and not write";
+  if (found?.kind === "channel" && !found.member) return "You can read this channel, but only its members can post";
   return null;
 }
 
@@ -76,7 +76,7 @@ function fromItsTop(added) {
 
 function drawHead(found) {
   at("#room-name").textContent = isAppDm(found) ? `${world.app.name} – Messages` : titleOf(found);
-  at("#room-topic").textContent = found.topic || (found.kind === "im" ? "Direct messages: only the two of you see them" : "");
+  at("#room-topic").textContent = found.topic || (found.kind === "im" ? "Only the two of you can see these messages" : "");
   at("#messages").setAttribute("aria-label", `Messages in ${titleOf(found)}`);
 }
 
@@ -175,7 +175,7 @@ export function leaveRoom() {
 export function reveal(ts) {
   const found = at(`#thread-messages [data-ts="${CSS.escape(ts)}"]`) ?? at(`#messages [data-ts="${CSS.escape(ts)}"]`);
   if (!found) {
-    toast("That message is no longer there.");
+    toast("That message has been deleted.");
     return;
   }
   sticky = false;

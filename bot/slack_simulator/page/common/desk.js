@@ -15,7 +15,7 @@ async function ask(path, body) {
     const response = await fetch(path, request);
     answer = await response.json();
   } catch {
-    throw new DeskError("unreachable", "The rehearsal workspace does not answer. Is it still running?");
+    throw new DeskError("unreachable", "The demo isn’t responding. Check that it’s still running.");
   }
   if (answer.ok === false) {
     throw new DeskError(answer.error ?? "failed", answer.message || `That did not work (${answer.error ?? "no reason given"}).`);

@@ -76,10 +76,10 @@ export function hushToasts() {
 
 const KEYS = [
   ["Alt + ↑ / Alt + ↓", "previous or next conversation"],
-  ["Alt + A", "act as somebody else"],
+  ["Alt + A", "act as someone else"],
   ["Alt + M", "write a message"],
   ["Alt + H", "the app's Home"],
-  ["Alt + T", "what went out, and the clock that runs"],
+  ["Alt + T", "message log"],
   ["Enter", "send the message"],
   ["Shift + Enter", "a new line in the message"],
   ["Esc", "close what is open"],

@@ -65,7 +65,7 @@ function picture(spec, className) {
 }
 
 function unknown(kind) {
-  return el("p", { class: "quiet unknown" }, `This page does not draw “${kind}”.`);
+  return el("p", { class: "quiet unknown" }, `The demo can’t show “${kind}”.`);
 }
 
 /** One interactive element or picture, wherever it stands. */

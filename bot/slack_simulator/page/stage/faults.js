@@ -14,9 +14,9 @@ function row(one) {
 }
 
 function draw() {
-  const well = { id: "", label: "All is well", hint: "What people do is recorded." };
+  const well = { id: "", label: "No fault", hint: "Everything is recorded as usual." };
   place.hidden = !known.faults.length;
-  place.replaceChildren(el("legend", {}, "The bot’s database, and its host"), ...[well, ...known.faults].map(row));
+  place.replaceChildren(el("legend", {}, "Quorate’s database and server"), ...[well, ...known.faults].map(row));
 }
 
 async function told(answer) {

@@ -32,7 +32,7 @@ async function beginAnew() {
   await desk.guide({ do: "again" });
   localStorage.removeItem("acting-as");
   localStorage.removeItem(AWAY);
-  at("#guide-words").textContent = "A new rehearsal is being set up…";
+  at("#guide-words").textContent = "Restarting the demo…";
   const opened = async () => (await desk.guide()).guide?.number === 1;
   while (!(await opened().catch(() => false))) await new Promise((done) => setTimeout(done, 300));
   location.assign("/");

@@ -5,11 +5,11 @@ import { el } from "../common/dom.js";
 const KINDS = {
   call: {
     html: "Slack answers with a web page (HTML)",
-    cut_off: "Slack's answer breaks off",
+    cut_off: "Slack's response is cut short",
     dropped: "The connection drops before Slack has read the call",
-    answer_lost: "Slack accepts, and its answer is lost",
+    answer_lost: "Slack accepts, but its response is lost",
     double_accept: "Slack does it twice",
-    error: "Slack says no, in the word below",
+    error: "Slack returns the error below",
     server_error: "Slack answers with an error (500)",
     rate_limited: "Slack refuses for a second (429)",
     latency: "Slack takes a second longer",
@@ -17,7 +17,7 @@ const KINDS = {
   delivery: {
     reorder: "Out of order: the next one arrives first",
     drop: "Never delivered",
-    silent: "Delivered, and never heard of",
+    silent: "Delivered, but not acknowledged",
     disconnect: "Every socket is disconnected first",
     duplicate: "Delivered twice",
     delay: "A second late",
@@ -25,7 +25,7 @@ const KINDS = {
     skewed_timestamp: "Signed ten minutes ago (HTTP)",
   },
   form: {
-    sent_again: "Sent off twice: the first answer came too late",
+    sent_again: "Submitted twice after a timeout",
   },
 };
 const METHODS = {
@@ -73,7 +73,7 @@ export function drawMore(rules, change) {
     method.replaceChildren(...methods());
     chosen.method = method.value;
   };
-  const what = el("select", { onChange: pick }, group("When the bot calls Slack", "call"), group("When Slack delivers to the bot", "delivery"), group("When somebody sends off a form", "form"));
+  const what = el("select", { onChange: pick }, group("When the bot calls Slack", "call"), group("When Slack delivers to the bot", "delivery"), group("When someone submits a form", "form"));
   const often = el("select", { onChange: () => (chosen.often = often.value) }, Object.entries(OFTEN).map(([id, [words]]) => choice(id, words, chosen.often)));
   const code = el("input", { type: "text", value: chosen.code, spellcheck: "false", onChange: () => (chosen.code = code.value.trim() || "internal_error") });
   const add = () => {
@@ -83,7 +83,7 @@ export function drawMore(rules, change) {
   };
   const box = el("details", { class: "more-weather", open, onToggle: () => (open = box.open) },
     el("summary", {}, "More faults"),
-    labelled("What happens", what), labelled("To which", method), labelled("How often", often), labelled("Slack's word for no", code),
+    labelled("What happens", what), labelled("To which", method), labelled("How often", often), labelled("Error code", code),
     el("button", { type: "button", class: "button", onClick: add }, "Add it"),
     inForce(rules, change));
   return box;

@@ -50,7 +50,7 @@ function tick() {
 /** Reminders go out in the morning: whoever leaps over mornings is told that theirs never came, and how to see them. */
 function tellSkipped(days) {
   if (days < 2) return;
-  const words = `The reminders of these ${days} days were skipped. To read reminders as they come, press Play in “What went out”.`;
+  const words = `Reminders for those ${days} days were skipped. To see them all, use Play in the message log.`;
   toast(words, "notice", { name: "Open", does: () => at("#timeline-link").click() });
 }
 

@@ -13,7 +13,7 @@ const SWITCHES = [
   { name: "Slack is slow", kind: "latency", rule: (ms) => ({ kind: "latency", seconds: ms / 1000 }), latency: true },
   { name: "Slack refuses some calls for a while (429)", kind: "rate_limited", rule: () => ({ kind: "rate_limited", method: "chat.*", probability: 0.34, seconds: 1 }) },
   { name: "Slack answers with errors now and then", kind: "server_error", rule: () => ({ kind: "server_error", probability: 0.2, status: 503 }) },
-  { name: "Slack accepts, and its answer is lost", kind: "answer_lost", rule: () => ({ kind: "answer_lost", method: "chat.postMessage", probability: 0.34 }) },
+  { name: "Slack accepts, but its response is lost", kind: "answer_lost", rule: () => ({ kind: "answer_lost", method: "chat.postMessage", probability: 0.34 }) },
   { name: "Every click reaches the bot twice", kind: "duplicate", rule: () => ({ on: "delivery", kind: "duplicate", times: 1 }) },
 ];
 
@@ -73,7 +73,7 @@ function switchRow(one) {
 function draw() {
   const { weather, presets } = picture;
   const label = presets.find((one) => one.id === weather.preset)?.label ?? "Mixed";
-  at("#weather-words").textContent = `Faults: ${label.toLowerCase()}`;
+  at("#weather-words").textContent = `Simulated faults: ${label.toLowerCase()}`;
   at("#weather-button").classList.toggle("foul", !weather.fair);
   const panel = at("#weather-body");
   const held = document.activeElement?.dataset ?? {};
@@ -81,7 +81,7 @@ function draw() {
   const limit = el("input", { type: "checkbox", class: "choice-box", checked: weather.channel_limit, data: { weather: "limit" }, onChange: (event) => change(() => ({ channel_limit: event.target.checked })) });
   panel.replaceChildren(
     el("fieldset", {}, el("legend", {}, "What goes wrong"), presets.map((one) => presetRow(one, "preset"))),
-    el("fieldset", {}, el("legend", {}, "Or mixed by hand"), SWITCHES.map(switchRow),
+    el("fieldset", {}, el("legend", {}, "Or choose your own"), SWITCHES.map(switchRow),
       el("label", { class: "choice" }, limit, el("span", { class: "choice-name" }, "At most one message a second in a channel"))),
     drawMore(picture.weather.rules, change),
     drawFaults(),

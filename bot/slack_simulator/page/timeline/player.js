@@ -7,7 +7,7 @@ import { myZone } from "../common/world.js";
 
 const at = (selector) => document.querySelector(selector);
 const DAY = 86400000;
-const ENDS = { done: "Played to the end", stopped: "Stopped", failed: "It broke off" };
+const ENDS = { done: "Played to the end", stopped: "Stopped", failed: "Stopped by a fault" };
 let state = "idle";
 let spoken = 0;
 
@@ -43,7 +43,7 @@ export function showRun(run) {
   const running = run.state === "playing" || run.state === "paused";
   const held = document.activeElement;
   at("#play").hidden = run.state === "playing";
-  at("#play").textContent = run.state === "paused" ? "Go on" : "Play";
+  at("#play").textContent = run.state === "paused" ? "Continue" : "Play";
   at("#pause").hidden = run.state !== "playing";
   at("#stop").hidden = !running;
   at("#days").disabled = at("#step").disabled = running;

@@ -7,7 +7,7 @@ import { myZone, zoneOf } from "../common/world.js";
 /** What an app may say of why it wrote, in the order in which it is told; anything else stands behind "More". */
 const TOLD = ["because", "duty", "duties", "rung", "due", "clause", "about"];
 const AFTERWARDS = { change: "changed", removal: "taken away" };
-const MARKS = { private: "Only visible to them", answer: "An answer to what they did", ...AFTERWARDS };
+const MARKS = { private: "Only visible to them", answer: "A reply to their action", ...AFTERWARDS };
 
 const plain = (code) => String(code).replace(/[-_]/g, " ");
 const capital = (words) => words.charAt(0).toUpperCase() + words.slice(1);

@@ -77,7 +77,7 @@ function draw() {
   sync(at("#sent"), rows(ordered.slice(0, shown)));
   at("#more").hidden = ordered.length <= shown;
   const most = ordered.length > shown ? `, of which ${shown} are shown` : "";
-  const words = found.length ? `${found.length} ${found.length === 1 ? "message" : "messages"}${most}` : lines.length ? "Nothing that went out is like that." : "Nothing has gone out yet.";
+  const words = found.length ? `${found.length} ${found.length === 1 ? "message" : "messages"}${most}` : lines.length ? "No messages match." : "No messages have been sent yet.";
   if (at("#count").textContent !== words) at("#count").textContent = words;
 }
 
