@@ -12,7 +12,10 @@ from storage.store import Store
 
 PATH = "/rehearsal/faults"
 WORDS = {
-    "only_reads": ("The database is read-only", "After a failover, Quorate is still connected to the old server. Nothing can be recorded."),
+    "only_reads": (
+        "The database is read-only",
+        "After a failover, Quorate is still connected to the old server. Nothing can be recorded.",
+    ),
     "silent": ("The database doesn’t respond", "People wait, then hear that nothing was recorded."),
     "away": ("The database is down", "Connections are lost. When you choose another option, a new server takes over."),
     "clock_ahead": ("The host's clock is two minutes ahead", "Nothing is sent twice or late."),

@@ -1,0 +1,48 @@
+"""A rendered screen, and the screens that the view tests have sample data for."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from tests.views import every
+from tests.views.bodies import test_bodies
+from tests.views.meetings import test_around_meetings, test_meetings
+
+TITLE = "Clinic"
+"""Stands for everything that people wrote in the samples."""
+SOURCES = (every, test_bodies, test_meetings, test_around_meetings)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Screen:
+    kind: str
+    """An outbox message's kind, a modal's callback ID, "home", or the command that was answered."""
+    note: str
+    surface: str
+    """One of message, answer (to a command), modal and home."""
+    blocks: list[dict]
+    text: str = ""
+    title: str = ""
+    submit: str = ""
+
+    @property
+    def name(self) -> str:
+        return f"{self.kind} ({self.note})" if self.note else self.kind
+
+
+def from_view(view: dict, note: str) -> Screen:
+    title, submit = ((view.get(key) or {}).get("text", "") for key in ("title", "submit"))
+    kind = view.get("callback_id") or view["type"]
+    return Screen(kind=kind, note=note, surface=view["type"], blocks=view["blocks"], title=title, submit=submit)
+
+
+def list_samples() -> list[Screen]:
+    screens = []
+    for source in SOURCES:
+        for name, message in source.messages(TITLE):
+            kind, _, note = name.partition(" (")
+            screens.append(
+                Screen(kind=kind, note=note.rstrip(")"), surface="message", blocks=message.blocks, text=message.text)
+            )
+        screens += [from_view(view, name) for name, view in source.views(TITLE)]
+    return screens
