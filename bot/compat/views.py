@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.compat.calls import old_form_of, with_old_parameter
+from bot.compat.card import by_others, further
 from bot.compat.constants import MAX_NATURE_LENGTH, MAX_TITLE_LENGTH
 from bot.compat.duties import Waits, to_duty
 from bot.rules.facts.findings import Finding, Outcome
@@ -18,7 +19,7 @@ from bot.text import HOME_ZONE, Words, own, person, stress
 from bot.text.naming import title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, bullets, header, paragraph, rich
-from bot.views.decisions.buttons import about, by_others, further
+from bot.views.decisions.buttons import about
 from bot.views.decisions.details import deadline as deadline_lines
 from bot.views.decisions.money import by_money, keyed
 from bot.views.decisions.one_line import put_line
@@ -46,7 +47,7 @@ def besides(brief: DecisionBrief, words: Words) -> Block:
     """Render one row with everything that a member can do besides voting."""
     conflict, needed = further(brief, words)
     delegation = [button for row in by_others(brief, words) for button in row["elements"]]
-    money = about(brief, "money.say", words.say(keyed(brief, "button-money")), words)
+    money = about(brief, "money.say", words.say(keyed(brief, "option-spending")), words)
     return actions("besides", conflict, *delegation, None if isinstance(by_money(brief), Finding) else money, needed)
 
 

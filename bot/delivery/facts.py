@@ -32,7 +32,9 @@ async def load_message_data(store: Store, parcel: OutboxMessage) -> tuple[About 
         return digest_brief, await store.read(language_of, LanguageQuery(act=act))
     about: About | None = None
     if parcel.decision:
-        with_forecast, by_name = parcel.kind not in KINDS_WITHOUT_FORECAST, parcel.kind in KINDS_NEEDING_NAMES
+        with_forecast = parcel.kind not in KINDS_WITHOUT_FORECAST
+        # A deputy's receipt names the member. Other receipts name no one, and are sent in bursts.
+        by_name = parcel.kind in KINDS_NEEDING_NAMES or parcel.data.get("capacity") == "alternate"
         query = BriefQuery(
             act=act, decision=parcel.decision, reader=person or None, outlook=with_forecast, names=by_name, owed=True
         )

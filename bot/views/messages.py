@@ -44,7 +44,9 @@ from bot.views.votes import (
     proposals,
     questions,
     ratification,
+    receipts,
     recorded_votes,
+    requests,
     rulings,
     signing,
     steps,
@@ -128,11 +130,11 @@ KINDS_WITHOUT_FORECAST = frozenset(
     }
 )
 """Kinds that do not show how a decision stands. They are sent in bursts, after every vote, so skip the forecast."""
-KINDS_NEEDING_NAMES = frozenset({"refusal"})
+KINDS_NEEDING_NAMES = frozenset({"refusal", "recorded-receipt", "nudge"})
 """The kinds without a forecast that still refer to people by name."""
 RENDER: Mapping[str, Render] = {
     "card": _require_decision(lambda brief, _data, words: urgent.announced(brief, words)),
-    "receipt": _require_decision(answers.receipt),
+    "receipt": _require_decision(receipts.receipt),
     "refusal": _with_holder_names(answers.refusal),
     "conflict-ruling": _require_decision(questions.conflict_ruling),
     "conflict-ruled": _require_decision(rulings.conflict_ruled),
@@ -145,7 +147,7 @@ RENDER: Mapping[str, Render] = {
     "proxy-offer": _require_decision(questions.proxy_offer),
     "proxy-answered": _require_decision(answers.proxy_answered),
     "proxy-void": _require_decision(ended.proxy_void),
-    "reminder": _require_decision(questions.reminder),
+    "reminder": _require_decision(requests.reminder),
     "result": _require_decision(lambda brief, _data, words: result(brief, words)),
     "result-notice": _require_decision(answers.result_notice),
     "signature-request": _require_decision(signing.signature_request),
@@ -159,7 +161,7 @@ RENDER: Mapping[str, Render] = {
     "consensus-receipt": _require_decision(steps.consensus_receipt),
     "concern-raised": _require_decision(steps.concern_raised),
     "vote-opened": _require_decision(steps.vote_opened),
-    "vote-asked": _require_decision(steps.vote_asked),
+    "vote-asked": _require_decision(requests.vote_asked),
     "committed-request": _require_decision(committed.render_request),
     "money-said": _require_decision(steps.money_said),
     "rule-changed": _require_decision(steps.rule_changed),
@@ -168,7 +170,7 @@ RENDER: Mapping[str, Render] = {
     "casting-request": _require_decision(steps.casting_request),
     "casting-given": _require_decision(steps.casting_given),
     "confirmation-request": _require_decision(steps.confirmation_request),
-    "nudge": _require_decision(steps.nudge),
+    "nudge": _require_decision(requests.nudge),
     "urgent-decided": _require_decision(urgent.urgent),
     "vote-recorded": _require_decision(recorded_votes.vote_recorded),
     "recorded-receipt": _require_decision(recorded_votes.recorded_receipt),
@@ -194,7 +196,7 @@ RENDER: Mapping[str, Render] = {
     "matter-told": _require_decision(
         lambda brief, _data, words: None if brief.withheld else urgent.announced(brief, words)
     ),
-    "card-direct": _require_decision(channels.card_direct),
+    "card-direct": _require_decision(requests.card_direct),
     "activation-request": changes.activation_request,
     "activation-answered": changes.activation_answered,
     "body-live": changes.body_live,
@@ -236,7 +238,7 @@ RENDER_DAILY: Mapping[str, Render] = {"digest": lambda brief, _data, words: dige
 """Messages that list a person's tasks for a day. The tasks are looked up when the message is sent."""
 
 RENDER_EXPIRED = dict.fromkeys(
-    ("reminder", "nudge", "card-direct", "proxy-reminder"), _require_decision(questions.spent)
+    ("reminder", "nudge", "card-direct", "proxy-reminder"), _require_decision(requests.spent)
 )
 """Replacements for messages that have been sent and no longer ask anything of their reader."""
 

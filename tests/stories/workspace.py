@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import AsyncIterator, Callable
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import datetime, timedelta
@@ -18,6 +17,7 @@ from bot.delivery import outbox as delivery
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.frontend.guide import Step
 from bot.slack_simulator.workspace import passes
+from bot.views.decisions.card import CARD_BLOCK
 from bot.web import demo_clock
 from bot.web.demo_clock import PATH
 from tests.databases import copy_of, run_folder, sqlite_url
@@ -26,12 +26,15 @@ from tests.views.reading import read
 from tests.waiting import TIMEOUT_SECONDS, until
 
 CHANNEL = "C0CLUSTER"
-CARD = re.compile(r"^cluster-\d{4}-\d\. ", re.MULTILINE)
 
 
 def shown(message: dict[str, Any]) -> str:
     """Return a message's notification text and the text of its blocks."""
     return "\n".join([message["text"], *read(message.get("blocks") or ())])
+
+
+def is_card(message: dict[str, Any]) -> bool:
+    return any(block.get("block_id") == CARD_BLOCK for block in message.get("blocks") or ())
 
 
 class Workspace:
@@ -47,14 +50,14 @@ class Workspace:
 
     def cards(self, user: str = "U0LEAD") -> list[dict[str, Any]]:
         """Return the vote cards in the channel, of any year, since a test can move the clock into the next one."""
-        return [m for m in self.slack.messages(CHANNEL, user) if m["bot"] and CARD.search(shown(m))]
+        return [m for m in self.slack.messages(CHANNEL, user) if is_card(m)]
 
     def card(self, user: str = "U0LEAD") -> dict[str, Any]:
         return self.cards(user)[0]
 
     async def card_says(self, words: str) -> dict[str, Any]:
         await self.until(
-            lambda: words in self.card()["text"], f"a card that says {words!r}; it says {self.card()['text']!r}"
+            lambda: words in shown(self.card()), f"a card that says {words!r}; it says {shown(self.card())!r}"
         )
         return self.card()
 

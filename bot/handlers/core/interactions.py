@@ -32,6 +32,8 @@ class Interaction:
     channel: str = ""
     message: str = ""
     """The timestamp of the message that has the button."""
+    is_ephemeral: bool = False
+    """Whether only this person can see that message."""
     response_url: str = ""
     view: Payload = field(default_factory=dict)
     marks: Mapping[str, str] = field(default_factory=dict)
@@ -114,6 +116,7 @@ def from_action(body: Payload, received: Payload) -> Interaction:
         trigger=trigger,
         channel=str((body.get("channel") or {}).get("id", "")),
         message=str((body.get("container") or {}).get("message_ts", "")),
+        is_ephemeral=bool((body.get("container") or {}).get("is_ephemeral")),
         response_url=str(body.get("response_url", "")),
         view=view,
         marks=marks,

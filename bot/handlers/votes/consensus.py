@@ -8,6 +8,7 @@ from bot.handlers.core.answers import open_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import confirm_command, make_decision_command
+from bot.handlers.votes.own_vote import refresh_details, show_outcome
 from bot.services.votes.calling import CallVote, call_vote
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
 from bot.views.votes import statement_forms
@@ -17,6 +18,7 @@ from storage.facts import Said
 async def agree(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AnswerConsensus(act=tap.act, decision=tap.value, answer=Said.AGREE)
     result = await desk.run(answer_consensus, command)
+    show_outcome(desk, tap, result)
     return await confirm_command(desk, tap, result, "agree-done")
 
 
@@ -35,11 +37,12 @@ async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def move_on(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(move_to_vote, MoveToVote(act=tap.act, decision=tap.value))
+    refresh_details(desk, tap, result)
     return await confirm_command(desk, tap, result, "moved-on-done")
 
 
 async def press_call_vote(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(call_vote, CallVote(act=tap.act, decision=tap.value))
+    refresh_details(desk, tap, await desk.run(call_vote, CallVote(act=tap.act, decision=tap.value)))
     return None
 
 

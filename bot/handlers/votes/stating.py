@@ -6,6 +6,7 @@ from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import confirm_command, make_decision_command
+from bot.handlers.votes.own_vote import refresh_details
 from bot.rules.facts.record import Choice
 from bot.services.decisions.committed import RecordCommitted, record_committed
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
@@ -23,17 +24,20 @@ from bot.views.votes import committed, statement_forms
 
 async def lack(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(lack_authority, LackAuthority(act=tap.act, decision=tap.value))
+    refresh_details(desk, tap, result)
     return await confirm_command(desk, tap, result, "lacking-done")
 
 
 async def given(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(lack_authority, LackAuthority(act=tap.act, decision=tap.value, lacks=False))
+    refresh_details(desk, tap, result)
     return await confirm_command(desk, tap, result, "authority-given-done")
 
 
 async def must_agree(desk: HandlerContext, tap: Interaction) -> Answer:
     """One's organisation must still agree; the receipt comes as a message."""
     result = await desk.run(need_approval, NeedApproval(act=tap.act, decision=tap.value))
+    refresh_details(desk, tap, result)
     return await confirm_command(desk, tap, result, "approval-done")
 
 

@@ -6,11 +6,11 @@ from bot.handlers.bodies.channels import message_deleted
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.decisions.looking_up import answer_direct_message
-from bot.services.votes.typed_votes import TypedWords, is_like_a_vote, nudge
+from bot.services.votes.typed_votes import TypedWords, find_signature, nudge
 
 
 async def said(desk: HandlerContext, tap: Interaction) -> Answer:
-    """A message of a person's that is nothing but a word of assent or dissent."""
+    """Offer the buttons to someone whose message is only a word of assent or dissent, signed or not."""
     event = tap.event
     if event.get("subtype") == "message_deleted":
         await message_deleted(desk, tap)
@@ -19,8 +19,8 @@ async def said(desk: HandlerContext, tap: Interaction) -> Answer:
     is_from_a_person = tap.act.person and not event.get("subtype") and not event.get("bot_id")
     if is_from_a_person and event.get("channel_type") == "im":
         await answer_direct_message(desk, tap)
-    elif is_from_a_person and is_like_a_vote(str(event.get("text", ""))):
-        await desk.run(nudge, TypedWords(act=tap.act, channel=tap.channel, thread=thread))
+    elif is_from_a_person and (signature := find_signature(str(event.get("text", "")))) is not None:
+        await desk.run(nudge, TypedWords(act=tap.act, channel=tap.channel, thread=thread, signature=signature))
     return None
 
 

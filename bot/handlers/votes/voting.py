@@ -6,6 +6,7 @@ from bot.handlers.core.answers import open_decision_modal, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_message_command
+from bot.handlers.votes.own_vote import on_change_vote, on_check_vote, show_outcome
 from bot.rules.facts.record import Choice
 from bot.services.common.fields import FieldErrors
 from bot.services.votes.ballots import CastBallot, cast_ballot
@@ -23,8 +24,11 @@ async def on_vote_button(desk: HandlerContext, tap: Interaction) -> Answer:
     # IDs of direct messages start with "D". There, the receipt replaces the request to vote.
     asked_at = (tap.channel, tap.message) if tap.channel.startswith("D") else ("", "")
     command = CastBallot(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name], asked_at=asked_at)
-    if isinstance(await desk.run(cast_ballot, command), FieldErrors):
+    result = await desk.run(cast_ballot, command)
+    if isinstance(result, FieldErrors):
         await open_decision_modal(desk, tap, statement_forms.against)
+    else:
+        show_outcome(desk, tap, result)
     return None
 
 
@@ -42,6 +46,6 @@ async def on_vote_command(desk: HandlerContext, tap: Interaction) -> Answer:
     return await make_message_command("nudge" if is_like_a_vote(tap.text) else "card")(desk, tap)
 
 
-ACTIONS = dict.fromkeys(_CHOICES, on_vote_button)
+ACTIONS = {**dict.fromkeys(_CHOICES, on_vote_button), "vote.check": on_check_vote, "vote.change": on_change_vote}
 VIEWS = {"vote.against": on_against_form}
 VERBS = {"vote": on_vote_command}

@@ -74,7 +74,7 @@ _PUBLIC_FIELDS = {
     "Periods": "discussed_until extended veto_until unopposed sent_above",
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
-        counted reminds corrects
+        counted reminds corrects voted_at voted_for
     """,
     "Replaced": "ref halted disputed in_force",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item",

@@ -244,6 +244,7 @@ def _names(
     acted += [one.person for one in (facts.signature, *facts.steps) if one is not None]
     acted += [facts.decision.opened_by, *(one.declared_by for one in facts.conflicts)]
     acted += [one.recorded_by for one in recorded]
+    acted += [*facts.alternates.values(), *(proxy.holder_person for proxy in facts.proxies)]
     acted += signing["unsigned"].people if "unsigned" in signing else signing.get("signatories", ())
     acted += [link.reviewed_by for link in list_denied_links(tx, facts.decision) if link.reviewed_by]
     known, closed = tx.people([*sitting, *acted]), facts.decision.closed_at

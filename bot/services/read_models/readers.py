@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import stands_down
+from bot.rules.facts.record import Capacity
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
 from bot.services.decision_corrections import may_correct
@@ -18,6 +19,8 @@ from bot.services.record.owing_votes import list_asked
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
 
 if TYPE_CHECKING:
+    from datetime import datetime
+
     from bot.rules.facts.record import Choice
     from bot.rules.terms.parts import Terms
     from bot.services.decisions.presence_counted import Counted
@@ -52,6 +55,10 @@ class ReaderBrief:
     """The reader may have those reminded now who have not answered."""
     corrects: bool = False
     """The reader may put a mistake in it right: nobody has answered yet."""
+    voted_at: datetime | None = None
+    """When `my_ballot` was cast."""
+    voted_for: str = ""
+    """The seat in which the reader cast `my_ballot` as an alternate, if they did."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -99,6 +106,8 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         counted=counted_as(tx, facts, reader),
         reminds=may_remind(terms, facts, roles, reader, tx.now()),
         corrects=may_correct(tx, facts, terms, roles),
+        voted_at=own.cast_at if own is not None else None,
+        voted_for=own.seat if own is not None and own.capacity is Capacity.ALTERNATE else "",
     )
 
 

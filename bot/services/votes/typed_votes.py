@@ -7,6 +7,8 @@ import unicodedata
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from babel.dates import get_day_names, get_month_names
+
 from bot.rules.facts.findings import Finding
 from bot.services.common.messages import notify
 from bot.services.people.on_decision import right_to_vote
@@ -15,7 +17,7 @@ from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from storage.facts import Decision
+    from storage.facts import Decision, Person
     from storage.transaction import Transaction
 
 LIKE_A_VOTE = frozenset(
@@ -73,6 +75,20 @@ _COURTESY = re.compile(
 )
 """What people say with it, and which says nothing more."""
 _BREAKS = re.compile(r"[,.;!\n]")
+_SIGN_OFF = re.compile(r"\b(?:(?:kind |best )?regards|best(?: wishes)?|cheers|cofion(?: gorau)?)\W*$", re.IGNORECASE)
+_DASHES = "-~\N{EN DASH}\N{EM DASH}"
+_WORD = re.compile(r"[^\W\d_][\w'\N{RIGHT SINGLE QUOTATION MARK}]*")
+_TITLES = frozenset({"dr", "mr", "mrs", "ms", "miss", "mx", "prof", "cllr", "cyng"})
+_NOT_NAMES = frozenset(
+    name.casefold()
+    for language in ("en", "cy")
+    for names in (get_day_names, get_month_names)
+    for width in ("wide", "abbreviated")
+    for name in names(width, locale=language).values()
+) | {"today", "tomorrow", "but", "if", "not"}
+_ALSO_ANSWERS = frozenset({"yes", "no", "ok", "okay", "yep", "yup", "yeah", "ie", "iawn", "na", "nage"})
+"""These also answer ordinary questions, as in "No - Carys", so only the sender's own name counts as signing them."""
+MAX_SIGNATURE_WORDS = 4
 _APART = re.compile(r"[^\w+\- ]|_")
 
 
@@ -83,6 +99,8 @@ class TypedWords:
     act: Act
     channel: str
     thread: str
+    signature: str = ""
+    """Words after the vote, which must be the sender's name for it to count as one."""
 
 
 @service_result
@@ -96,6 +114,38 @@ def is_like_a_vote(text: str) -> bool:
     marked = _AGAINST.sub("\n-1\n", _FOR.sub("\n+1\n", text))
     parts = [said for part in _BREAKS.split(marked) if (bare := _bare(part)) and (said := _without_courtesy(bare))]
     return bool(parts) and LIKE_A_VOTE.issuperset(parts)
+
+
+def find_signature(text: str) -> str | None:
+    """Return the words after a typed vote that may be its sender's name, or None if the text is not a vote.
+
+    The result is empty if there is nothing to check: the vote is unsigned, or clearly signed, as in "Agreed - Huw".
+    """
+    if is_like_a_vote(text):
+        return ""
+    for word in list(_WORD.finditer(text))[: -MAX_SIGNATURE_WORDS - 1 : -1]:
+        before, signature = text[: word.start()].rstrip(), text[word.start() :]
+        vote = _SIGN_OFF.sub("", before.rstrip(f"{_DASHES}( \n"))
+        if "?" not in text and is_like_a_vote(vote):
+            is_clear = before.endswith(tuple(_DASHES)) and _bare(vote) not in _ALSO_ANSWERS
+            return "" if is_clear and _is_like_a_name(signature) else signature
+    return None
+
+
+def _is_like_a_name(text: str) -> bool:
+    return all(word[0].isupper() and word.strip(".,!").casefold() not in _NOT_NAMES for word in text.split())
+
+
+def _is_own_name(signature: str, sender: Person | None) -> bool:
+    """Return whether a signature has only parts of the sender's name or their initials, ignoring titles and accents."""
+    names, signed = _split_name(sender.name if sender else ""), _split_name(signature)
+    initials = [name[0] for name in names]
+    return bool(signed) and {*names, *initials, "".join(initials)}.issuperset(signed)
+
+
+def _split_name(name: str) -> list[str]:
+    unaccented = "".join(char for char in unicodedata.normalize("NFKD", name) if not unicodedata.combining(char))
+    return [word for word in re.findall(r"\w+", unaccented.casefold()) if word not in _TITLES]
 
 
 def _without_courtesy(said: str) -> str:
@@ -115,6 +165,8 @@ def nudge(tx: Transaction, command: TypedWords) -> Nudged | None:
 
     In the channel itself they may mean any that is open there, and that they have not answered.
     """
+    if command.signature and not _is_own_name(command.signature, tx.person(command.act.person)):
+        return None
     if command.thread:
         ident = tx.decision_of_card(command.channel, command.thread)
         meant = [one] if ident and (one := tx.decision(ident)) is not None else []

@@ -1,269 +1,354 @@
 ### Open votes: the card, requests, receipts and Details.
 
-money-told-plan = Mae { $who } yn dweud nad yw { $decision } yn y cynllun:
-money-back-plan = Mae { $who } yn dweud bod { $decision } yn y cynllun wedi’r cyfan:
-commits-money-label-plan = Ddim yn y cynllun:
-money-ruled-plan = Mae { $who } wedi dyfarnu bod { $decision } yn y cynllun:
-concern-intro = Mae gennych bryder ynghylch { $decision }. Tra bydd y pryder hwnnw’n parhau, nid oes cytundeb. Nid yw’n bleidlais. I’w dynnu’n ôl, dewiswch “Rwy’n cytuno”.
-concern-words = Beth yw eich pryder?
-block-intro = Rydych yn rhwystro { $decision }. Tra byddwch yn gwneud hynny, nid oes cytundeb. Nid yw’n bleidlais. I’w dynnu’n ôl, dewiswch “Rwy’n cytuno”.
-block-words = Pam rydych yn ei rwystro?
-    .hint = Mewn brawddeg neu ddwy. Gall pob aelod ei ddarllen.
-money-intro-plan = Os nad yw { $decision } yn y cynllun, bydd yn cael ei benderfynu fel unrhyw wariant arall, a bydd angen: { $needs }{ $cited }. Mae pleidleisiau cynharach yn dal i gyfrif. Bydd pawb yn cael gwybod mai chi ddywedodd hynny, a pham. Gallwch ei dynnu’n ôl nes i’r bleidlais gau.
-money-reason-plan = Beth sydd ddim yn y cynllun?
-proposal-taken-up-yours = Mae { $by } wedi agor eich cynnig “{ $title }” fel penderfyniad: { $ref }.
-proposal-declined-yours = Mae { $by } wedi gwrthod eich cynnig “{ $title }”: { $reason }
+## The card
 
-## Consensus
+card-vote-by-text = Pleidleisiwch erbyn { $moment }
+card-answer-by-text = Ymatebwch erbyn { $moment }
+card-no-deadline = Pleidleisiwch nawr
+card-respond-now = Ymatebwch nawr
+card-members-present = Ar agor i’r aelodau sy’n bresennol
+card-call-vote-by = Gall unrhyw aelod alw pleidlais cyn { $moment }
+discussion-until = Pleidleisio’n agor: { $moment }
+card-closed-on = Wedi cau: { $date }
+card-cut = … Testun llawn yn Manylion
+card-confidential-title = Pleidlais gyfrinachol
+card-confidential = Cyfrinachol: { $reason }. I’r aelodau yn unig.
+card-withheld = Cyfrinachol: { $reason }. Mae’r aelodau wedi cael y manylion yn breifat.
+card-voted = { $unit ->
+    [organisation] Mae { $voted } o { $all } partner wedi pleidleisio
+   *[other] Mae { $voted } o { $all } wedi pleidleisio
+ }
+card-voted-all = { $unit ->
+    [organisation] Mae pob partner ({ $all }) wedi pleidleisio
+   *[other] Mae pob un o’r { $all } wedi pleidleisio
+ }
+card-answered = { $unit ->
+    [organisation] Mae { $voted } o { $all } partner wedi ymateb
+   *[other] Mae { $voted } o { $all } wedi ymateb
+ }
+card-answered-all = { $unit ->
+    [organisation] Mae pob partner ({ $all }) wedi ymateb
+   *[other] Mae pob un o’r { $all } wedi ymateb
+ }
+must-number = Angen { $needed } o blaid i’w dderbyn
+must-all = { $base ->
+    [2] { $unit ->
+        [organisation] Angen y ddau bartner o blaid i’w dderbyn
+       *[other] Angen y ddau o blaid i’w dderbyn
+     }
+   *[other] Angen pob un o’r { $base } o blaid i’w dderbyn
+ }
+must-weight = Angen { $needed } o { $base } o bleidleisiau wedi’u pwysoli o blaid i’w dderbyn
+must-share = Angen o blaid i’w dderbyn: { $share }
+it-takes = Angen i’w dderbyn: { $share }
+card-can-change = Mae modd newid pleidlais nes i’r bleidlais gau
+card-result-at-close = Daw’r canlyniad pan fydd y bleidlais yn cau
+card-unless-agreed = Bydd pleidlais oni bai bod pawb yn cytuno
+card-unless-blocked = Bydd pleidlais os bydd rhywun yn ei rwystro
+card-raised-concern = Pryderon a godwyd: { $count }
+card-raised-block = Mae { $count } aelod yn ei rwystro
+card-votes-outstanding = Heb bleidleisio eto: { $seats }
+card-proxies-outstanding = Heb bleidleisio eto drwy brocsi: { $seats }
+card-quorum-office = { $stage ->
+    [meeting] Dim cworwm nes bydd { $who } yn bresennol
+    [consensus] Dim cworwm nes bydd { $who } wedi ymateb
+   *[vote] Dim cworwm nes bydd { $who } wedi pleidleisio
+ }
+card-quorum-deputy = Dim cworwm nes bydd { $alternate } yn cymryd rhan ar ran { $who }
+card-quorum-barred = Dim cworwm: mae angen { $who }, sydd ddim yn cael pleidleisio
+card-quorum-count = Dim cworwm nes bydd { $count } arall { $stage ->
+    [meeting] yn bresennol
+    [consensus] wedi ymateb
+   *[vote] wedi pleidleisio
+ }
+card-quorum-other = Dim cworwm eto
+card-conflict = { $count ->
+    [one] Mae { $who } wedi datgan buddiant. Yn aros am ddyfarniad.
+   *[other] Mae { $count } aelod wedi datgan buddiant. Yn aros am ddyfarniadau.
+ }
+card-recused = { $count ->
+    [one] Mae { $who } wedi datgan buddiant ac ni chaiff bleidleisio.
+   *[other] Mae { $count } aelod wedi datgan buddiant ac ni chânt bleidleisio.
+ }
+card-asked-to-abstain = { $count ->
+    [one] Mae { $who } wedi cael cais i ymatal ac ni chaiff bleidleisio.
+   *[other] Mae { $count } aelod wedi cael cais i ymatal ac ni chânt bleidleisio.
+ }
+card-recused-sent = { $count ->
+    [one] Caiff { $alternate } bleidleisio ar ran { $who }.
+   *[other] Caiff { $count } ohonynt anfon { $alternate }.
+ }
+card-extended = Mae’r bleidlais wedi’i hymestyn am nad oedd cworwm.
+card-again = Mae hyn yn ailagor { $ref }: { $title }.
+card-ends-dispute = Mae’r bleidlais hon yn datrys yr anghydfod ynghylch { $ref }: { $title }.
+card-again-in-force = Mae’r penderfyniad hwnnw’n aros mewn grym oni bai bod hwn yn cael ei dderbyn.
+card-again-unchanged = Ni newidiodd y bleidlais hon y penderfyniad hwnnw.
+card-again-committed = Mae unrhyw gost yma yn ychwanegol at arian sydd eisoes wedi’i ymrwymo.
+card-again-halted = Mae’r penderfyniad hwnnw wedi’i atal am y tro.
+card-proposed = Cynigydd: { $who }
+card-proposed-free = Cynigydd: { $who }, sy’n dweud nad oes gwariant
+card-shown-after-the-close = Mae’r pleidleisiau’n gudd nes i’r bleidlais gau
+card-shown-as-cast = Mae’r pleidleisiau i’w gweld wrth eu bwrw
+card-shown-never = Pleidlais gudd
+card-no-changes = Nid oes modd newid pleidlais
+card-consensus-open = Gall pawb weld yr ymatebion
+item-papers = Papurau: { $papers }
 
-concern-done = Cofnodwyd. Gall pob aelod ei ddarllen ar y cerdyn.
-agree-done = Rydych yn cytuno â { $ref }. Nid pleidlais yw hon.
-moved-on-done = Mae’r bleidlais ar { $ref } ar agor, ac mae’r aelodau’n cael cais i bleidleisio.
+## Buttons and menu options
 
-## Recording
-
-vote-recorded-done = Cofnodwyd. Mae’r sianel wedi cael gwybod. Mae gan yr aelod dderbynneb, a gall wrthwynebu.
-not-so-done = Cofnodwyd. Os dywedoch fod y cofnod yn anghywir, mae’r sianel a’r ysgrifenyddiaeth wedi cael gwybod.
-objected-done = Cofnodwyd. Mae’r ysgrifenyddiaeth a’r sianel wedi cael gwybod.
-
-## Reminding
-
-reminded-now = Anfonwyd neges atgoffa. Nifer: { $count }. At: { $people }.
-
-## Stating
-
-position-done = Cofnodwyd. Gall pob aelod ei ddarllen ar y cerdyn.
-views-done = Cofnodwyd. Nid yw eich barn yn bleidlais.
-money-done = Cofnodwyd. Mae’r sianel a phawb sy’n pleidleisio wedi cael gwybod.
-lacking-done = Cofnodwyd: mae angen awdurdod arnoch cyn cytuno â { $ref }.
-authority-given-done = Cofnodwyd: mae gennych yr awdurdod ar { $ref } nawr. Pleidleisiwch.
-approval-done = Cofnodwyd: rhaid i’ch sefydliad gytuno â { $ref } o hyd.
-committed-done = Mae’r swm bellach yn y cofnod ariannol.
-
-## Voting
-
-against-done = Mae eich pleidlais yn erbyn wedi’i chofnodi, gyda’i rheswm. Mae derbynneb mewn neges breifat.
-
-## Buttons
-
-button-lack-authority = Mae angen awdurdod arnaf
-plan-vote-title = Galw pleidlais?
-plan-vote-sure = Gofynnir i bob aelod bleidleisio, gyda dyddiad cau newydd. Ni chaiff y cynnig ei dderbyn os bydd rhy ychydig o blaid. Ni ellir dadwneud hyn.
+spoken-vote = { $choice ->
+    [for] Pleidleisio O blaid: { $title }
+    [against] Pleidleisio Yn erbyn: { $title }
+   *[abstain] Ymatal: { $title }
+ }
+button-respond-agree = Cytuno
+button-respond-concern = Codi pryder
+button-respond-block = Rhwystro
+button-change-vote = Newid pleidlais
+button-change-response = Newid ymateb
+option-check-vote = Gwirio fy mhleidlais
+option-spending = Mae hyn yn cynnwys gwariant
+option-spending-plan = Nid yw hyn yn y cynllun
+option-lack-authority = Mae angen awdurdod arnaf
 button-call-vote = Galw pleidlais
+plan-vote-title = Galw pleidlais?
+plan-vote-sure = Bydd pob aelod yn cael cais i bleidleisio, gyda dyddiad cau newydd. Bydd y cynnig yn methu os bydd rhy ychydig o blaid. Ni allwch ddadwneud hyn.
+button-move-on = Symud i bleidlais
+move-on-title = Symud i bleidlais?
+move-on-sure = { $decision }. Bydd pob aelod yn cael cais i bleidleisio. Ni allwch ddadwneud hyn.
+button-remind-now = Anfon nodyn atgoffa
+button-withdraw-decision = Tynnu’r cynnig yn ôl
+button-record-vote = Cofnodi pleidlais
+button-correct-mistake = Cywiro camgymeriad
+button-amend = Diwygio’r cynnig
+button-ask-to-abstain = Gofyn am ymatal
+button-disclose = Gorffen cyfrinachedd
+button-authority-given = Cadarnhau awdurdod
+button-position = Rhoi safbwynt ysgrifenedig
+button-views = Rhannu eich barn
+button-money-back = Nodi dim gwariant
+button-need-approval = Angen cymeradwyaeth o hyd
+button-petition-stop = Gofyn am atal y bleidlais
+button-again = Dechrau pleidlais newydd
+button-next-agenda = Ychwanegu at yr agenda
+button-home-decisions = Log penderfyniadau
 button-conflict = Datgan buddiant
-button-alternate = Anfon { $alternate }
-button-proxy = Rhoi procsi
+button-proxy-revoke = Canslo’r procsi
+button-declare-for-vote = Datgan ar y bleidlais
 
-## Card
+## Requests to vote
 
-discussion-then = Bydd y bleidlais yn dechrau wedyn. Dyddiad cau: { $moment }.
-card-vetoed = Rhoddodd { $who } feto arno: { $date }.
-card-unopposed = Ni roddodd neb feto mewn pryd.
-card-how-consensus = I ateb, agorwch y neges hon a thapio botwm.
-card-conflict = Gwrthdaro buddiannau, yn aros am ddyfarniad: { $who }.
-card-recused = Dim pleidlais, oherwydd gwrthdaro buddiannau: { $who }.
-card-recused-sent = Caiff { $alternate } heb wrthdaro buddiannau bleidleisio yn lle { $who }.
-card-money = Mae { $who } yn dweud bod hyn yn gwario arian.
-card-extended = Roedd rhy ychydig wedi pleidleisio erbyn y dyddiad cau cyntaf i gael cworwm, felly mae’r bleidlais ar agor yn hirach.
-card-cast-label = Pleidleisiau hyd yma:
-card-about = { $ref }. Penderfyniad: { $class }. Agorwyd gan { $who }.
-card-about-none = { $ref }. Penderfyniad: { $class }. Agorwyd gan { $who }, sy’n dweud nad yw’n gwario arian.
-card-alone = { $ref }. Penderfyniad brys gan un person: { $who }.
-card-how = I bleidleisio, agorwch y neges hon a thapio botwm.
-card-signed = Mae { $who } wedi llofnodi. Dyddiad: { $date }.
-card-not-signed = Mae { $who } wedi gwrthod llofnodi. Dyddiad: { $date }.
-card-ratified = Cadarnhawyd { MEDDAL($date) }.
-card-not-ratified = Heb ei gadarnhau: { $date }.
+request-vote = Mae angen eich pleidlais
+request-response = Mae angen eich ymateb
+request-discussion = Ar agor i’w drafod
+request-plan = Gwariant wedi’i gynllunio
+request-as-deputy = Rydych yn pleidleisio ar ran { $seat }.
+request-everyone = Dyma nodyn atgoffa i bawb sydd heb bleidleisio.
+request-called = Mae pleidlais wedi’i galw ar y gwariant hwn o’r cynllun.
+request-after-consensus = Mae hyn wedi symud i bleidlais. Nid yw ymatebion cynharach yn cyfrif fel pleidleisiau.
+request-earlier-vote = Mae eich pleidlais gynharach yn dal i gyfrif.
+request-no-channel = Ni all Quorate bostio yn sianel y pwyllgor, felly pleidleisiwch yma.
+request-typed-vote = Nid pleidlais yw eich neges
+request-typed-response = Nid ymateb yw eich neges
+request-typed-why = Dim ond y botymau sy’n cyfrif.
+request-voted = Rydych wedi pleidleisio.
+request-settled = Nid oes angen i chi wneud dim arall.
+request-discussion-over = Mae’r cyfnod trafod wedi dod i ben.
+request-closed = Mae’r bleidlais wedi cau.
+request-corrected = Mae’r cynnig hwn wedi’i gywiro. Y cynnig newydd: { $ref }.
+discussion-you = Byddwch yn cael cais i bleidleisio pan fydd y bleidlais yn agor.
+
+## Receipts and Check my vote
+
+you-voted = { $choice ->
+    [for] Rydych wedi pleidleisio O blaid.
+    [against] Rydych wedi pleidleisio Yn erbyn.
+   *[abstain] Rydych wedi ymatal.
+ }
+you-voted-as-deputy = { $choice ->
+    [for] Rydych wedi pleidleisio O blaid ar ran { $seat }.
+    [against] Rydych wedi pleidleisio Yn erbyn ar ran { $seat }.
+   *[abstain] Rydych wedi ymatal ar ran { $seat }.
+ }
+receipt-notified = Pleidlais wedi’i chofnodi
+receipt-checked = Eich pleidlais
+receipt-recorded = Cofnodwyd: { $day }, { $time }
+receipt-change = Gallwch ei newid cyn { $moment }.
+receipt-change-open = Gallwch ei newid nes i’r bleidlais gau.
+receipt-stands = Ni allwch ei newid.
+receipt-no-vote = Dim ond os bydd aelod yn galw pleidlais y bydd eich pleidlais yn cyfrif.
+receipt-replaced = Mae’n cymryd lle eich pleidlais flaenorol: { $choice }.
+receipt-overtaken = Nid yw’r bleidlais hon yn cyfrif, am eich bod wedi pleidleisio eto wedyn.
+receipt-changed = Rydych wedi newid y bleidlais hon ers hynny.
+receipt-ended = Nid yw’r bleidlais hon yn cyfrif bellach.
+receipt-unruled = Mae eich buddiant yn aros am ddyfarniad, felly efallai na fydd y bleidlais hon yn cyfrif.
+receipt-unruled-seat = Mae buddiant yr aelod yn aros am ddyfarniad, felly efallai na fydd y bleidlais hon yn cyfrif.
+own-organisation = Rydych wedi pleidleisio ar ran { $organisation }.
+own-organisation-lead = Un bleidlais sydd gan eich sefydliad ({ $organisation }). Dim ond os na fydd { $lead } yn pleidleisio y bydd eich un chi’n cyfrif.
+own-organisation-shared = Un bleidlais sydd gan eich sefydliad ({ $organisation }). Mae’n cyfrif os yw pob un o’i aelodau sy’n pleidleisio yn cytuno.
+own-organisation-none = Nid ydych yn cynrychioli un sefydliad, felly dim ond tuag at y cworwm y mae eich pleidlais yn cyfrif.
+you-owe = Nid ydych wedi pleidleisio.
+you-did-not-vote = Ni wnaethoch bleidleisio.
+you-owe-answer = Nid ydych wedi ymateb.
+you-answered = { $answer ->
+    [agree] Rydych wedi cytuno.
+    [concern] Rydych wedi codi pryder.
+   *[block] Rydych wedi rhwystro hyn.
+ }
+you-attend = Gallwch siarad ond nid pleidleisio{ $cited }.
+you-have-no-seat = Dim ond aelodau sy’n cael pleidleisio{ $cited }.
+you-are-recused = Ni chewch bleidleisio, oherwydd buddiant.
+you-may-send = Caiff { $alternate } heb fuddiant bleidleisio yn eich lle.
+you-share-a-vote = Mae eich sefydliad wedi pleidleisio.
+you-need-not = Nid oes gofyn i chi bleidleisio.
+you-voted-by = Mae { $who } wedi pleidleisio ar eich rhan.
+you-vote-by = Bydd { $who } yn pleidleisio ar eich rhan.
+you-voted-for = Mae { $who } eisoes wedi pleidleisio.
+you-lodged = Mae { $who } yn dal eich procsi.
+you-lodged-asked = Nid yw { $who } wedi derbyn eich procsi eto.
+you-instructed = Eich cyfarwyddyd: { $choice }. Os pleidleisiwch eich hun, hynny sy’n cyfrif.
+you-carry = Rydych yn dal procsi ar ran { $seats }, gyda chyfarwyddyd pleidleisio.
+you-carry-free = Rydych yn dal procsi ar ran { $seats }. Pleidleisiwch yn y tab Home.
+you-rule = Buddiannau sy’n aros am eich dyfarniad yn y tab Home: { $count }.
+you-sign = Os caiff hyn ei dderbyn, cewch gais i lofnodi{ $cited }. Ni allwch bleidleisio a llofnodi.
+against-done = Rydych wedi pleidleisio Yn erbyn. Mae eich rheswm wedi’i gofnodi.
+refusal-about = { $decision }
+refusal-about-open = { $decision }. Dyddiad cau: { $moment }.
+
+## Vote details
+
+title-vote-details = Manylion y bleidlais
+details-closes = Yn cau: { $moment }
+details-more = Rhagor…
+reminded-now = Mae nodyn atgoffa wedi’i anfon. Derbynwyr: { $people }.
+details-consensus = Consensws
+card-consensus-first = Yn gyntaf, mae’r aelodau’n dweud a ydynt yn cytuno{ $cited }.
+card-consensus-silence = Nid yw peidio ag ymateb yn cyfrif fel cytuno.
+card-agreed = { $agree ->
+    [0] Nid oes neb wedi cytuno eto.
+   *[other] Mae { $agree } aelod yn cytuno.
+ }
+details-majority-label = Mwyafrif
+details-if-vote = Os bydd pleidlais:
+details-majority = Angen { $needed } o { $base } { $weighted ->
+    [yes] o bleidleisiau wedi’u pwysoli o blaid
+   *[no] o blaid
+ }: { $spending ->
+    [yes] { $share } ar gyfer gwariant
+   *[no] { $share }
+ }{ $cited }
+details-majority-share = Angen: { $share }{ $cited }
+needed-nothing-more = Byddai’n cael ei dderbyn pe bai’r bleidlais yn cau nawr.
+needed-settled = Ni all unrhyw bleidlais arall newid y canlyniad.
+details-quorum = Cworwm
+details-quorum-count = { $count } { $stage ->
+    [meeting] yn bresennol
+    [consensus] wedi ymateb
+   *[vote] wedi pleidleisio
+ }
+details-quorum-including = { $count }, gan gynnwys { $who }
+details-quorum-met = Mae cworwm: { $count }. Angen { $needed }{ $cited }
+details-quorum-not-met = Dim cworwm: { $count }. Angen { $needed }{ $cited }
+needed-lacking = Angen { $count } arall o blith y rhain: { $seats }{ $cited }
+needed-lacking-instead = Neu { $count } arall o blith y rhain: { $seats }{ $cited }
+details-votes = Pleidleisiau hyd yma
+details-yet-to-vote = Heb bleidleisio eto
+details-yet-to-respond = Heb ymateb eto
+details-interests = Buddiannau
+needed-ruling = Caiff { $who } bleidleisio nes bydd dyfarniad.
+ruling-sum = Os na chaiff yr aelod bleidleisio, bydd angen { $needed } o { $base } o blaid, yn lle { $needed_now } o { $base_now }.
+ruling-ends-it = Ni allai fod cworwm wedyn.
+ruling-ends-it-unless = Ni allai fod cworwm wedyn, oni bai bod { $alternate } yn pleidleisio yn lle’r aelod.
+ruling-ended-it = Ni all fod cworwm bellach.
+ruling-ended-it-unless = Ni all fod cworwm bellach, oni bai bod { $alternate } yn cael pleidleisio yn lle’r aelod.
+details-cover = Dirprwyon a phrocsïau
+details-deputy = { $who }, { $alternate } ar ran { $seat }
+details-proxy = { $who }, procsi ar ran { $seat }
+proxy-not-in-quorum = Nid yw procsi’n cyfrif tuag at y cworwm.
+proxy-in-quorum = Mae procsi’n cyfrif tuag at y cworwm.
+details-if-carried = Os caiff ei dderbyn
+details-needs = { $steps ->
+    [both] Angen llofnod, ac yna cadarnhad
+    [signature] Angen llofnod
+   *[ratification] Angen cadarnhad
+ }{ $cited }
+details-clauses = { " " }(cymalau { $clauses })
+details-voting = Pleidleisio
+card-deferral-label = Angen awdurdod
+card-deferral = { $seats }. Os na fydd wedi dod cyn i’r bleidlais gau, bydd hyn yn mynd i’r cyfarfod nesaf{ $cited }.
+card-approval-label = Angen cymeradwyaeth
+card-approval = Rhaid i sefydliad { $seats } gymeradwyo cyn rhoi dim ar waith{ $cited }.
+card-positions-label = Safbwyntiau ysgrifenedig
+card-positions-none = Nid yw safbwynt ysgrifenedig yn cyfrif fel pleidlais na thuag at y cworwm{ $cited }.
+card-views-label = Barn yr aelodau
+card-recorded-label = Pleidleisiau a gofnododd yr ysgrifennydd
+said-agree = Mae { $seat } yn cytuno.
+said-concern = Mae { $seat } wedi codi pryder: “{ $words }”
+said-block = Mae { $seat } wedi rhwystro hyn: “{ $words }”
+said-lacks-authority = Mae angen awdurdod cyn cytuno: { $seat }.
+said-position = { $organisation } ({ $seat }): { $choice }.
+said-position-words = { $organisation } ({ $seat }): { $choice }. “{ $words }”
+said-view = { $seat }: “{ $words }”
+details-background = Cefndir
+card-opened-by = Cynigydd: { $who }. Dyddiad: { $date }.
+card-plan = Yn y cynllun: { $plan }
+card-falls-under = Daw o dan: { $plan }
+card-reason = Pam nawr: { $reason }
+card-consulted = Ymgynghori yn ôl “{ $title }”{ $cited }: { $who }
+details-proposal = Cynnig
+details-receipt = Derbynneb { $ballot }
 vote-stands = Ni allwch newid eich pleidlais ar ôl ei bwrw.
-shown-as-cast = Mae pob dewis yn cael ei ddangos wrth ei fwrw.
-withdrawn = Mae { $decision } wedi’i dynnu’n ôl. Nid oes yr un bleidlais arno’n cyfrif.
+shown-as-cast = Mae’r pleidleisiau i’w gweld wrth eu bwrw.
 
-## Conflicts
+## What a type of decision needs
 
-declared-alternate = { $seat }, drwy rywun arall: { $alternate } ({ $ruling })
+carries-consensus = Derbynnir drwy gonsensws os bydd digon o aelodau’n ymateb a neb yn anghytuno{ $cited }. Fel arall bydd pleidlais. { $rule }
+carries-number = o leiaf { $needed } o { $base }: { $share }
+carries-in-the-plan = cytunwyd arno yn y cynllun eisoes, felly bydd y cyfarfod nesaf yn ei gadarnhau yn lle pleidlais; os bydd aelod yn galw pleidlais, { $rule }
+carries-otherwise = y mwyafrif sydd wedi’i bennu ar gyfer y math hwn o benderfyniad
+carries-then = { CAP($rule) }{ $cited }. Yna mae angen hyn: { $then }.
+carries-alone = { CAP($rule) }{ $cited }.
+class-alone = nid oes angen neb arall
+class-alone-signature = mae angen llofnodwr
+class-in-the-plan = ei gadarnhau yn y cyfarfod nesaf
+class-with-signature = { $share }, a llofnodwr
+share-at-least = { $share } { $base }
+share-more-than = mwy na { LLAES($share) } { $base }
+share-all-of = pob un o blith { $base }
+share-together = { $sets } gyda’i gilydd: { $share }
+share-number = o leiaf { $number } o bleidleisiau
+needed-in-each = { $share } ym mhob sefydliad
+ratio-at-least = o leiaf { $top } o blaid am bob { $bottom } yn erbyn
+ratio-more-than = mwy na { $top } o blaid am bob { $bottom } yn erbyn
+base-eligible-seat = yr aelodau
+base-eligible-seat-fewer = yr aelodau sy’n cael pleidleisio
+base-eligible-organisation = y sefydliadau sy’n cael pleidleisio
+base-entitled-seat = yr aelodau â phleidlais
+base-entitled-organisation = y partneriaid â phleidlais
+base-votes_cast-seat = y pleidleisiau a fwriwyd
+base-votes_cast-organisation = pleidleisiau’r sefydliadau
+base-in_post-seat = yr aelodau
+base-in_post-organisation = yr aelodau
+base-other = y rhai sy’n cyfrif
+
+## Interests and rulings
+
+declared-alternate = { CAP($alternate) } ar ran { $seat } ({ $ruling })
 declared-take-part = caiff bleidleisio
-declared-speak = caiff siarad, ond nid pleidleisio
-declared-withdraw = ddim yn cymryd rhan
-declared-send-alternate = ddim yn cymryd rhan; caiff { $alternate } bleidleisio yn lle’r aelod
-declared-asked = heb ddatgan dim; gofynnwyd am ymatal, a cheir siarad
-declared-asked-no-more = gofynnwyd am ymatal, a cheir pleidleisio wedi’r cyfan
+declared-speak = caiff siarad yn unig
+declared-withdraw = rhaid ymneilltuo
+declared-send-alternate = rhaid ymneilltuo; caiff { $alternate } bleidleisio yn lle’r aelod
+declared-asked = cais i ymatal; caiff siarad yn unig
+declared-asked-no-more = cais i ymatal, ond caiff bleidleisio wedi’r cyfan
 declared-unruled = yn aros am ddyfarniad
 ruled-late-in = wedi’i gyfrif, gydag unrhyw bleidlais
 ruled-late-out = wedi’i adael allan, gydag unrhyw bleidlais
 interest-entry = { $kind }: “{ $nature }”.
 interests-on-matter = { $entry } Datganwyd: { $date }, ar gyfer { $about }: { $ruling }.
 interests-item = yr eitem “{ $title }” ar yr agenda, { $date }
-interests-cut = Mae mwy nag sy’n ffitio yma. Mae’r gofrestr gyfan gan yr ysgrifenyddiaeth.
+interests-cut = Nid yw pob cofnod i’w weld yma. Mae’r gofrestr buddiannau lawn gan yr ysgrifennydd.
 change-ruling-because = Y rheswm dros newid y dyfarniad: { $reason }
 conflict-asked-to-abstain = Gofynnwyd am ymatal
-
-## Consensus
-
-button-move-on = Symud ymlaen i’r bleidlais
-button-again = Ailagor y mater
-card-answer-by = *Atebwch erbyn { $token }*
-card-consensus-first = Yn gyntaf, mae aelodau’n dweud a ydynt yn cytuno{ $cited }. Nid dyma’r bleidlais eto, a gallwch newid eich ateb.
-card-consensus-open = Mae pawb yn gweld yr atebion. Nid yw peidio ag ateb yn cyfrif fel cytuno.
-card-agreement-label = Cytundeb hyd yma:
-card-agreed = { $agree ->
-    [0] Nid oes neb wedi cytuno eto
-    [one] Mae un aelod yn cytuno
-   *[other] Mae { $agree } aelod yn cytuno
- }, { $concerns ->
-    [0] nid oes gan neb bryder
-    [one] mae gan un aelod bryder
-   *[other] mae gan { $concerns } aelod bryderon
- }.
-card-agreed-blocks = { $agree ->
-    [0] Nid oes neb wedi cytuno eto
-    [one] Mae un aelod yn cytuno
-   *[other] Mae { $agree } aelod yn cytuno
- }, { $concerns ->
-    [0] nid oes gan neb bryder
-    [one] mae gan un aelod bryder
-   *[other] mae gan { $concerns } aelod bryderon
- }, { $blocks ->
-    [0] nid oes neb yn ei rwystro
-    [one] mae un aelod yn ei rwystro
-   *[other] mae { $blocks } aelod yn ei rwystro
- }.
-card-deferral-label = Angen awdurdod cyn cytuno:
-card-deferral = { $seats }. Os na fydd wedi dod cyn i’r bleidlais gau, bydd hyn yn mynd i’r cyfarfod nesaf{ $cited }.
-card-positions-label = Safbwynt ysgrifenedig:
-card-position = { $organisation }: { $choice }
-card-positions-none = Nid yw’n cyfrif fel pleidlais na thuag at y cworwm{ $cited }.
-card-recorded-label = Cofnodwyd gan yr ysgrifenyddiaeth:
-card-casting = Rhoddodd { $who } y bleidlais fwrw { MEDDAL($date) }: { $choice }.
-card-casting-declined = Gwrthododd { $who } roi’r bleidlais fwrw { MEDDAL($date) }.
-card-confirmed = Cadarnhaodd { $who } { MEDDAL($date) } fod y bleidlais yn unol â’r rheolau.
-card-confirmed-noting = Cadarnhaodd { $who } { MEDDAL($date) } fod y bleidlais yn unol â’r rheolau, a nododd: “{ $noted }”
-card-to-confirm = Mae angen cadarnhau o hyd fod y bleidlais yn unol â’r rheolau{ $cited }.
-said-agree = Mae { $seat } yn cytuno.
-said-concern = Pryder gan aelod ({ $seat }): “{ $words }”
-said-block = Mae { $seat } yn rhwystro hyn: “{ $words }”
-said-lacks-authority = Mae angen awdurdod cyn cytuno: { $seat }.
-said-position = { $organisation } ({ $seat }): { $choice }.
-said-position-words = { $organisation } ({ $seat }): { $choice }. “{ $words }”
-said-view = { $seat }: “{ $words }”
-received-phone = dros y ffôn
-received-e-mail = drwy e-bost
-received-letter = drwy lythyr
-move-on-title = Symud i’r bleidlais?
-move-on-sure = { $decision }. Bydd pob aelod yn cael cais i bleidleisio. Ni allwch ddadwneud hyn.
-own-organisation = Eich pleidlais chi yw pleidlais eich sefydliad ({ $organisation }).
-own-organisation-lead = Un bleidlais sydd gan eich sefydliad ({ $organisation }), a { $lead } sy’n ei bwrw. Dim ond os na fydd { $lead } yn pleidleisio y bydd eich pleidlais chi’n cyfrif.
-own-organisation-shared = Un bleidlais sydd gan eich sefydliad ({ $organisation }). Mae’n cyfrif os yw pob un o’i aelodau sy’n pleidleisio yn cytuno.
-own-organisation-none = Nid yw eich sedd yn siarad dros un sefydliad yn unig, felly nid yw eich pleidlais yn cael ei chyfrif. Rydych yn cyfrif tuag at y cworwm.
-card-approval-label = Rhaid cytuno o hyd:
-card-approval = sefydliad { $seats }, cyn rhoi dim ar waith{ $cited }.
-card-ratified-short = Cadarnhawyd.
-card-not-ratified-short = Heb ei gadarnhau.
-button-next-agenda = Rhoi ar yr agenda nesaf
-
-## Consulted
-
-consult-label = Â phwy yr ymgynghorwyd, a beth oedd eu barn?
-consult-hint = Rhaid ymgynghori â’r canlynol yn gyntaf: { $whom }.
-consult-hint-some = Ar gyfer rhai mathau o benderfyniad, rhaid ymgynghori â’r canlynol yn gyntaf: { $whom }.
-open-consulted = Â phwy yr ymgynghorwyd, fel mae “{ $title }” yn gofyn?
-open-consulted-hint = Ar gyfer penderfyniad ar gomisiynu{ $cited }. I’w darllen, teipiwch /quorate clauses.
-card-consulted = Ymgynghorwyd, fel mae “{ $title }” yn gofyn{ $cited }: { $who }
-
-## Details
-
-card-confidential = Cyfrinachol: { $reason }. Cadwch ef ymhlith yr aelodau.
-card-withheld = Cyfrinachol: { $reason }. Mae’r aelodau wedi’i gael drwy neges.
-card-falls-under = Daw o dan: { $plan }
-card-answer-by-text = Atebwch erbyn { $moment }.
-card-vote-by-text = Pleidleisiwch erbyn { $moment }.
-card-no-deadline = Nid oes dyddiad cau wedi’i bennu.
-card-call-vote-by = Gall unrhyw aelod alw pleidlais cyn { $moment }.
-card-again = Mae hwn yn penderfynu { $ref }, “{ $title }”, eto.
-card-ends-dispute = Mae’r bleidlais hon yn dod â’r anghydfod ynghylch { $ref }, “{ $title }”, i ben.
-card-again-in-force = Mae’r penderfyniad hwnnw’n aros mewn grym oni bai bod hwn yn cael ei dderbyn.
-card-again-unchanged = Ni newidiodd y bleidlais hon y penderfyniad hwnnw.
-card-again-committed = Mae arian a ymrwymwyd cyn gwrthod cadarnhau yn dal i gyfrif. Mae unrhyw swm yma yn ychwanegol.
-card-again-halted = Nid yw’r penderfyniad hwnnw’n mynd ymhellach tra bydd hwn yn cyfrif.
-card-opened-by = Mae { $who } wedi ei agor. Dyddiad: { $date }.
-card-plan = Llinell yn y cynllun: { $plan }
-card-reason = Pam nawr: { $reason }
-card-at-the-meeting = Os ydych yn y cyfarfod, pleidleisiwch yma. Cadeirydd y cyfarfod sy’n cau’r bleidlais.
-item-papers = Papurau: { $papers }
-
-## Hindrances
-
-result-in-dispute = Dan anghydfod (cyhoeddwyd: “{ $result }”)
-result-overtaken = Agorwyd eto ers hynny (cyhoeddwyd: “{ $result }”)
-nobody-signs = Nid oes neb mewn swydd a all ei lofnodi. { $count ->
-    [0] Rhaid i’r corff hwn enwi llofnodwr: { $body }.
-   *[other] Gall y rhain enwi llofnodwr ar ran { $body }: { $who }.
- } Heb lofnod nid yw’n dod i rym, ac ni chaniateir gwario arian.
-votes-objected = { $count ->
-    [one] Mae { $seats } wedi gwrthwynebu’r bleidlais a gofnodwyd ar ran yr aelod.
-   *[other] Mae { $seats } wedi gwrthwynebu’r pleidleisiau a gofnodwyd ar eu rhan.
-}
-votes-objected-stands = { $count ->
-    [one] Byddai’r canlyniad yr un fath heb y bleidlais honno, felly mae’n dal i gyfrif.
-   *[other] Byddai’r canlyniad yr un fath heb y pleidleisiau hynny, felly mae’n dal i gyfrif.
-}
-votes-objected-disputed = { $count ->
-    [one] Heb y bleidlais honno
-   *[other] Heb y pleidleisiau hynny
-} byddai’r canlyniad yn wahanol, felly mae dan anghydfod: ni ddylai neb weithredu arno, ei lofnodi na’i gadarnhau.
-counts-denied = { $count ->
-    [one] Mae { $seats } yn dweud bod cofnod y cyfarfod o’r aelod yn anghywir.
-   *[other] Mae { $seats } yn dweud bod cofnod y cyfarfod ohonynt yn anghywir.
-}
-ratification-fallen = Hebddynt ni allai’r cyfarfod hwnnw fod wedi cadarnhau hyn, felly bydd y cyfarfod nesaf yn cael cais.
-counts-denied-stands = Byddai’r canlyniad yr un fath hebddynt, felly mae’n dal i gyfrif.
-counts-denied-disputed = Byddai’r canlyniad yn wahanol hebddynt, felly mae dan anghydfod: ni ddylai neb weithredu arno, ei lofnodi na’i gadarnhau.
-dispute-ends = { $count ->
-    [one] Daw hyn i ben os bydd y gwrthwynebiad yn cael ei dynnu’n ôl, neu’r mater yn cael ei agor eto fel penderfyniad newydd.
-   *[other] Daw hyn i ben os bydd digon o’r gwrthwynebiadau yn cael eu tynnu’n ôl, neu’r mater yn cael ei agor eto fel penderfyniad newydd.
-}
-dispute-ends-meeting = { $count ->
-    [one] Daw hyn i ben os bydd y gwrthwynebiad yn cael ei dynnu’n ôl, cyfarfod yn gwrthod ei gadarnhau, neu’r mater yn cael ei agor eto fel penderfyniad newydd.
-   *[other] Daw hyn i ben os bydd digon o’r gwrthwynebiadau yn cael eu tynnu’n ôl, cyfarfod yn gwrthod ei gadarnhau, neu’r mater yn cael ei agor eto fel penderfyniad newydd.
-}
-dispute-again = Mae’r mater wedi’i agor eto: { $ref }.
-overtaken-by = Mae’r mater wedi’i agor eto ers hynny. { $ref } sy’n cyfrif, ac nid oes dim mwy yn dilyn o’r penderfyniad hwn.
-
-## Money
-
-commits-money-label = Gwariant:
-money-said = Mae { $who } yn dweud bod hyn yn gwario arian: “{ $reason }” Felly mae’n cael ei benderfynu fel “{ $class }”, nid fel “{ $before }”{ $cited }.
-money-told = Mae { $who } yn dweud bod { $decision } yn gwario arian:
-money-back = Mae { $who } yn dweud nad yw { $decision } yn gwario arian wedi’r cyfan:
-money-ruled = Mae { $who } wedi dyfarnu nad yw { $decision } yn gwario arian:
-money-this = hyn
-money-quoted = { $said } “{ $reason }”
-money-back-label = Ynghylch arian:
-money-unknown = Nid oes neb wedi enwi swm.
-money-at-most = { $amount } ar y mwyaf.
-money-told-passed = Mae hynny ar ôl cyfarfod { $date }, a oedd i’w gadarnhau. Os caiff ei dderbyn, y cyfarfod cyntaf ar ôl y bleidlais fydd yn ei gadarnhau{ $cited }.
-money-told-next = Ar hyn o bryd, cyfarfod { $date } yw hwnnw.
-money-told-no-next = Nid yw’r cyfarfod hwnnw wedi’i alw eto.
-open-money-named = Rydych yn sôn am “{ $named }” yma, neu wedi gwneud o’r blaen. A yw’r cynnig hwn yn gwario arian?
-open-money-said = Dywedodd aelod fod { $ref } yn gwario arian. A yw’r cynnig hwn yn gwario arian hefyd?
-open-money-alone = Chi yn unig sy’n penderfynu hyn. A yw’r penderfyniad yn gwario arian?
-open-money-none = Nid yw’n gwario arian
-    .gloss = Gall pawb ddarllen mai chi a ddywedodd hynny.
-open-money-some = Mae’n gwario arian, neu nid oes neb yn gwybod eto
-    .gloss = Yna dewiswch fath ariannol uchod.
-
-## One line
-
-result-withdrawn = Tynnwyd yn ôl
-item-vote-open = Mae pleidlais ar agor: { $decision }. { $voted ->
-    [one] Un bleidlais hyd yma.
-   *[other] Pleidleisiau hyd yma: { $voted }.
- }
-item-decided = { $decision }: { $result } ({ $how }).
-item-agreed = cytunwyd drwy gonsensws
-item-voted = drwy bleidlais
-
-## Open votes
-
 open-votes = { $count ->
     [one] A yw hyn yn ymwneud â’r bleidlais agored?
    *[other] Â pha bleidleisiau agored y mae hyn yn ymwneud?
@@ -274,333 +359,288 @@ open-votes-none = { $count ->
    *[other] Dim un ohonynt
  }
 open-vote-not-covered = Nid yw hyn yn cynnwys y bleidlais agored { $vote }
-button-declare-for-vote = Datgan ar y bleidlais
 
-## Periods
+## Spending
 
-discussion-until = Ar agor i’w drafod. Daw’r drafodaeth i ben: { $moment }{ $cited }.
+commits-money-label = Gwariant:
+commits-money-label-plan = Ddim yn y cynllun:
+money-back-label = Cwestiwn am wariant:
+money-said = Mae { $who } yn dweud bod hyn yn cynnwys gwariant: “{ $reason }” Ei fath nawr yw { $class } yn lle { $before }{ $cited }.
+money-told = Mae { $who } yn dweud bod { $decision } yn cynnwys gwariant:
+money-back = Mae { $who } yn dweud nawr nad yw { $decision } yn cynnwys gwariant:
+money-ruled = Mae { $who } wedi dyfarnu nad yw { $decision } yn cynnwys gwariant:
+money-told-plan = Mae { $who } yn dweud nad yw { $decision } yn y cynllun:
+money-back-plan = Mae { $who } yn dweud bod { $decision } yn y cynllun wedi’r cyfan:
+money-ruled-plan = Mae { $who } wedi dyfarnu bod { $decision } yn y cynllun:
+money-this = hyn
+money-quoted = { $said } “{ $reason }”
+money-unknown = Nid yw’r gost yn hysbys.
+money-at-most = { $amount } ar y mwyaf.
+money-told-passed = Mae hynny ar ôl cyfarfod { $date }. Os caiff ei dderbyn, bydd yn mynd i’r cyfarfod dilynol i’w gadarnhau{ $cited }.
+money-told-next = Dyddiad y cyfarfod hwnnw: { $date }.
+money-told-no-next = Nid yw’r cyfarfod hwnnw wedi’i alw eto.
+open-money-named = Rydych wedi sôn am “{ $named }”. A yw hyn yn cynnwys gwariant?
+open-money-said = Dywedodd aelod fod { $ref } yn cynnwys gwariant. A yw hyn yn cynnwys gwariant hefyd?
+open-money-alone = A yw hyn yn cynnwys gwariant?
+open-money-none = Dim gwariant
+    .gloss = Bydd pawb yn gweld mai chi ddywedodd hynny.
+open-money-some = Mae gwariant, neu nid yw’n hysbys eto
+    .gloss = Dewiswch fath o wariant uchod.
+money-intro = Ar gyfer gwariant mae angen: { $needs }{ $cited }.
+money-intro-plan = Ar gyfer gwariant y tu allan i’r cynllun mae angen: { $needs }{ $cited }.
+money-reason = Pa wariant sydd dan sylw?
+    .hint = Bydd pawb yn gweld hyn, gyda’ch enw. Mae pleidleisiau cynharach yn dal i gyfrif.
+money-reason-plan = Beth sydd ddim yn y cynllun?
+    .hint = Bydd pawb yn gweld hyn, gyda’ch enw. Mae pleidleisiau cynharach yn dal i gyfrif.
+money-amount = Uchafswm y gost mewn punnoedd
+    .hint = Gadewch hwn yn wag os nad yw’r gost yn hysbys.
+money-back-intro = Ni allwch godi gwariant ar y cynnig hwn eto, ond gall aelodau eraill.
+money-rule-intro = Mae { $who } yn dweud bod hyn yn cynnwys gwariant:
+money-back-reason = Pam nad oes gwariant?
+    .hint = Bydd pawb yn gweld hyn. Os bydd aelod arall wedyn yn dweud bod gwariant, mae hynny’n derfynol.
+money-done = Cofnodwyd. Mae’r sianel a phawb sy’n pleidleisio wedi cael gwybod.
+committed-done = Mae’r swm bellach yn y cofnod ariannol.
+
+## Concerns, positions and views
+
+concern-intro = Mae pryder yn atal consensws nes i chi ddewis Cytuno. Nid yw’n bleidlais.
+concern-intro-noted = Mae pryder yn cael ei nodi, ond dim ond rhwystr sy’n atal consensws.
+concern-words = Beth yw eich pryder?
+    .hint = Gall pob aelod ddarllen hyn.
+block-intro = Mae rhwystr yn atal consensws nes i chi ddewis Cytuno. Nid yw’n bleidlais.
+block-words = Pam rydych yn ei rwystro?
+    .hint = Gall pob aelod ddarllen hyn.
+concern-done = Ymateb wedi’i gofnodi. Gall yr aelodau ei ddarllen yn Manylion.
+agree-done = Rydych wedi cytuno ynghylch { $ref }. Nid pleidlais yw hon.
+moved-on-done = Mae’r bleidlais ar { $ref } ar agor, ac mae’r aelodau’n cael cais i bleidleisio.
+against-intro = Mae angen rheswm dros bleidlais yn erbyn{ $cited }.
+against-reason = Pam rydych yn erbyn?
+    .hint = Bydd eich rheswm i’w weld lle bynnag y mae eich pleidlais.
+position-intro = Nid yw hyn yn cyfrif fel pleidlais na thuag at y cworwm{ $cited }.
+position-organisation = Sefydliad
+position-choice = Safbwynt eich sefydliad
+position-words = Sylwadau
+    .hint = Gall pob aelod ddarllen eich safbwynt a’ch sylwadau.
+position-done = Safbwynt wedi’i gofnodi. Gall yr aelodau ei ddarllen yn Manylion.
+views-intro = Nid yw barn yn cyfrif fel pleidlais na thuag at y cworwm.
+views-words = Eich barn
+    .hint = Gall pob aelod ddarllen hyn.
+views-done = Mae eich barn wedi’i rhannu. Nid yw’n cyfrif fel pleidlais.
+lacking-done = Cofnodwyd: mae angen awdurdod arnoch cyn cytuno â { $ref }.
+authority-given-done = Awdurdod wedi’i gadarnhau. Gallwch nawr bleidleisio ar { $ref }.
+approval-done = Cofnodwyd: rhaid i’ch sefydliad gymeradwyo { $ref } o hyd.
+confirm-result-intro = Cadarnhewch fod y bleidlais yn unol â’r rheolau{ $cited }. Ni allwch ddadwneud hyn.
+confirm-result-note = Nodyn
+    .hint = Gall pob aelod ddarllen hyn. Nid yw’n newid y canlyniad.
+
+## Votes recorded by the secretary
+
+record-intro = Bydd y sianel yn cael gwybod, a’r aelod yn cael derbynneb i’w gwirio.
+record-seat = Aelod
+record-choice = Sut pleidleisiodd yr aelod?
+record-received = Sut daeth y bleidlais atoch?
+record-evidence = Tystiolaeth
+    .hint = Pwy gymerodd yr alwad a phryd, neu ble mae’r neges yn cael ei chadw. Dim ond chi a’r aelod sy’n gweld hyn.
+record-reason = Rheswm dros bleidleisio yn erbyn
+    .hint = Dim ond ar gyfer pleidlais yn erbyn. Bydd i’w weld lle bynnag y mae’r bleidlais.
+record-nobody = Mae pawb wedi pleidleisio, felly nid oes pleidlais i’w chofnodi.
+received-phone = dros y ffôn
+received-e-mail = drwy e-bost
+received-letter = drwy lythyr
+vote-recorded-done = Pleidlais wedi’i chofnodi. Mae gan yr aelod dderbynneb, ac mae’r sianel wedi cael gwybod.
+vote-recorded = Mae { $who } wedi cofnodi pleidlais ar ran { $seat }, a ddaeth { $received }.
+recorded-receipt = Mae { $who } wedi cofnodi eich pleidlais: { $choice } ({ $received }).
+recorded-receipt-notified = Gwiriwch y bleidlais a gofnododd { $who } ar eich rhan
+button-object = Mae hyn yn anghywir
+object-intro = Ni fydd y bleidlais a gofnodwyd ar eich rhan yn cyfrif bellach.
+object-intro-late = Mae’r bleidlais wedi cau. Bydd eich gwrthwynebiad yn mynd at yr ysgrifennydd a’r sianel.
+object-words = Beth sy’n anghywir?
+    .hint = Gall pob aelod ddarllen hyn.
+objected-done = Gwrthwynebiad wedi’i gofnodi. Mae’r ysgrifennydd a’r sianel wedi cael gwybod.
+not-so-done = Ateb wedi’i gofnodi. Os dywedoch fod y cofnod yn anghywir, mae’r ysgrifennydd a’r sianel wedi cael gwybod.
+recorded-objected = Rydych wedi dweud bod y bleidlais a gofnodwyd ar eich rhan yn anghywir.
+recorded-objected-void = Nid yw’r bleidlais honno’n cyfrif bellach.
+recorded-objected-late = Roedd y bleidlais wedi cau, felly mae’r canlyniad a gyhoeddwyd yn aros ar gofnod.
+recorded-stands-again = Rydych wedi tynnu eich gwrthwynebiad yn ôl. Mae’r bleidlais a gofnodwyd yn cyfrif fel eich un chi.
+vote-objected = Mae { $who } yn dweud bod y bleidlais a gofnodwyd ar ran yr aelod yn anghywir.
+vote-objected-why = Rheswm: “{ $words }”
+button-withdraw-objection = Tynnu’r gwrthwynebiad yn ôl
+withdraw-objection-title = Tynnu’n ôl?
+withdraw-objection-sure = Bydd y bleidlais a gofnodwyd yn cyfrif fel eich un chi. Ni allwch ddadwneud hyn.
+objection-withdrawn = Mae { $who } wedi tynnu’r gwrthwynebiad yn ôl. Mae’r bleidlais a gofnodwyd yn cyfrif.
+
+## Deputies and proxies on one vote
+
+alternate-accepted = Bydd { $who } yn pleidleisio ar eich rhan: { $decision }.
+alternate-declined = Ni all { $who } bleidleisio ar eich rhan: { $decision }. Pleidleisiwch eich hun, neu gofynnwch i rywun arall.
+alternate-declined-conflict = Ni all { $who } bleidleisio ar eich rhan: { $decision }. Gallwch ofyn i rywun arall.
+alternate-you = Pleidleisiwch ar ran { $seat } erbyn { $moment }: { $decision }.
+alternate-you-conflict = Ni chaiff yr aelod bleidleisio, oherwydd buddiant. Os oes gennych yr un buddiant, dewiswch { $declare } yn lle pleidleisio.
+proxy-accepted = Mae { $who } yn dal eich procsi: { $decision }. Mae’n cyfrif oni bai eich bod yn pleidleisio eich hun neu’n ei ganslo cyn { $moment }.
+proxy-accepted-free = Mae { $who } yn dal eich procsi ac yn dewis sut i bleidleisio: { $decision }. Gallwch bleidleisio eich hun neu ei ganslo cyn { $moment }.
+proxy-instructed = Eich cyfarwyddyd: { $choice } (cyfeirnod { $proxy }).
+proxy-declined = Ni all { $who } ddal eich procsi: { $decision }. Pleidleisiwch eich hun, neu gofynnwch i aelod arall.
+
+## After the close
+
+withdrawn = Mae’r cynnig wedi’i dynnu’n ôl. Nid oes yr un bleidlais yn cyfrif.
+withdrawn-by = Mae { $who } wedi tynnu’r cynnig hwn yn ôl.
+withdrawn-votes = Nid oes yr un bleidlais yn cyfrif.
+amended = Mae { $who } wedi diwygio’r cynnig hwn. Mae’n ailddechrau fel { $ref }.
+amended-lapses = Nid yw pleidleisiau cynharach yn cyfrif bellach. Os gwnaethoch enwi dirprwy neu brocsi ar ei gyfer, gofynnwch eto.
+result-withdrawn = Tynnwyd yn ôl
+card-casting = Rhoddodd { $who } y bleidlais fwrw { MEDDAL($date) }: { $choice }.
+card-casting-declined = Gwrthododd { $who } roi’r bleidlais fwrw { MEDDAL($date) }.
+card-confirmed = Cadarnhaodd { $who } { MEDDAL($date) } fod y bleidlais yn unol â’r rheolau.
+card-confirmed-noting = Cadarnhaodd { $who } { MEDDAL($date) } fod y bleidlais yn unol â’r rheolau, a nododd: “{ $noted }”
+card-to-confirm = Mae angen cadarnhau o hyd fod y bleidlais yn unol â’r rheolau{ $cited }.
+card-signed = Mae { $who } wedi llofnodi. Dyddiad: { $date }.
+card-not-signed = Mae { $who } wedi gwrthod llofnodi. Dyddiad: { $date }.
+card-vetoed = Rhoddodd { $who } feto arno: { $date }.
+card-unopposed = Ni roddodd neb feto mewn pryd.
+card-ratified = Cadarnhawyd { MEDDAL($date) }.
+card-not-ratified = Heb ei gadarnhau: { $date }.
+card-ratified-short = Cadarnhawyd.
+card-not-ratified-short = Heb ei gadarnhau.
 veto-open = Gall { $who } roi feto arno. Dyddiad cau: { $moment }. Ni ddaw i rym cyn hynny heb lofnod.
-above-has-it = Mae wedi mynd at y corff uwch, a fydd yn penderfynu arno.
-above-to-send = Y corff uwch fydd yn penderfynu arno. Bydd yr ysgrifenyddiaeth yn ei anfon yno gyda /quorate report.
+veto-given = Mae { $who } wedi rhoi feto ar hyn: { $decision }.
+veto-lapsed = Ni roddodd neb feto mewn pryd: { $decision }.
+next-vetoed = Nid oes dim i’w roi ar waith. Gall y cynnig fynd i bleidlais newydd.
+above-has-it = Wedi’i gyfeirio at y rhiant-bwyllgor i’w benderfynu.
+above-to-send = Y rhiant-bwyllgor fydd yn penderfynu. Bydd yr ysgrifennydd yn ei gyfeirio gyda /quorate report.
+signature-given = Mae { $who } wedi llofnodi { $decision }.
+signature-declined = Mae { $who } wedi gwrthod llofnodi { $decision }.
+signature-declined-why = Rheswm:
+signature-declined-next = Peidiwch â gweithredu na gwario nes bydd hyn wedi’i lofnodi.
+signature-declined-still = Gall { $who } lofnodi o hyd.
+nobody-signs = Nid oes neb mewn swydd a all lofnodi hyn. { $count ->
+    [0] Mae angen enwi llofnodwr ar gyfer { $body }.
+   *[other] Gall { $who } enwi llofnodwr ar gyfer { $body }.
+ } Peidiwch â gweithredu na gwario nes bydd wedi’i lofnodi.
+ratified-yes = Mae’r cyfarfod wedi cadarnhau { $decision }.
+ratified-no = Ni chadarnhaodd y cyfarfod { $decision }. Mae’r penderfyniad yn methu.
+ratified-note = Nodyn: { $note }
+ratified-by = Mae { $who } wedi cofnodi hyn. Dyddiad: { $date }.
+ratification-none = Rhaid cadarnhau { $decision } o hyd.
+item-vote-open = Mae pleidlais ar agor: { $decision }. { $voted ->
+    [one] Un bleidlais hyd yma.
+   *[other] Pleidleisiau hyd yma: { $voted }.
+ }
+item-decided = { $decision }: { $result } ({ $how }).
+item-agreed = cytunwyd drwy gonsensws
+item-voted = drwy bleidlais
 
-## Presence
+## Disputed results
 
-there-on-word = Aelodau sydd yn y cofnod fel rhai presennol: { $there }. Heb bleidleisio, a rhywun arall wedi nodi eu bod yno: { $count }. Os nad oeddech yno, neu os na ofynnodd neb i chi, dywedwch hynny: /quorate object { $ref }
+result-in-dispute = Dan anghydfod (cyhoeddwyd: “{ $result }”)
+result-overtaken = Wedi’i ailagor (cyhoeddwyd: “{ $result }”)
+votes-objected = { $count ->
+    [one] Mae { $seats } wedi gwrthwynebu’r bleidlais a gofnodwyd ar ran yr aelod.
+   *[other] Mae { $seats } wedi gwrthwynebu’r pleidleisiau a gofnodwyd ar eu rhan.
+}
+votes-objected-stands = { $count ->
+    [one] Byddai’r canlyniad yr un fath heb y bleidlais honno, felly mae’n dal i gyfrif.
+   *[other] Byddai’r canlyniad yr un fath heb y pleidleisiau hynny, felly mae’n dal i gyfrif.
+}
+votes-objected-disputed = { $count ->
+    [one] Byddai’r canlyniad yn wahanol heb y bleidlais honno, felly mae dan anghydfod.
+   *[other] Byddai’r canlyniad yn wahanol heb y pleidleisiau hynny, felly mae dan anghydfod.
+ } Peidiwch â gweithredu arno, ei lofnodi na’i gadarnhau.
+counts-denied = { $count ->
+    [one] Mae { $seats } yn dweud bod cofnod y cyfarfod o’r aelod yn anghywir.
+   *[other] Mae { $seats } yn dweud bod cofnod y cyfarfod ohonynt yn anghywir.
+}
+counts-denied-stands = Byddai’r canlyniad yr un fath hebddynt, felly mae’n dal i gyfrif.
+counts-denied-disputed = Byddai’r canlyniad yn wahanol hebddynt, felly mae dan anghydfod. Peidiwch â gweithredu arno, ei lofnodi na’i gadarnhau.
+ratification-fallen = Hebddynt ni allai’r cyfarfod hwnnw fod wedi cadarnhau hyn, felly bydd y cyfarfod nesaf yn cael cais.
+dispute-ends = { $count ->
+    [one] Daw’r anghydfod i ben os caiff y gwrthwynebiad ei dynnu’n ôl, neu os bydd pleidlais newydd.
+   *[other] Daw’r anghydfod i ben os caiff digon o wrthwynebiadau eu tynnu’n ôl, neu os bydd pleidlais newydd.
+ }
+dispute-ends-meeting = { $count ->
+    [one] Daw’r anghydfod i ben os caiff y gwrthwynebiad ei dynnu’n ôl, os gwrthodir cadarnhau, neu os bydd pleidlais newydd.
+   *[other] Daw’r anghydfod i ben os caiff digon o wrthwynebiadau eu tynnu’n ôl, os gwrthodir cadarnhau, neu os bydd pleidlais newydd.
+ }
+dispute-again = Wedi’i ailagor fel { $ref }.
+overtaken-by = Mae { $ref } wedi disodli’r penderfyniad hwn.
+there-on-word = Yn bresennol yn ôl y cofnod: { $there }. Heb bleidleisio, a rhywun arall wedi nodi eu bod yno: { $count }. Os yw hyn yn anghywir, teipiwch /quorate object { $ref }
 agreed-on-word = Mae { $who } wedi cofnodi bod pawb yn cytuno. { $noted ->
     [0] Roedd pob un o’r { $there } aelod a gafodd eu cyfrif wedi dweud eu hunain eu bod yno.
    *[other] Aelodau a gafodd eu cyfrif: { $there }. Rhywun arall wedi nodi eu bod yno: { $noted }.
  } Os nad oeddech yn cytuno, dywedwch hynny: /quorate object { $ref }
-card-voted = { $unit ->
-    [organisation] Mae { $voted } o { $all } sefydliad wedi pleidleisio.
-   *[other] Mae { $voted } o { $all } wedi pleidleisio.
+
+## Your votes
+
+votes-title = Eich pleidleisiau
+votes-empty = Nid ydych wedi pleidleisio ar ddim eto.
+votes-as-deputy = { $choice }, ar ran { $seat }
+votes-by-proxy = { $choice }, drwy brocsi ({ $who })
+votes-ended-superseded = Mae pleidlais ddiweddarach wedi cymryd ei lle.
+votes-ended-recused = Nid yw’n cyfrif, oherwydd buddiant.
+votes-ended-withdrawn = Mae’r cynnig wedi’i dynnu’n ôl.
+votes-ended-not-sent = Nid yw’n cyfrif: mae’r aelod yn dweud nad yw wedi eich anfon.
+votes-ended-named-came = Nid yw’n cyfrif: y dirprwy a enwodd yr aelod sy’n pleidleisio.
+votes-ended-objected = Nid yw’n cyfrif: rydych wedi dweud ei bod yn anghywir.
+votes-ended-offered = Bydd yn cyfrif dim ond os caiff y procsi ei dderbyn.
+votes-ended-declined = Gwrthodwyd y procsi, felly nid yw’n cyfrif.
+votes-ended-other = Nid yw’n cyfrif bellach.
+votes-recorded = Yr ysgrifennydd a’i cofnododd ({ $received }).
+votes-more = Dim ond y rhai diweddaraf sydd yma.
+
+## Practice vote
+
+practice-title = Pleidlais ymarfer
+practice-question = Te a bisgedi i’w gweini yn y cyfarfod nesaf.
+practice-deadline = Rhowch gynnig ar bleidleisio erbyn { $moment }
+practice-count = { $count ->
+    [0] Nid oes neb wedi rhoi cynnig arni eto
+   *[other] Wedi rhoi cynnig arni hyd yma: { $count }
  }
-card-answered = { $unit ->
-    [organisation] Mae { $voted } o { $all } sefydliad wedi ateb.
-   *[other] Mae { $voted } o { $all } wedi ateb.
+practice-intro = Trefnydd: { $who }
+practice-unrecorded = Nid oes dim yn cael ei gofnodi
+button-practice-end = Gorffen yr ymarfer
+practice-over = Mae’r bleidlais ymarfer wedi dod i ben
+practice-receipt-notified = Pleidlais ymarfer wedi dod i law. Nid oes dim yn cael ei gofnodi.
+practice-receipt-counts = Mewn pleidlais go iawn, neges fel hon yw eich derbynneb.
+practice-receipt-none = Mewn pleidlais go iawn, dim ond aelodau â phleidlais a’u dirprwyon sy’n cael pleidleisio.
+practice-took-part = { $count ->
+    [0] Ni chymerodd neb ran.
+   *[other] Cymerodd y rhain ran ({ $count }): { $names }.
  }
-card-proxies-outstanding = I’w bwrw o hyd drwy brocsi: { $seats }.
-card-votes-outstanding = Heb bleidleisio eto: { $seats }.
-card-there = { $unit ->
-    [organisation] Mae { $voted } o’r { $all } sefydliad sydd yma wedi pleidleisio.
-   *[other] Mae { $voted } o’r { $all } aelod sydd yma wedi pleidleisio.
+practice-real = Mewn pleidlais go iawn: { $result }
+practice-votes = { $for } o blaid, { $against } yn erbyn{ $abstain ->
+    [0] {""}
+   *[other] , { $abstain } yn ymatal
  }
+practice-needed = { $votes } (angen { $needed })
+practice-next = I ddechrau pleidlais go iawn, teipiwch /quorate new.
 
-## Prospects
+## The demo
 
-needed-ruling = Mae { $who } wedi datgan gwrthdaro buddiannau. Mae’r aelod yn cael pleidleisio nes bod dyfarniad.
-needed-lacking = Rhaid i { $count ->
-    [one] un arall o’r rhain
-   *[other] { $count } arall o’r rhain
- } ateb{ $cited }: { $seats }.
-needed-lacking-instead = Byddai { $count ->
-    [one] un arall o’r rhain
-   *[other] { $count } arall o’r rhain
- } yn gwneud y tro{ $cited }: { $seats }.
-needed-nothing-more = Mae digon o bleidleisiau i’w dderbyn.
-needed-settled = Ni all unrhyw bleidlais arall newid y canlyniad.
-ruling-sum = Os na chaiff yr aelod bleidleisio, bydd angen { $needed } o { $base } o blaid, yn lle { $needed_now } o { $base_now }.
-ruling-ends-it = Ni all fod cworwm wedyn, felly ni ellir penderfynu dim.
-ruling-ends-it-unless = Ni all fod cworwm wedyn, felly ni ellir penderfynu dim oni bai bod { $alternate } yn pleidleisio yn y sedd.
-ruling-ended-it = Ni all fod cworwm nawr, felly ni ellir penderfynu dim.
-ruling-ended-it-unless = Ni all fod cworwm nawr, felly ni ellir penderfynu dim oni bai bod { $alternate } yn cael pleidleisio yn y sedd.
+welcome = Croeso i Quorate. Eich pwyllgor: { $body }. Rhowch gynnig ar hyn yn gyntaf:
+welcome-vote = Pleidleisiwch ar y cynnig isod.
+welcome-others = Dewiswch aelodau eraill ar y brig, a phleidleisiwch yn eu lle.
+welcome-clock = Symudwch y cloc i’r dyddiad cau i weld y canlyniad.
 
-## Readers
+## Fields of a proposal
 
-you-carry-free = Mae { $count ->
-    [one] procsi
-   *[other] procsïau
- } gennych ar ran: { $seats }. Chi sy’n dewis y bleidlais: gweler eich negeseuon gennyf.
-discussion-you = Byddwch yn cael cais pan fydd y bleidlais yn dechrau.
-you-answered = Rydych wedi ateb: { $answer }. Gallwch newid eich ateb ar y cerdyn cyn { $moment }.
-you-owe-answer = Nid ydych wedi ateb eto. Gallwch ateb cyn { $moment }.
-you-hold = Eich sedd: { $seats }.
-you-act = Rydych yn pleidleisio yn lle { $seats }.
-you-attend = Rydych yn bresennol heb bleidlais: gallwch siarad, ond nid pleidleisio{ $cited }.
-you-have-no-seat = Nid oes gennych sedd yma, felly nid oes gennych bleidlais{ $cited }.
-you-are-recused = Nid oes gennych bleidlais ar hyn, oherwydd dyfarniad bod gennych wrthdaro buddiannau{ $cited }.
-you-may-send = Caiff { $alternate } heb wrthdaro buddiannau bleidleisio yn eich lle. Gallwch anfon rhywun cyn { $moment }.
-you-voted = Rydych wedi pleidleisio: { $choice }. Eich derbynneb: { $ballot }. Gallwch newid eich pleidlais ar y cerdyn cyn { $moment }.
-you-voted-stands = Rydych wedi pleidleisio: { $choice }. Eich derbynneb: { $ballot }. Ni allwch newid eich pleidlais.
-you-can = Gallwch wneud hyn yn awr: { $acts }.
-act-vote = pleidleisio
-act-change-vote = newid eich pleidlais
-act-declare = datgan buddiant
-act-send-alternate = anfon { $alternate }
-act-give-proxy = rhoi procsi
-act-casting-vote = rhoi’r bleidlais fwrw
-you-owe = Nid ydych wedi pleidleisio eto. Gallwch bleidleisio cyn { $moment }.
-you-share-a-vote = Mae eich sefydliad wedi pleidleisio. Nid oes angen i chi wneud dim.
-you-need-not = Mae rhywun arall wedi pleidleisio dros y sedd hon, neu’n mynd i wneud. Nid oes angen i chi wneud dim.
-you-voted-by = Mae { $who } wedi pleidleisio yn eich lle. Nid oes angen i chi wneud dim.
-you-vote-by = Bydd { $who } yn pleidleisio yn eich lle. Nid oes angen i chi wneud dim.
-you-voted-for = Mae { $who } wedi pleidleisio. Nid oes angen i chi wneud dim.
-you-lodged = Mae { $who } yn dal eich procsi. Eich dewis: { $choice } (cyfeirnod { $proxy }). Os byddwch yn pleidleisio eich hun, y bleidlais honno sy’n cyfrif.
-you-lodged-asked = Rydych wedi gofyn i { $who } ddal eich procsi. Eich dewis: { $choice } (cyfeirnod { $proxy }). Dim ond os bydd yr aelod yn derbyn y mae’n cyfrif.
-you-carry = Rydych yn dal { $count ->
-    [one] procsi
-   *[other] procsïau
- } ar ran { $seats }. Mae’r dewis eisoes wedi’i wneud.
-you-rule = Mae { $count ->
-    [one] un gwrthdaro buddiannau
-    [two] { $count } wrthdaro buddiannau
-   *[other] { $count } gwrthdaro buddiannau
- } yn aros am eich dyfarniad: mae’r botymau yn eich negeseuon gennyf.
-you-sign = Os bydd yn cael ei dderbyn, byddwch yn cael cais i’w lofnodi{ $cited }. Ni all neb sy’n pleidleisio arno ei lofnodi hefyd.
-receipt-changed = Rydych wedi pleidleisio eto wedyn. Y bleidlais honno, { $ballot }, sy’n cyfrif.
-receipt-ended = Nid yw’n cyfrif mwyach. Mae’n aros ar gofnod.
-receipt-unruled = Rydych wedi datgan gwrthdaro buddiannau, ac mae’n aros am ddyfarniad. Os na chewch bleidleisio, ni fydd y bleidlais hon yn cyfrif.
-receipt-unruled-seat = Mae’r aelod wedi datgan gwrthdaro buddiannau, ac mae’n aros am ddyfarniad. Os na chaiff neb bleidleisio yn y sedd, ni fydd y bleidlais hon yn cyfrif.
-proxy-not-in-quorum = Nid yw’n cyfrif tuag at y cworwm.
-proxy-in-quorum = Mae’n cyfrif tuag at y cworwm.
+consult-label = Â phwy yr ymgynghorwyd, a beth oedd eu barn?
+consult-hint = Rhaid ymgynghori â’r canlynol yn gyntaf: { $whom }.
+consult-hint-some = Ar gyfer rhai mathau o benderfyniad, rhaid ymgynghori â’r canlynol yn gyntaf: { $whom }.
+open-consulted = Â phwy yr ymgynghorwyd yn ôl “{ $title }”?
+open-consulted-hint = Ar gyfer penderfyniadau comisiynu{ $cited }. I ddarllen y canllawiau, teipiwch /quorate clauses.
+open-title-cy = Teitl yn Gymraeg
+open-title-en = Teitl yn Saesneg
+open-text-cy = Y cynnig yn Gymraeg
+    .hint = I ddarllenwyr Cymraeg. Os yw’n wag, bydd pawb yn gweld y cynnig uchod.
+open-text-en = Y cynnig yn Saesneg
+    .hint = I ddarllenwyr Saesneg. Os yw’n wag, bydd pawb yn gweld y cynnig uchod.
+proposal-taken-up-yours = Mae { $by } wedi dechrau pleidlais ar eich cynnig: { $title } ({ $ref }).
+proposal-declined-yours = Mae { $by } wedi gwrthod eich cynnig: { $title }. Rheswm: { $reason }
 
-## Rule
-
-carries-consensus = Cytundeb: mae digon o aelodau’n ateb, ac nid oes neb yn anghytuno{ $cited }. Fel arall mae angen pleidlais. { $rule }
-class-alone = nid oes angen neb arall
-class-alone-signature = mae angen llofnodwr
-must-number = { $unit ->
-    [organisation] Angen { $needed } o’r { $base } sefydliad o blaid.
-   *[other] Angen { $needed } o’r { $base } aelod o blaid.
- }
-must-all = { $unit ->
-    [organisation] { $base ->
-        [2] Rhaid i’r ddau bartner bleidleisio o blaid.
-       *[other] Rhaid i bob un o’r { $base } partner bleidleisio o blaid.
-     }
-   *[other] Rhaid i bob un o’r { $base } aelod bleidleisio o blaid.
- }
-must-share = Angen o blaid: { $share }.
-carries-number = o leiaf { $needed } o { $base }: { $share }
-carries-in-the-plan = cytunwyd arno yn y cynllun eisoes, felly bydd y cyfarfod nesaf yn ei gadarnhau yn lle pleidlais; os bydd aelod yn galw pleidlais, { $rule }
-carries-otherwise = rheol y cylch gorchwyl ar gyfer y math hwn o benderfyniad
-carries-then = { CAP($rule) }{ $cited }. Yna mae angen hyn: { $then }.
-carries-alone = { CAP($rule) }{ $cited }.
-share-at-least = { $share } { $base }
-share-more-than = mwy na { LLAES($share) } { $base }
-share-all-of = pob un o blith { $base }
-share-together = { $sets } gyda’i gilydd: { $share }
-share-number = o leiaf { $number } o bleidleisiau o blaid
-base-eligible-seat = yr aelodau
-base-eligible-seat-fewer = yr aelodau sy’n cael pleidleisio
-base-eligible-organisation = y sefydliadau sy’n cael pleidleisio
-base-entitled-seat = y rhai sydd â phleidlais
-base-entitled-organisation = y partneriaid sydd â phleidlais
-base-votes_cast-seat = y pleidleisiau a fwriwyd
-base-votes_cast-organisation = pleidleisiau’r sefydliadau
-base-in_post-seat = yr aelodau
-base-in_post-organisation = yr aelodau
-base-other = y rhai sy’n cyfrif
-class-in-the-plan = ei gadarnhau yn y cyfarfod nesaf
-class-with-signature = { $share }, a llofnodwr
-needed-in-each = { $share } ym mhob sefydliad
-ratio-at-least = o leiaf { $top } o blaid am bob { $bottom } yn erbyn
-ratio-more-than = mwy na { $top } o blaid am bob { $bottom } yn erbyn
-it-takes = Angen: { $share }.
-
-## Titles
+## Names and lists
 
 named-money = “{ $title }” ({ $amount })
 the-chair = { Y($chair) }
 lines-and-more = a { $count } arall
 names-and-more = { $names } a { $count } arall
-
-## Translation
-
-open-title-cy = Teitl yn Gymraeg
-open-title-en = Teitl yn Saesneg
-open-text-cy = Beth sydd i’w benderfynu, yn Gymraeg
-    .hint = Bydd y rhai sy’n darllen Cymraeg yn cael y geiriau hyn. Os yw’n wag, bydd pawb yn darllen y geiriau uchod.
-open-text-en = Beth sydd i’w benderfynu, yn Saesneg
-    .hint = Bydd y rhai sy’n darllen Saesneg yn cael y geiriau hyn. Os yw’n wag, bydd pawb yn darllen y geiriau uchod.
-
-## Answers
-
-proxy-accepted-free = Mae { $who } wedi cytuno i fwrw eich pleidlais ar { $decision }, ac i ddewis sut. Os pleidleisiwch eich hun, eich pleidlais chi sy’n cyfrif. Gallwch gymryd y procsi yn ôl cyn { $moment }.
-amended = Mae { $who } wedi newid geiriad { $decision }. Mae’n dechrau eto fel { $ref }.
-amended-lapses = Nid yw pleidleisiau ar y geiriad blaenorol yn cyfrif mwyach. Os gofynnoch i rywun bleidleisio ar eich rhan, gofynnwch eto.
-veto-given = Mae { $who } wedi rhoi feto ar hyn: { $decision }.
-veto-lapsed = Mae { $decision } yn sefyll: ni roddodd neb feto mewn pryd.
-next-vetoed = Nid oes dim i’w roi ar waith. Gellir ei agor eto fel penderfyniad newydd.
-button-proxy-revoke = Cymryd y procsi yn ôl
-receipt-no-vote = Dim ond os bydd aelod yn galw pleidlais y bydd eich pleidlais yn cyfrif.
-receipt-alternate = { $choice ->
-    [for] Rydych wedi pleidleisio o blaid { $decision }, yn lle { $seat }.
-    [against] Rydych wedi pleidleisio yn erbyn { $decision }, yn lle { $seat }.
-   *[abstain] Rydych wedi ymatal ar { $decision }, yn lle { $seat }.
- } Eich derbynneb: { $ballot }.
-receipt-notified = Mae eich pleidlais ar { $decision } wedi’i chofnodi. Eich derbynneb: { $ballot }. Teipiwch /quorate votes i weld sut y gwnaethoch bleidleisio.
-receipt-replaced = Mae’n cymryd lle eich pleidlais flaenorol: { $choice }.
-receipt-overtaken = Gwnaethoch dapio eto wedyn, a’r bleidlais honno sy’n cyfrif. Mae’r un yma’n aros ar gofnod.
-receipt-change = Gallwch newid eich pleidlais yma cyn { $moment }.
-receipt-stands = Ni allwch newid eich pleidlais. Bydd y bleidlais yn cau { MEDDAL($moment) }.
-receipt-shown-after-the-close = Ni fydd neb arall yn gweld eich dewis nes i’r bleidlais gau; wedyn bydd yn y canlyniad.
-receipt-shown-as-cast = Mae’r cerdyn yn dangos eich dewis i bawb.
-receipt-shown-never = Ni fydd neb arall yn gweld eich dewis, bryd hynny nac wedyn.
-refusal-about = Ynghylch: { $decision }.
-alternate-accepted = Bydd { $who } yn pleidleisio yn eich lle ar { $decision }.
-alternate-declined = Ni all { $who } bleidleisio yn eich lle ar { $decision }. Gallwch bleidleisio eich hun, neu ofyn i rywun arall.
-alternate-declined-conflict = Ni all { $who } bleidleisio yn eich lle ar { $decision }. Nid oes neb yn pleidleisio dros eich sedd nawr; gallwch ofyn i rywun arall.
-alternate-you = Gallwch nawr bleidleisio ar { $decision } yn lle { $seat }, cyn { $moment }.
-alternate-you-conflict = Ni chaiff yr aelod bleidleisio oherwydd gwrthdaro buddiannau. Os oes gennych yr un gwrthdaro, peidiwch â phleidleisio: tapiwch “{ $declare }”.
-proxy-accepted = Bydd { $who } yn dal eich procsi ar { $decision }. Bydd yn cyfrif pan ddaw’r pleidleisio i ben, oni bai eich bod yn pleidleisio eich hun. Gallwch ei gymryd yn ôl cyn { $moment }.
-proxy-instructed = Eich dewis: { $choice } (cyfeirnod { $proxy }). Ni fydd neb arall yn ei weld nes i’r bleidlais gau.
-proxy-declined = Ni all { $who } ddal eich procsi ar { $decision }. Gallwch bleidleisio eich hun, neu ofyn i aelod arall.
-signature-given = Mae { $who } wedi llofnodi { $decision }.
-signature-declined = Mae { $who } wedi gwrthod llofnodi { $decision }.
-signature-declined-why = Y rheswm a roddwyd:
-signature-declined-next = Heb lofnod nid yw’n dod i rym, ac ni chaniateir gwario arian.
-signature-declined-still = Gall { $who } ei lofnodi o hyd, ar ôl datrys hynny.
-ratified-yes = Mae’r cyfarfod wedi cadarnhau { $decision }.
-ratified-no = Nid yw’r cyfarfod wedi cadarnhau { $decision }. Mae’r penderfyniad wedi dod i ben.
-ratified-note = Nodyn: { $note }
-ratified-by = Mae { $who } wedi cofnodi hyn. Dyddiad: { $date }.
-ratification-none = Rhaid cadarnhau { $decision } o hyd.
-withdrawn-by = Mae { $who } wedi tynnu { $decision } yn ôl. Nid oes yr un bleidlais arno’n cyfrif.
-withdrawn-why = Y rheswm a roddwyd: { $reason }
-welcome = Croeso i Quorate. Eich corff: { $body }. Rhowch gynnig ar hyn yn gyntaf:
-welcome-vote = Pleidleisiwch ar y penderfyniad isod: mae un tap yn ddigon.
-welcome-others = Nid oes dim yma’n real, felly gweithredwch fel aelodau eraill hefyd: dewiswch nhw ar y brig.
-welcome-clock = Symudwch y cloc i’r dyddiad cau, a darllenwch y canlyniad.
-refusal-about-open = Mae hyn ynghylch { $decision }, sydd ar agor tan { MEDDAL($moment) }.
-
-## Further buttons
-
-button-disclose = Nid yw’n gyfrinachol mwyach
-button-amend = Newid y geiriad
-button-authority-given = Mae’r awdurdod gennyf nawr
-button-position = Rhoi safbwynt ysgrifenedig
-button-views = Rhannu eich barn
-button-money-back = Nid yw’n gwario arian wedi’r cyfan
-button-money = Mae hyn yn gwario arian
-button-record-vote = Cofnodi pleidlais rhywun arall
-button-need-approval = Rhaid i fy sefydliad gytuno o hyd
-button-remind-now = Eu hatgoffa nawr
-button-correct-mistake = Cywiro camgymeriad
-button-withdraw-decision = Tynnu’r penderfyniad yn ôl
-button-home-decisions = Cofrestr
-button-ask-to-abstain = Gofyn i rywun ymatal
-button-petition-stop = Gofyn am atal y bleidlais
-
-## My votes
-
-votes-title = Eich pleidleisiau a’ch derbynebau
-votes-empty = Nid ydych wedi pleidleisio ar ddim eto.
-votes-line = { $ref }, “{ $title }”: { $choice }, derbynneb { $ballot }, { $moment }. { $state }
-votes-line-alternate = { $ref }, “{ $title }”: { $choice }, yn lle { $seat }, derbynneb { $ballot }, { $moment }. { $state }
-votes-line-proxy = { $ref }, “{ $title }”: { $choice }, drwy brocsi ({ $who }), cyfeirnod { $ballot }, { $moment }. { $state }
-votes-counts = Mae’n cyfrif.
-votes-ended-superseded = Mae pleidlais ddiweddarach wedi cymryd ei lle.
-votes-ended-recused = Nid yw’n cyfrif bellach, oherwydd gwrthdaro buddiannau.
-votes-ended-withdrawn = Mae’r penderfyniad wedi’i dynnu’n ôl.
-votes-ended-not-sent = Mae’r aelod yn dweud nad yw wedi eich anfon.
-votes-ended-named-came = Daeth y person yr oedd yr aelod wedi’i enwi, ac ef neu hi sy’n pleidleisio.
-votes-ended-objected = Rydych wedi dweud nad eich pleidlais chi yw hon.
-votes-ended-offered = Bydd yn cyfrif dim ond os caiff y procsi ei dderbyn.
-votes-ended-declined = Gwrthodwyd y procsi, felly nid yw’n cyfrif.
-votes-ended-other = Nid yw’n cyfrif bellach.
-votes-recorded = Yr ysgrifenyddiaeth a’i cofnododd ar eich rhan, { $received }.
-votes-more = Dim ond y rhai diweddaraf sydd yma.
-
-## Practice
-
-button-practice-end = Gorffen yr ymarfer
-practice-title = Pleidlais ymarfer: nid oes dim yma’n cyfrif
-practice-question = A ddylem gael te a bisgedi yn ein cyfarfod nesaf?
-practice-intro = Hoffai { $who } i bawb roi cynnig ar bleidleisio. Tapiwch fotwm: cewch dderbynneb breifat, fel mewn pleidlais go iawn. Daw’r ymarfer i ben { MEDDAL($moment) }.
-practice-count = { $count ->
-    [0] Nid oes neb wedi rhoi cynnig arni eto.
-   *[other] Wedi rhoi cynnig arni hyd yma: { $count }.
- }
-practice-card-over = Mae’r ymarfer wedi dod i ben. Ni chofnodwyd dim ohono.
-practice-receipt = Pleidlais ymarfer. Eich dewis: { $choice }. Ni chofnodwyd dim.
-practice-receipt-notified = Pleidlais ymarfer: eich derbynneb. Ni chofnodwyd dim.
-practice-receipt-counts = Mewn pleidlais go iawn, neges fel hon yw eich derbynneb.
-practice-receipt-none = Mewn pleidlais go iawn, dim ond aelodau â phleidlais, a’r rhai sy’n gweithredu ar eu rhan, sy’n cael pleidleisio.
-practice-over = Pleidlais ymarfer: mae wedi dod i ben, ac ni chofnodwyd dim ohoni.
-practice-took-part = { $count ->
-    [0] Ni chymerodd neb ran.
-   *[other] Cymerodd y rhain ran ({ $count }): { $names }.
- }
-practice-real = Dyma sut byddai canlyniad go iawn yn darllen: “{ $result }”
-practice-next = I agor pleidlais go iawn, teipiwch `/quorate open`.
-
-## Recorded votes
-
-button-object = Nid fy mhleidlais i yw hon
-button-withdraw-objection = Tynnu’r gwrthwynebiad yn ôl
-withdraw-objection-title = Tynnu’n ôl?
-withdraw-objection-sure = Bydd y bleidlais a gofnododd yr ysgrifenyddiaeth ar eich rhan ar { $decision } yn cyfrif fel eich pleidlais chi. Ni allwch ddadwneud hyn.
-vote-recorded = Mae { $who } wedi cofnodi pleidlais aelod ar { $decision }. Aelod: { $seat }. Daeth i law { $received }. Mae gan yr aelod dderbynneb, a gall wrthwynebu.
-recorded-receipt-notified = Mae’r ysgrifenyddiaeth wedi cofnodi pleidlais ar eich rhan ar { $decision }. Gwiriwch hi.
-recorded-receipt = Gwiriwch hyn: mae’r ysgrifenyddiaeth wedi cofnodi eich pleidlais ar { $decision }: { $choice }. Daeth i law { $received }. Eich derbynneb: { $ballot }.
-recorded-receipt-abstain = Gwiriwch hyn: mae’r ysgrifenyddiaeth wedi cofnodi eich bod yn ymatal ar { $decision }. Daeth hynny i law { $received }. Eich derbynneb: { $ballot }.
-recorded-evidence = Nododd { $who }: “{ $words }”
-recorded-how = Os yw hyn yn gywir, nid oes angen i chi wneud dim. Os nad yw, tapiwch “{ $object }”, ac ni fydd yn cyfrif bellach. Gallwch hefyd bleidleisio eich hun cyn { $moment }.
-recorded-how-late = Os yw hyn yn anghywir, tapiwch “{ $object }”. Bydd y gwrthwynebiad ar gofnod, a bydd yr ysgrifenyddiaeth yn cael gwybod.
-recorded-objected = Rydych wedi dweud nad eich pleidlais chi yw’r un a gofnodwyd ar eich rhan ar { $decision } ({ $ballot }).
-recorded-objected-void = Nid yw’n cyfrif bellach. Gallwch bleidleisio cyn { $moment }.
-recorded-objected-late = Roedd y bleidlais wedi cau, felly mae’r canlyniad a gyhoeddwyd yn aros ar gofnod. Mae’r ysgrifenyddiaeth a’r sianel wedi cael gwybod.
-recorded-objected-mistake = Os gwnaethoch wrthwynebu drwy gamgymeriad, gallwch dynnu’r gwrthwynebiad yn ôl.
-recorded-stands-again = Rydych wedi tynnu eich gwrthwynebiad yn ôl. Mae’r bleidlais a gofnodwyd ar eich rhan ar { $decision } yn cyfrif fel eich pleidlais chi ({ $ballot }).
-objection-withdrawn = Mae { $who } wedi tynnu’n ôl y gwrthwynebiad i’r bleidlais a gofnododd yr ysgrifenyddiaeth ar { $decision } ({ $ballot }). Mae’r bleidlais honno’n dal i gyfrif.
-vote-objected = Mae { $who } yn dweud bod y bleidlais a gofnododd yr ysgrifenyddiaeth ar { $decision } yn anghywir ({ $ballot }). Nid yw’n cyfrif bellach.
-vote-objected-late = Mae { $who } yn dweud bod y bleidlais a gofnododd yr ysgrifenyddiaeth ar { $decision } yn anghywir ({ $ballot }). Roedd y bleidlais wedi cau, felly mae’r canlyniad a gyhoeddwyd yn aros ar gofnod.
-vote-objected-why = Yng ngeiriau’r aelod: “{ $words }”
-
-## Statement forms
-
-concern-intro-noted = Mae gennych bryder ynghylch { $decision }. Bydd yn cael ei nodi, ond nid yw’n atal y penderfyniad; dim ond rhwystr sy’n gwneud hynny. Nid yw’n bleidlais.
-against-intro = Rydych yn pleidleisio yn erbyn { $decision }. Yma dim ond gyda rheswm y mae pleidlais yn erbyn yn cyfrif{ $cited }. Dangosir y rheswm lle bynnag y dangosir eich pleidlais.
-against-reason = Pam rydych yn erbyn?
-    .hint = Mewn brawddeg neu ddwy. Gall pob aelod ei ddarllen.
-position-intro = Rydych yn dweud yn ysgrifenedig, cyn y bleidlais, beth mae eich sefydliad am ei gael ar { $decision }. Gall pob aelod ei ddarllen. Nid yw’n cyfrif fel pleidlais na thuag at y cworwm{ $cited }.
-position-organisation = Ar ran pa sefydliad?
-position-choice = Beth yw ei safbwynt?
-position-words = Unrhyw beth i’w ychwanegu
-    .hint = Gall pob aelod ei ddarllen.
-views-intro = Gall { Y($chair) } a phob aelod ddarllen eich barn ar { $decision }. Nid yw’n cyfrif fel pleidlais na thuag at y cworwm.
-views-words = Eich barn
-    .hint = Os ydych am iddi gyfrif, pleidleisiwch, neu rhowch brocsi.
-money-back-intro = Rydych yn tynnu’n ôl eich bod wedi dweud bod { $decision } yn gwario arian. Ni allwch ddweud hynny eto am y penderfyniad hwn; gall pob aelod arall.
-money-rule-intro = Mae { $who } yn dweud bod { $decision } yn gwario arian: “{ $reason }” Rydych yn dyfarnu nad yw’n gwario dim. Bydd pawb yn cael gwybod, gyda’ch rheswm. Os bydd aelod arall wedyn yn dweud ei fod yn gwario arian, hynny fydd yn cyfrif.
-money-back-reason = Pam nad yw’n gwario arian?
-money-amount = Faint ar y mwyaf?
-    .hint = Mewn punnoedd, fel 12,500. Gadewch hwn yn wag os nad oes neb yn gwybod.
-money-intro = Os yw { $decision } yn gwario arian, bydd angen: { $needs }{ $cited }. Mae pleidleisiau cynharach yn dal i gyfrif. Bydd pawb yn cael gwybod mai chi ddywedodd hynny, a pham. Gallwch ei dynnu’n ôl nes i’r bleidlais gau.
-money-reason = Pa arian mae’n ei wario?
-    .hint = Mewn brawddeg neu ddwy. Gall pob aelod ei ddarllen. Os nad oes neb yn gwybod beth yw’r gost, dywedwch hynny.
-record-intro = Defnyddiwch hwn ar gyfer pleidlais ar { $decision } a ddaeth atoch dros y ffôn, drwy e-bost neu drwy lythyr. Bydd y sianel yn cael gwybod ar unwaith. Bydd yr aelod yn cael derbynneb, a gall wrthwynebu.
-record-seat = Pleidlais pwy yw hon?
-record-choice = Sut pleidleisiodd yr aelod?
-record-received = Sut daeth y bleidlais atoch?
-record-evidence = Pa gofnod sydd gennych ohoni?
-record-reason = Pam maen nhw yn erbyn? Mae angen rheswm dros bleidlais yn erbyn.
-    .hint = Pwy gymerodd yr alwad a phryd, neu ble mae’r neges yn cael ei chadw. Dim ond chi a’r aelod sy’n gweld hyn.
-record-nobody = Nid oes pleidlais i chi ei chofnodi: mae pawb sydd â hawl i bleidleisio wedi gwneud hynny.
-object-intro = Rydych yn dweud nad eich pleidlais chi yw’r un a gofnodwyd ar eich rhan ar { $decision }. Ni fydd yn cyfrif bellach.
-object-intro-late = Rydych yn dweud nad eich pleidlais chi oedd yr un a gofnodwyd ar eich rhan ar { $decision }. Mae’r bleidlais wedi cau, felly mae’r canlyniad a gyhoeddwyd yn aros ar gofnod. Bydd yr ysgrifenyddiaeth a’r sianel yn cael gwybod.
-object-words = A ydych am ddweud pam?
-    .hint = Gall pob aelod ei ddarllen.
-confirm-result-intro = Rydych yn cadarnhau bod y bleidlais ar { $decision } wedi’i chynnal yn unol â’r rheolau{ $cited }. Nid yw hyn yn newid y canlyniad, ac ni allwch ei ddadwneud.
-confirm-result-note = Unrhyw beth i’w nodi
-    .hint = Gall pob aelod ei ddarllen.

@@ -10,3 +10,5 @@ meeting-absent = Absent: { $names }.
 wait-rule-after-close = { $ref }, “{ $title }”: { $who } declared a conflict. Voting has closed, and the result depends on your ruling.
 wait-rule-on-conflict = { $ref }, “{ $title }”: { $who } has declared a conflict. Please rule on it. If the member may not vote, a vote already cast no longer counts.
 wait-until = Until { $moment }.
+button-alternate = Send { A($alternate) }
+button-proxy = Give a proxy

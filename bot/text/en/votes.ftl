@@ -1,272 +1,391 @@
 ### Open votes: the card, requests, receipts and Details.
 
-money-told-plan = { $who } says that { $decision } was not agreed in the plan:
-money-back-plan = { $who } says that { $decision } was agreed in the plan after all:
-commits-money-label-plan = Not in the plan:
-money-ruled-plan = { $who } has ruled that { $decision } was agreed in the plan:
-concern-intro = You have a concern about { $decision }. While it stands, there is no agreement. It is not a vote. To take it back, choose “I agree”.
-concern-words = What is your concern?
-block-intro = You are blocking { $decision }. While you do, there is no agreement. It is not a vote. To take it back, choose “I agree”.
-block-words = Why do you block it?
-    .hint = In a sentence or two. All members can read it.
-money-intro-plan = If { $decision } was not agreed in the plan, it is decided like any other money, and needs: { $needs }{ $cited }. Votes already cast still count. Everybody is told that you said so, and why. You can take it back until voting closes.
-money-reason-plan = What is not in the plan?
-proposal-taken-up-yours = { $by } has opened your proposal “{ $title }” as a decision: { $ref }.
-proposal-declined-yours = { $by } has declined your proposal “{ $title }”: { $reason }
+## The card
 
-## Consensus
-
-concern-done = Recorded. All members can read it on the card.
-agree-done = You agree with { $ref }. This is not a vote.
-moved-on-done = The vote on { $ref } is open, and the members are being asked to vote.
-
-## Recording
-
-vote-recorded-done = Recorded. The channel has been told. The member has a receipt, and can object.
-not-so-done = Recorded. If you said that the record is wrong, the channel and the secretariat have been told.
-objected-done = Recorded. The secretariat and the channel have been told.
-
-## Reminding
-
-reminded-now = { $count ->
-    [one] One person has been reminded: { $people }.
-   *[other] { $count } people have been reminded: { $people }.
+card-vote-by-text = Vote by { $moment }
+card-answer-by-text = Respond by { $moment }
+card-no-deadline = Vote now
+card-respond-now = Respond now
+card-members-present = Open to members present
+card-call-vote-by = Any member can call a vote until { $moment }
+discussion-until = Voting opens { $moment }
+card-closed-on = Closed { $date }
+card-cut = … Full text in Details
+card-confidential-title = Confidential vote
+card-confidential = Confidential: { $reason }. For members only.
+card-withheld = Confidential: { $reason }. Members have the details privately.
+card-voted = { $unit ->
+    [organisation] { $voted } of { $all } partners
+   *[other] { $voted } of { $all }
+ } { $voted ->
+    [one] has
+   *[other] have
+ } voted
+card-voted-all = { $all ->
+    [2] Both
+   *[other] All { $all }
+ } { $unit ->
+    [organisation] partners have voted
+   *[other] have voted
  }
+card-answered = { $unit ->
+    [organisation] { $voted } of { $all } partners
+   *[other] { $voted } of { $all }
+ } { $voted ->
+    [one] has
+   *[other] have
+ } responded
+card-answered-all = { $all ->
+    [2] Both
+   *[other] All { $all }
+ } { $unit ->
+    [organisation] partners have responded
+   *[other] have responded
+ }
+must-number = Needs { $needed } in favour to carry
+must-all = { $base ->
+    [2] { $unit ->
+        [organisation] Needs both partners in favour to carry
+       *[other] Needs both in favour to carry
+     }
+   *[other] Needs all { $base } in favour to carry
+ }
+must-weight = Needs { $needed } of { $base } weighted votes in favour to carry
+must-share = Needs { $share } in favour to carry
+it-takes = Needs { $share } to carry
+card-can-change = Votes can be changed until the close
+card-result-at-close = The result follows when voting closes
+card-unless-agreed = Goes to a vote unless everyone agrees
+card-unless-blocked = Goes to a vote if anyone blocks it
+card-raised-concern = { $count ->
+    [one] 1 concern raised
+   *[other] { $count } concerns raised
+ }
+card-raised-block = { $count ->
+    [one] Blocked by 1 member
+   *[other] Blocked by { $count } members
+ }
+card-votes-outstanding = Yet to vote: { $seats }
+card-proxies-outstanding = Yet to vote by proxy: { $seats }
+card-quorum-office = { $stage ->
+    [meeting] Not quorate until { $who } is present
+    [consensus] Not quorate until { $who } responds
+   *[vote] Not quorate until { $who } votes
+ }
+card-quorum-deputy = Not quorate until { A($alternate) } takes part for { $who }
+card-quorum-barred = Not quorate without { $who }, who can’t vote
+card-quorum-count = Not quorate until { $count } more { $stage ->
+    [meeting] { $count ->
+        [one] is present
+       *[other] are present
+     }
+    [consensus] { $count ->
+        [one] responds
+       *[other] respond
+     }
+   *[vote] { $count ->
+        [one] votes
+       *[other] vote
+     }
+ }
+card-quorum-other = Not quorate yet
+card-conflict = { $count ->
+    [one] { $who } has declared an interest. Ruling awaited.
+   *[other] { $count } members have declared an interest. Rulings awaited.
+ }
+card-recused = { $count ->
+    [one] { $who } has declared an interest and can’t vote.
+   *[other] { $count } members have declared an interest and can’t vote.
+ }
+card-asked-to-abstain = { $count ->
+    [one] { $who } was asked to abstain and can’t vote.
+   *[other] { $count } members were asked to abstain and can’t vote.
+ }
+card-recused-sent = { $count ->
+    [one] { CAP(A($alternate)) } can vote for { $who }.
+   *[other] { $count } of them can send { A($alternate) }.
+ }
+card-extended = Voting was extended because it was not quorate.
+card-again = This reopens { $ref }: { $title }.
+card-ends-dispute = This vote settles the dispute about { $ref }: { $title }.
+card-again-in-force = That decision stays in force unless this is carried.
+card-again-unchanged = This vote did not change that decision.
+card-again-committed = Any cost here is on top of money already committed.
+card-again-halted = That decision is on hold meanwhile.
+card-proposed = Proposed by { $who }
+card-proposed-free = Proposed by { $who }, who says it involves no spending
+card-shown-after-the-close = Votes stay hidden until the close
+card-shown-as-cast = Votes are shown as they are cast
+card-shown-never = Secret vote
+card-no-changes = Votes can’t be changed
+card-consensus-open = Everyone can see the responses
+item-papers = Papers: { $papers }
 
-## Stating
+## Buttons and menu options
 
-position-done = Recorded. All members can read it on the card.
-views-done = Recorded. Your views are not a vote.
-money-done = Recorded. The channel and everybody who votes have been told.
-lacking-done = Recorded: you need authority before you can agree to { $ref }.
-authority-given-done = Recorded: you now have the authority on { $ref }. Please vote.
-approval-done = Recorded: your organisation must still agree to { $ref }.
-committed-done = The amount is now in the financial log.
-
-## Voting
-
-against-done = Your vote against is recorded, with its reason. You have a receipt as a private message.
-
-## Buttons
-
-button-lack-authority = I need authority first
-plan-vote-title = Call a vote?
-plan-vote-sure = Every member is asked to vote, with a new deadline. The proposal is not carried if too few vote in favour. This can’t be undone.
+spoken-vote = { $choice ->
+    [for] Vote For: { $title }
+    [against] Vote Against: { $title }
+   *[abstain] Abstain: { $title }
+ }
+button-respond-agree = Agree
+button-respond-concern = Raise a concern
+button-respond-block = Block
+button-change-vote = Change vote
+button-change-response = Change response
+option-check-vote = Check my vote
+option-spending = This involves spending
+option-spending-plan = This is not in the plan
+option-lack-authority = I need authority first
 button-call-vote = Call a vote
-button-conflict = Declare a conflict
-button-alternate = Send { A($alternate) }
-button-proxy = Give a proxy
+plan-vote-title = Call a vote?
+plan-vote-sure = Every member is asked to vote, with a new deadline. The proposal falls if too few vote in favour. This can’t be undone.
+button-move-on = Move to a vote
+move-on-title = Move to a vote?
+move-on-sure = { $decision }. All members will be asked to vote. This can’t be undone.
+button-remind-now = Send reminder
+button-withdraw-decision = Withdraw proposal
+button-record-vote = Record a vote
+button-correct-mistake = Correct a mistake
+button-amend = Amend proposal
+button-ask-to-abstain = Ask to abstain
+button-disclose = End confidentiality
+button-authority-given = Confirm authority
+button-position = Give written position
+button-views = Share your views
+button-money-back = Mark as no spending
+button-need-approval = Approval still needed
+button-petition-stop = Ask to stop this vote
+button-again = Start a new vote
+button-next-agenda = Add to agenda
+button-home-decisions = Decision log
+button-conflict = Declare an interest
+button-proxy-revoke = Cancel proxy
+button-declare-for-vote = Declare for this vote
 
-## Card
+## Requests to vote
 
-discussion-then = Voting begins then, and ends on { $moment }.
-card-vetoed = Vetoed by { $who } on { $date }.
-card-unopposed = Nobody vetoed it in time.
-card-how-consensus = To answer, open this message and tap a button.
-card-conflict = Conflict declared by { $who }: waiting for a ruling.
-card-recused = { $who } may not vote, because of a conflict.
-card-recused-sent = { CAP(A($alternate)) } who is free of the conflict may vote in place of { $who }.
-card-money = { $who } says that this commits money.
-card-extended = Too few had voted by the first deadline for a quorum, so voting stays open for longer.
-card-cast-label = Votes so far:
-card-about = { $ref }. { $class } decision, opened by { $who }.
-card-about-none = { $ref }. { $class } decision, opened by { $who }, who says that it commits no money.
-card-alone = { $ref }. Decided urgently by { $who }, alone.
-card-how = To vote, open this message and tap a button.
-card-signed = Signed by { $who } on { $date }.
-card-not-signed = { $who } declined to sign on { $date }.
-card-ratified = Ratified on { $date }.
-card-not-ratified = Not ratified, on { $date }.
-vote-stands = You cannot change your vote once you have cast it.
-shown-as-cast = Choices are shown as they are cast.
-withdrawn = { $decision } has been withdrawn. No vote on it counts.
+request-vote = Your vote is needed
+request-response = Your response is needed
+request-discussion = Open for discussion
+request-plan = Planned spending
+request-as-deputy = You’re voting on behalf of { $seat }.
+request-everyone = This reminder is for anyone yet to vote.
+request-called = A vote has been called on this planned spending.
+request-after-consensus = This has moved to a vote. Earlier responses don’t count as votes.
+request-earlier-vote = Your earlier vote still counts.
+request-no-channel = Quorate can’t post in the committee’s channel, so vote here.
+request-typed-vote = Your message is not a vote
+request-typed-response = Your message is not a response
+request-typed-why = Only the buttons count.
+request-voted = You’ve voted.
+request-settled = Nothing more is needed from you.
+request-discussion-over = The discussion period has ended.
+request-closed = Voting has closed.
+request-corrected = This proposal was corrected and replaced by { $ref }.
+discussion-you = You’ll be asked to vote when voting opens.
 
-## Conflicts
+## Receipts and Check my vote
 
-declared-alternate = { $seat }, by the { $alternate } ({ $ruling })
-declared-take-part = may vote
-declared-speak = may speak, but not vote
-declared-withdraw = takes no part
-declared-send-alternate = takes no part; { A($alternate) } may vote instead
-declared-asked = declared nothing; was asked to abstain, and may speak
-declared-asked-no-more = was asked to abstain, and may vote after all
-declared-unruled = waiting for a ruling
-ruled-late-in = counted, with any vote
-ruled-late-out = left out, with any vote
-interest-entry = { $kind }: “{ $nature }”.
-interests-on-matter = { $entry } Declared on { $date } for { $about }: { $ruling }.
-interests-item = the agenda item “{ $title }” of { $date }
-interests-cut = There is more than fits here. The secretariat has the whole register.
-change-ruling-because = Reason for changing the ruling: { $reason }
-conflict-asked-to-abstain = Asked to abstain
+you-voted = { $choice ->
+    [for] You voted For.
+    [against] You voted Against.
+   *[abstain] You abstained.
+ }
+you-voted-as-deputy = { $choice ->
+    [for] You voted For on behalf of { $seat }.
+    [against] You voted Against on behalf of { $seat }.
+   *[abstain] You abstained on behalf of { $seat }.
+ }
+receipt-notified = Vote recorded
+receipt-checked = Your vote
+receipt-recorded = Recorded { $day }, { $time }
+receipt-change = You can change it until { $moment }.
+receipt-change-open = You can change it until voting closes.
+receipt-stands = You can’t change it.
+receipt-no-vote = It counts only if a member calls a vote.
+receipt-replaced = This replaces your earlier vote: { $choice }.
+receipt-overtaken = This vote does not count, because you voted again later.
+receipt-changed = You have since changed this vote.
+receipt-ended = This vote no longer counts.
+receipt-unruled = Your interest is awaiting a ruling, so this vote may not count.
+receipt-unruled-seat = The member’s interest is awaiting a ruling, so this vote may not count.
+own-organisation = You voted on behalf of { $organisation }.
+own-organisation-lead = { $organisation } has one vote. Yours counts only if { $lead } does not vote.
+own-organisation-shared = { $organisation } has one vote. It counts if all its members who vote agree.
+own-organisation-none = You represent no single organisation, so your vote counts only towards the quorum.
+you-owe = You haven’t voted.
+you-did-not-vote = You did not vote.
+you-owe-answer = You haven’t responded.
+you-answered = { $answer ->
+    [agree] You agreed.
+    [concern] You raised a concern.
+   *[block] You blocked this.
+ }
+you-attend = You can speak but not vote{ $cited }.
+you-have-no-seat = Only members can vote{ $cited }.
+you-are-recused = You can’t vote, because of an interest.
+you-may-send = { CAP(A($alternate)) } with no interest can vote instead.
+you-share-a-vote = Your organisation has voted.
+you-need-not = You’re not being asked to vote.
+you-voted-by = { $who } has voted on your behalf.
+you-vote-by = { $who } will vote on your behalf.
+you-voted-for = { $who } has already voted.
+you-lodged = { $who } holds your proxy.
+you-lodged-asked = { $who } has not yet accepted your proxy.
+you-instructed = Your instruction: { $choice }. If you vote yourself, that counts instead.
+you-carry = You hold a proxy for { $seats }, with a voting instruction.
+you-carry-free = You hold a proxy for { $seats }. Cast it from your Home tab.
+you-rule = { $count ->
+    [one] 1 interest needs
+   *[other] { $count } interests need
+ } your ruling on your Home tab.
+you-sign = If this is carried, you’ll be asked to sign{ $cited }. You can’t both vote and sign.
+against-done = You voted Against. Your reason is recorded.
+refusal-about = { $decision }
+refusal-about-open = { $decision }. Voting closes { $moment }.
 
-## Consensus
+## Vote details
 
-button-move-on = Move on to the vote
-button-again = Open it again
-card-answer-by = *Answer by { $token }*
-card-consensus-first = Members first say whether they agree{ $cited }. This is not the vote yet, and you can change your answer.
-card-consensus-open = Everybody sees the answers. Not answering does not count as agreeing.
-card-agreement-label = Agreement so far:
+title-vote-details = Vote details
+details-closes = Closes { $moment }
+details-more = More…
+reminded-now = Reminder sent to { $people }.
+details-consensus = Consensus
+card-consensus-first = Members are first asked whether they agree{ $cited }.
+card-consensus-silence = Silence does not count as agreement.
 card-agreed = { $agree ->
-    [0] Nobody has agreed yet
-    [one] One member agrees
-   *[other] { $agree } members agree
- }, { $concerns ->
-    [0] nobody has a concern
-    [one] one member has a concern
-   *[other] { $concerns } members have concerns
- }.
-card-agreed-blocks = { $agree ->
-    [0] Nobody has agreed yet
-    [one] One member agrees
-   *[other] { $agree } members agree
- }, { $concerns ->
-    [0] nobody has a concern
-    [one] one member has a concern
-   *[other] { $concerns } members have concerns
- }, { $blocks ->
-    [0] nobody blocks it
-    [one] one member blocks it
-   *[other] { $blocks } members block it
- }.
-card-deferral-label = Needs authority before agreeing:
-card-deferral = { $seats }. If it has not come when voting closes, this goes to the next meeting{ $cited }.
-card-positions-label = Written position:
-card-position = { $organisation }: { $choice }
-card-positions-none = It counts neither as a vote nor towards the quorum{ $cited }.
-card-recorded-label = Recorded by the secretariat:
-card-casting = { $who } gave the casting vote on { $date }: { $choice }.
-card-casting-declined = { $who } declined the casting vote on { $date }.
-card-confirmed = { $who } confirmed on { $date } that the vote was in order.
-card-confirmed-noting = { $who } confirmed on { $date } that the vote was in order, and noted: “{ $noted }”
-card-to-confirm = The vote has still to be confirmed as in order{ $cited }.
+    [0] No one has agreed yet.
+    [one] 1 member agrees.
+   *[other] { $agree } members agree.
+ }
+details-majority-label = Majority
+details-if-vote = If it goes to a vote:
+details-majority = Needs { $needed } of { $base } { $weighted ->
+    [yes] weighted votes in favour
+   *[no] in favour
+ }: { $spending ->
+    [yes] { $share } for spending
+   *[no] { $share }
+ }{ $cited }
+details-majority-share = Needs { $share }{ $cited }
+needed-nothing-more = It would be carried if voting closed now.
+needed-settled = No further vote can change the result.
+details-quorum = Quorum
+details-quorum-count = { $count } { $stage ->
+    [meeting] present
+    [consensus] { $count ->
+        [one] has responded
+       *[other] have responded
+     }
+   *[vote] { $count ->
+        [one] has voted
+       *[other] have voted
+     }
+ }
+details-quorum-including = { $count }, including { $who }
+details-quorum-met = Met: { $count }. { $needed } needed{ $cited }
+details-quorum-not-met = Not met: { $count }. { $needed } needed{ $cited }
+needed-lacking = Needs { $count } more from: { $seats }{ $cited }
+needed-lacking-instead = Or { $count } more from: { $seats }{ $cited }
+details-votes = Votes so far
+details-yet-to-vote = Yet to vote
+details-yet-to-respond = Yet to respond
+details-interests = Interests
+needed-ruling = { $who } can vote until there is a ruling.
+ruling-sum = If the member can’t vote, the proposal needs { $needed } of { $base } in favour instead of { $needed_now } of { $base_now }.
+ruling-ends-it = The vote could then not be quorate.
+ruling-ends-it-unless = The vote could then not be quorate, unless { A($alternate) } votes instead.
+ruling-ended-it = The vote can no longer be quorate.
+ruling-ended-it-unless = The vote can no longer be quorate, unless { A($alternate) } is allowed to vote instead.
+details-cover = Deputies and proxies
+details-deputy = { $who }, { $alternate } for { $seat }
+details-proxy = { $who }, proxy for { $seat }
+proxy-not-in-quorum = A proxy does not count towards the quorum.
+proxy-in-quorum = A proxy counts towards the quorum.
+details-if-carried = If carried
+details-needs = { $steps ->
+    [both] Needs a signature, then ratification
+    [signature] Needs a signature
+   *[ratification] Needs ratification
+ }{ $cited }
+details-clauses = { " " }(clauses { $clauses })
+details-voting = Voting
+card-deferral-label = Authority needed
+card-deferral = { $seats }. Without it by the close of voting, this goes to the next meeting{ $cited }.
+card-approval-label = Approval needed
+card-approval = The organisation of { $seats } must approve before any action is taken{ $cited }.
+card-positions-label = Written positions
+card-positions-none = A written position does not count as a vote or towards the quorum{ $cited }.
+card-views-label = Members’ views
+card-recorded-label = Recorded by the secretary
 said-agree = { $seat } agrees.
-said-concern = { $seat } has a concern: “{ $words }”
-said-block = { $seat } blocks this: “{ $words }”
+said-concern = { $seat } raised a concern: “{ $words }”
+said-block = { $seat } blocked this: “{ $words }”
 said-lacks-authority = { $seat } needs authority before agreeing.
 said-position = { $organisation } ({ $seat }): { $choice }.
 said-position-words = { $organisation } ({ $seat }): { $choice }. “{ $words }”
 said-view = { $seat }: “{ $words }”
-received-phone = by phone
-received-e-mail = by e-mail
-received-letter = by letter
-move-on-title = Move on to the vote?
-move-on-sure = { $decision }. All members will be asked to vote. This cannot be undone.
-own-organisation = Your vote is the vote of { $organisation }.
-own-organisation-lead = { $organisation } has one vote, and { $lead } casts it. Yours counts only if { $lead } does not vote.
-own-organisation-shared = { $organisation } has one vote. It counts if all of its members who vote agree.
-own-organisation-none = Your seat speaks for no single organisation, so your vote is not counted. You do count towards the quorum.
-card-approval-label = Must still agree:
-card-approval = the organisation of { $seats }, before anything is carried out{ $cited }.
-card-ratified-short = Ratified.
-card-not-ratified-short = Not ratified.
-button-next-agenda = Put it on the next agenda
-
-## Consulted
-
-consult-label = Who was consulted, and what did they say?
-consult-hint = You must first consult: { $whom }.
-consult-hint-some = For some kinds of decision you must first consult: { $whom }.
-open-consulted = Who was consulted, as the “{ $title }” ask?
-open-consulted-hint = For a decision on commissioning{ $cited }. To read them, type /quorate clauses.
-card-consulted = Consulted, as the “{ $title }” ask{ $cited }: { $who }
-
-## Details
-
-card-confidential = Confidential: { $reason }. Please keep it among the members.
-card-withheld = Confidential: { $reason }. Members have it by message.
+details-background = Background
+card-opened-by = Proposed by { $who } on { $date }.
+card-plan = In the plan: { $plan }
 card-falls-under = Falls under: { $plan }
-card-answer-by-text = Answer by { $moment }.
-card-vote-by-text = Vote by { $moment }.
-card-no-deadline = No date is set for the end of voting.
-card-call-vote-by = Any member can call a vote until { $moment }.
-card-again = This decides { $ref }, “{ $title }”, again.
-card-ends-dispute = This vote ends the dispute about { $ref }, “{ $title }”.
-card-again-in-force = That decision stays in force unless this one is carried.
-card-again-unchanged = This vote did not change that decision.
-card-again-committed = Money committed before ratification was refused still counts. Any amount here is in addition.
-card-again-halted = That decision goes no further while this one stands.
-card-opened-by = Opened by { $who } on { $date }.
-card-plan = Line in the plan: { $plan }
 card-reason = Why now: { $reason }
-card-at-the-meeting = If you are at the meeting, vote here before the vote is closed there.
-item-papers = Papers: { $papers }
+card-consulted = Consulted under “{ $title }”{ $cited }: { $who }
+details-proposal = Proposal
+details-receipt = Receipt { $ballot }
+vote-stands = You can’t change your vote once it is cast.
+shown-as-cast = Votes are shown as they are cast.
 
-## Hindrances
+## What a type of decision needs
 
-result-in-dispute = Disputed (announced as “{ $result }”)
-result-overtaken = Opened again since (announced as “{ $result }”)
-nobody-signs = Nobody in post may sign it. { $count ->
-    [0] { $body } has to name a signatory.
-   *[other] A signatory for { $body } can be named by { $who }.
- } Until it is signed it takes no effect, and no money may be committed.
-votes-objected = { $count ->
-    [one] { $seats } has objected to the vote that was recorded for them.
-   *[other] { $seats } have objected to the votes that were recorded for them.
-}
-votes-objected-stands = { $count ->
-    [one] Without that vote it would have ended the same way, so the result stands.
-   *[other] Without those votes it would have ended the same way, so the result stands.
-}
-votes-objected-disputed = { $count ->
-    [one] Without that vote
-   *[other] Without those votes
-} it would have ended differently, so it is disputed: nobody should act on it, sign it or ratify it.
-counts-denied = { $count ->
-    [one] { $seats } says that the record of them at the meeting is wrong.
-   *[other] { $seats } say that the record of them at the meeting is wrong.
-}
-ratification-fallen = Without them that meeting could not have ratified this, so the next meeting is asked.
-counts-denied-stands = It would have ended the same way without them, so the result stands.
-counts-denied-disputed = It would have ended differently without them, so it is disputed: nobody should act on it, sign it or ratify it.
-dispute-ends = { $count ->
-    [one] This is settled if the objection is withdrawn, or the matter is opened again as a new decision.
-   *[other] This is settled if enough of the objections are withdrawn, or the matter is opened again as a new decision.
-}
-dispute-ends-meeting = { $count ->
-    [one] This is settled if the objection is withdrawn, if a meeting refuses to ratify it, or if the matter is opened again as a new decision.
-   *[other] This is settled if enough of the objections are withdrawn, if a meeting refuses to ratify it, or if the matter is opened again as a new decision.
-}
-dispute-again = The matter has been opened again: { $ref }.
-overtaken-by = The matter has been opened again since. { $ref } counts, and nothing more follows from this decision.
+carries-consensus = Carried by consensus if enough members respond and no one disagrees{ $cited }. Otherwise it goes to a vote. { $rule }
+carries-number = at least { $needed } of { $base }: { $share }
+carries-in-the-plan = in the agreed plan, so the next meeting ratifies it without a vote; if a member calls a vote, { $rule }
+carries-otherwise = the majority set for this type of decision
+carries-then = { CAP($rule) }{ $cited }. Then it needs { $then }.
+carries-alone = { CAP($rule) }{ $cited }.
+class-alone = needs no one else
+class-alone-signature = needs a signatory
+class-in-the-plan = ratified at the next meeting
+class-with-signature = { $share }, and a signatory
+share-at-least = { $share } of { $base }
+share-more-than = more than { $share } of { $base }
+share-all-of = all of { $base }
+share-together = { $sets } together: { $share }
+share-number = at least { $number } votes
+needed-in-each = { $share } in each organisation
+ratio-at-least = at least { $top } for to every { $bottom } against
+ratio-more-than = more than { $top } for to every { $bottom } against
+base-eligible-seat = the members
+base-eligible-seat-fewer = the members who can vote
+base-eligible-organisation = the organisations that can vote
+base-entitled-seat = the voting members
+base-entitled-organisation = the voting partners
+base-votes_cast-seat = the votes cast
+base-votes_cast-organisation = the organisations’ votes cast
+base-in_post-seat = the members
+base-in_post-organisation = the members
+base-other = those counted
 
-## Money
+## Interests and rulings
 
-commits-money-label = Commits money:
-money-said = { $who } says so: “{ $reason }” So it is decided as “{ $class }”, not as “{ $before }”{ $cited }.
-money-told = { $who } says that { $decision } commits money:
-money-back = { $who } says that { $decision } commits no money after all:
-money-ruled = { $who } has ruled that { $decision } commits no money:
-money-this = this
-money-quoted = { $said } “{ $reason }”
-money-back-label = On money:
-money-unknown = Nobody has named a sum.
-money-at-most = At most { $amount }.
-money-told-passed = That is after the meeting on { $date }, which was to ratify it. If it is carried, the first meeting after the vote is asked instead{ $cited }.
-money-told-next = At present that is the meeting on { $date }.
-money-told-no-next = That meeting has not been called yet.
-open-money-named = You mention “{ $named }” here, or did before. Does this commit money?
-open-money-said = A member said that { $ref } commits money. Does this one?
-open-money-alone = You decide this alone. Does it commit money?
-open-money-none = No, it commits none
-    .gloss = Everybody can read that you said so.
-open-money-some = Yes, or nobody knows yet
-    .gloss = Then choose a financial kind above.
-
-## One line
-
-result-withdrawn = Withdrawn
-item-vote-open = A vote is open on { $decision }: { $voted ->
-    [one] one vote so far.
-   *[other] { $voted } votes so far.
- }
-item-decided = { $decision }: { $result } ({ $how }).
-item-agreed = agreed by consensus
-item-voted = by a vote
-
-## Open votes
-
+declared-alternate = { CAP($alternate) } for { $seat } ({ $ruling })
+declared-take-part = can vote
+declared-speak = can speak only
+declared-withdraw = must withdraw
+declared-send-alternate = must withdraw; { A($alternate) } can vote instead
+declared-asked = asked to abstain; can speak only
+declared-asked-no-more = asked to abstain, then allowed to vote
+declared-unruled = ruling awaited
+ruled-late-in = counted, with any vote
+ruled-late-out = left out, with any vote
+interest-entry = { $kind }: “{ $nature }”.
+interests-on-matter = { $entry } Declared on { $date } for { $about }: { $ruling }.
+interests-item = the agenda item “{ $title }” on { $date }
+interests-cut = Some entries are not shown. The secretary has the full register of interests.
+change-ruling-because = Reason for changing the ruling: { $reason }
+conflict-asked-to-abstain = Asked to abstain
 open-votes = { $count ->
     [one] Is this about the open vote?
    *[other] Which open votes is this about?
@@ -277,362 +396,294 @@ open-votes-none = { $count ->
    *[other] None of them
  }
 open-vote-not-covered = This doesn’t cover the open vote { $vote }
-button-declare-for-vote = Declare for this vote
 
-## Periods
+## Spending
 
-discussion-until = Open for discussion until { $moment }{ $cited }.
-veto-open = { $who } can veto it until { $moment }. It takes no effect before then, unless it is signed.
-above-has-it = It has gone to the body above, which decides instead.
-above-to-send = The body above decides instead. The secretariat sends it there with /quorate report.
+commits-money-label = Spending:
+commits-money-label-plan = Not in the plan:
+money-back-label = Spending queried:
+money-said = { $who } says this involves spending: “{ $reason }” Its type is now { $class } instead of { $before }{ $cited }.
+money-told = { $who } says { $decision } involves spending:
+money-back = { $who } now says { $decision } involves no spending:
+money-ruled = { $who } has ruled that { $decision } involves no spending:
+money-told-plan = { $who } says { $decision } is not in the agreed plan:
+money-back-plan = { $who } now says { $decision } is in the agreed plan:
+money-ruled-plan = { $who } has ruled that { $decision } is in the agreed plan:
+money-this = this
+money-quoted = { $said } “{ $reason }”
+money-unknown = The cost is not known.
+money-at-most = Up to { $amount }.
+money-told-passed = That is after the meeting on { $date }. If carried, it goes to the following meeting for ratification{ $cited }.
+money-told-next = That meeting is on { $date }.
+money-told-no-next = That meeting has not been called yet.
+open-money-named = You mentioned “{ $named }”. Does this involve spending?
+open-money-said = A member said { $ref } involves spending. Does this too?
+open-money-alone = Does this involve spending?
+open-money-none = No spending
+    .gloss = Everyone will see that you said so.
+open-money-some = Yes, or not known yet
+    .gloss = Choose a spending type above.
+money-intro = Spending needs { $needs }{ $cited }.
+money-intro-plan = Unplanned spending needs { $needs }{ $cited }.
+money-reason = What spending does it involve?
+    .hint = Everyone sees this, with your name. Votes already cast still count.
+money-reason-plan = What is not in the plan?
+    .hint = Everyone sees this, with your name. Votes already cast still count.
+money-amount = Maximum cost in pounds
+    .hint = Leave this blank if the cost is not known.
+money-back-intro = You can’t query spending on this proposal again, but other members can.
+money-rule-intro = { $who } says this involves spending:
+money-back-reason = Why is there no spending?
+    .hint = Everyone sees this. If another member then says there is spending, that is final.
+money-done = Recorded. The channel and all voting members have been told.
+committed-done = The amount is now in the financial log.
 
-## Presence
+## Concerns, positions and views
 
-there-on-word = { $there ->
-    [one] One member is
-   *[other] { $there } members are
- } recorded as present; { $count ->
-    [one] one of them did not vote, and was noted by somebody else.
-   *[other] { $count } of them did not vote, and were noted by somebody else.
- } If you were not there, or were not asked, please say so: /quorate object { $ref }
-agreed-on-word = { $who } recorded that everybody agreed. { $noted ->
-    [0] All { $there } members counted had said themselves that they were there.
-    [one] One of the { $there } members counted was noted as present by somebody else.
-   *[other] { $noted } of the { $there } members counted were noted as present by somebody else.
- } If you did not agree, please say so: /quorate object { $ref }
-card-voted = { $unit ->
-    [organisation] { $voted } of { $all } organisations { $voted ->
-        [one] has
-       *[other] have
-     } voted.
-   *[other] { $voted } of { $all } { $voted ->
-        [one] has
-       *[other] have
-     } voted.
+concern-intro = A concern prevents consensus until you choose Agree. It is not a vote.
+concern-intro-noted = A concern is noted, but only a block prevents consensus.
+concern-words = What is your concern?
+    .hint = All members can read this.
+block-intro = A block prevents consensus until you choose Agree. It is not a vote.
+block-words = Why are you blocking it?
+    .hint = All members can read this.
+concern-done = Response recorded. Members can read it in Details.
+agree-done = You agreed to { $ref }. This is not a vote.
+moved-on-done = Voting on { $ref } is open. Members are being asked to vote.
+against-intro = A vote against needs a reason{ $cited }.
+against-reason = Why are you against it?
+    .hint = Your reason is shown wherever your vote is.
+position-intro = This does not count as a vote or towards the quorum{ $cited }.
+position-organisation = Organisation
+position-choice = Your organisation’s position
+position-words = Comments
+    .hint = All members can read your position and comments.
+position-done = Position recorded. Members can read it in Details.
+views-intro = Views don’t count as a vote or towards the quorum.
+views-words = Your views
+    .hint = All members can read these.
+views-done = Views shared. They don’t count as a vote.
+lacking-done = Recorded: you need authority before you can agree to { $ref }.
+authority-given-done = Authority confirmed. You can now vote on { $ref }.
+approval-done = Recorded: your organisation must still approve { $ref }.
+confirm-result-intro = Confirm that the vote was in order{ $cited }. This can’t be undone.
+confirm-result-note = Note
+    .hint = All members can read this. It doesn’t change the result.
+
+## Votes recorded by the secretary
+
+record-intro = The channel is told, and the member gets a receipt to check.
+record-seat = Member
+record-choice = How did they vote?
+record-received = How did it reach you?
+record-evidence = Evidence
+    .hint = Who took the call and when, or where the message is kept. Only you and the member see this.
+record-reason = Reason for voting against
+    .hint = Needed only for a vote against. It is shown wherever the vote is.
+record-nobody = Everyone has voted, so there is no vote to record.
+received-phone = by phone
+received-e-mail = by email
+received-letter = by letter
+vote-recorded-done = Vote recorded. The member has a receipt, and the channel has been told.
+vote-recorded = { $who } recorded a vote from { $seat }, received { $received }.
+recorded-receipt = { $who } recorded your vote as { $choice } ({ $received }).
+recorded-receipt-notified = Check the vote { $who } recorded for you
+button-object = This is incorrect
+object-intro = The vote recorded for you will no longer count.
+object-intro-late = Voting has closed. Your objection goes to the secretary and the channel.
+object-words = What is incorrect?
+    .hint = All members can read this.
+objected-done = Objection recorded. The secretary and the channel have been told.
+not-so-done = Answer recorded. If you said the record is incorrect, the secretary and the channel have been told.
+recorded-objected = You said the vote recorded for you is incorrect.
+recorded-objected-void = That vote no longer counts.
+recorded-objected-late = Voting had closed, so the announced result stays on record.
+recorded-stands-again = You withdrew your objection. The recorded vote counts as yours.
+vote-objected = { $who } says the vote recorded for them is incorrect.
+vote-objected-why = Reason: “{ $words }”
+button-withdraw-objection = Withdraw objection
+withdraw-objection-title = Withdraw objection?
+withdraw-objection-sure = The recorded vote will count as yours. This can’t be undone.
+objection-withdrawn = { $who } has withdrawn their objection. The recorded vote counts.
+
+## Deputies and proxies on one vote
+
+alternate-accepted = { $who } will vote on your behalf: { $decision }.
+alternate-declined = { $who } can’t vote on your behalf: { $decision }. Vote yourself, or ask someone else.
+alternate-declined-conflict = { $who } can’t vote on your behalf: { $decision }. You can ask someone else.
+alternate-you = Vote on behalf of { $seat } by { $moment }: { $decision }.
+alternate-you-conflict = The member can’t vote, because of an interest. If you share it, choose { $declare } instead of voting.
+proxy-accepted = { $who } holds your proxy: { $decision }. It counts unless you vote yourself or cancel it by { $moment }.
+proxy-accepted-free = { $who } holds your proxy and decides how to vote: { $decision }. You can vote yourself or cancel it by { $moment }.
+proxy-instructed = Your instruction: { $choice } (reference { $proxy }).
+proxy-declined = { $who } can’t hold your proxy: { $decision }. Vote yourself, or ask another member.
+
+## After the close
+
+withdrawn = Proposal withdrawn. No votes count.
+withdrawn-by = { $who } has withdrawn this proposal.
+withdrawn-votes = No votes count.
+amended = { $who } has amended this proposal. It restarts as { $ref }.
+amended-lapses = Earlier votes no longer count. If you named a deputy or proxy for it, ask them again.
+result-withdrawn = Withdrawn
+card-casting = { $who } gave the casting vote on { $date }: { $choice }.
+card-casting-declined = { $who } did not use the casting vote, on { $date }.
+card-confirmed = { $who } confirmed on { $date } that the vote was in order.
+card-confirmed-noting = { $who } confirmed on { $date } that the vote was in order, and noted: “{ $noted }”
+card-to-confirm = The vote is yet to be confirmed as in order{ $cited }.
+card-signed = Signed by { $who } on { $date }.
+card-not-signed = { $who } declined to sign on { $date }.
+card-vetoed = Vetoed by { $who } on { $date }.
+card-unopposed = No one vetoed it in time.
+card-ratified = Ratified on { $date }.
+card-not-ratified = Not ratified on { $date }.
+card-ratified-short = Ratified.
+card-not-ratified-short = Not ratified.
+veto-open = { $who } can veto this until { $moment }. It takes effect earlier only if signed.
+veto-given = { $who } has vetoed { $decision }.
+veto-lapsed = No one vetoed { $decision } in time.
+next-vetoed = No action is authorised. The proposal can go to a new vote.
+above-has-it = Referred to the parent committee to decide.
+above-to-send = The parent committee decides instead. The secretary refers it with /quorate report.
+signature-given = { $who } has signed { $decision }.
+signature-declined = { $who } has declined to sign { $decision }.
+signature-declined-why = Reason:
+signature-declined-next = Do not act or spend until this is signed.
+signature-declined-still = { $who } can still sign.
+nobody-signs = No one in post can sign this. { $count ->
+    [0] { $body } needs to name a signatory.
+   *[other] { $who } can name a signatory for { $body }.
+ } Do not act or spend until it is signed.
+ratified-yes = The meeting has ratified { $decision }.
+ratified-no = The meeting did not ratify { $decision }. The decision falls.
+ratified-note = Note: { $note }
+ratified-by = Recorded by { $who } on { $date }.
+ratification-none = { $decision } still needs ratifying.
+item-vote-open = A vote is open on { $decision }: { $voted ->
+    [one] one vote so far.
+   *[other] { $voted } votes so far.
  }
-card-answered = { $unit ->
-    [organisation] { $voted } of { $all } organisations { $voted ->
-        [one] has
-       *[other] have
-     } answered.
-   *[other] { $voted } of { $all } { $voted ->
-        [one] has
-       *[other] have
-     } answered.
+item-decided = { $decision }: { $result } ({ $how }).
+item-agreed = agreed by consensus
+item-voted = by a vote
+
+## Disputed results
+
+result-in-dispute = Disputed (announced as “{ $result }”)
+result-overtaken = Reopened (announced as “{ $result }”)
+votes-objected = { $count ->
+    [one] { $seats } says the vote recorded for them is incorrect.
+   *[other] { $seats } say the votes recorded for them are incorrect.
  }
-card-proxies-outstanding = Still to be cast by proxy: { $seats }.
-card-votes-outstanding = Still to vote: { $seats }.
-card-there = { $unit ->
-    [organisation] { $voted } of the { $all } organisations here { $voted ->
-        [one] has
-       *[other] have
-     } voted.
-   *[other] { $voted } of the { $all } members here { $voted ->
-        [one] has
-       *[other] have
-     } voted.
+votes-objected-stands = { $count ->
+    [one] The result is the same without that vote, so it stands.
+   *[other] The result is the same without those votes, so it stands.
  }
-
-## Prospects
-
-needed-ruling = { $who } has declared a conflict. Until there is a ruling, they may vote.
-needed-lacking = { $count ->
-    [one] One more of these
-   *[other] { $count } more of these
- } must answer{ $cited }: { $seats }.
-needed-lacking-instead = { $count ->
-    [one] One more of these would do
-   *[other] { $count } more of these would do
- }{ $cited }: { $seats }.
-needed-nothing-more = Nothing more is needed: if voting closed now, it would be carried.
-needed-settled = No vote that can still come changes the result.
-ruling-sum = If the member may not vote, { $needed } of { $base } must vote for it, instead of { $needed_now } of { $base_now }.
-ruling-ends-it = There can then be no quorum, so nothing can be decided.
-ruling-ends-it-unless = There can then be no quorum, so nothing can be decided, unless { A($alternate) } votes in the seat.
-ruling-ended-it = There can be no quorum now, so nothing can be decided.
-ruling-ended-it-unless = There can be no quorum now, so nothing can be decided, unless { A($alternate) } may vote in the seat.
-
-## Readers
-
-you-carry-free = You carry { $count ->
-    [one] the vote
-   *[other] the votes
- } of { $seats }, and decide how to cast { $count ->
-    [one] it
-   *[other] them
- }: see your messages from me.
-discussion-you = You will be asked when voting begins.
-you-answered = You have answered: { $answer }. You can change your answer on the card until { $moment }.
-you-owe-answer = You have not answered yet. You can answer until { $moment }.
-you-hold = Your seat: { $seats }.
-you-act = You vote in place of { $seats }.
-you-attend = You are in attendance: you may speak, but have no vote{ $cited }.
-you-have-no-seat = You have no seat here, so you have no vote{ $cited }.
-you-are-recused = You have no vote on this: it was ruled that you have a conflict{ $cited }.
-you-may-send = { CAP(A($alternate)) } who is free of the conflict may vote in your place. You can send somebody until { $moment }.
-you-voted = You voted: { $choice }. Your receipt is { $ballot }. You can change your vote on the card until { $moment }.
-you-voted-stands = You voted: { $choice }. Your receipt is { $ballot }. You cannot change it.
-you-can = You can now { $acts }.
-act-vote = vote
-act-change-vote = change your vote
-act-declare = declare a conflict
-act-send-alternate = send { A($alternate) }
-act-give-proxy = give a proxy
-act-casting-vote = give the casting vote
-you-owe = You have not voted yet. You can vote until { $moment }.
-you-share-a-vote = Your organisation has voted. You need do nothing.
-you-need-not = Somebody else has voted for this seat, or will. You need do nothing.
-you-voted-by = { $who } has voted in your place. You need do nothing.
-you-vote-by = { $who } will vote in your place. You need do nothing.
-you-voted-for = { $who } has voted. You need do nothing.
-you-lodged = { $who } carries your vote. Your choice: { $choice } (reference { $proxy }). If you vote yourself, your own vote counts instead.
-you-lodged-asked = You have asked { $who } to carry your vote. Your choice: { $choice } (reference { $proxy }). It counts only once they accept.
-you-carry = You carry { $count ->
-    [one] the vote
-   *[other] the votes
- } of { $seats }, who already decided how to vote.
-you-rule = { $count ->
-    [one] A declared conflict waits for your ruling
-   *[other] { $count } declared conflicts wait for your ruling
- }: the buttons are in your messages from me.
-you-sign = If it is carried, you will be asked to sign{ $cited }. Whoever votes on it cannot sign it as well.
-receipt-changed = You voted again later. That vote, { $ballot }, counts.
-receipt-ended = It no longer counts. It stays on record.
-receipt-unruled = You declared a conflict, and it is waiting for a ruling. If you may not vote, this vote will not count.
-receipt-unruled-seat = The member has declared a conflict, and it is waiting for a ruling. If nobody may vote in the seat, this vote will not count.
-proxy-not-in-quorum = It does not count towards the quorum.
-proxy-in-quorum = It counts towards the quorum.
-
-## Rule
-
-carries-consensus = Agreement: enough members answer, and nobody disagrees{ $cited }. Otherwise it needs a vote. { $rule }
-class-alone = needs nobody else
-class-alone-signature = needs a signatory
-must-number = { $unit ->
-    [organisation] { $needed } of the { $base } organisations must vote for it.
-   *[other] { $needed } of the { $base } members must vote for it.
+votes-objected-disputed = { $count ->
+    [one] The result would differ without that vote, so it is disputed.
+   *[other] The result would differ without those votes, so it is disputed.
+ } Do not act on it, sign it or ratify it.
+counts-denied = { $count ->
+    [one] { $seats } says the meeting’s record of them is incorrect.
+   *[other] { $seats } say the meeting’s record of them is incorrect.
  }
-must-all = { $unit ->
-    [organisation] { $base ->
-        [2] Both partners must vote for it.
-       *[other] All { $base } partners must vote for it.
-     }
-   *[other] All { $base } members must vote for it.
+counts-denied-stands = The result is the same without them, so it stands.
+counts-denied-disputed = The result would differ without them, so it is disputed. Do not act on it, sign it or ratify it.
+ratification-fallen = Without them that meeting could not have ratified this, so it goes to the next meeting.
+dispute-ends = { $count ->
+    [one] The dispute ends if the objection is withdrawn or a new vote is held.
+   *[other] The dispute ends if enough objections are withdrawn or a new vote is held.
  }
-must-share = { CAP($share) } must be for it.
-carries-number = at least { $needed } of { $base }: { $share }
-carries-in-the-plan = it was agreed in the plan already, so the next meeting ratifies it instead of a vote; if a member calls a vote, { $rule }
-carries-otherwise = the rule of the terms for this kind of decision
-carries-then = { CAP($rule) }{ $cited }. Then it needs { $then }.
-carries-alone = { CAP($rule) }{ $cited }.
-share-at-least = { $share } of { $base }
-share-more-than = more than { $share } of { $base }
-share-all-of = all of { $base }
-share-together = { $sets } together: { $share }
-share-number = at least { $number } votes for
-base-eligible-seat = the members
-base-eligible-seat-fewer = the members who may vote
-base-eligible-organisation = the organisations that may vote
-base-entitled-seat = those with a vote
-base-entitled-organisation = the partners with a vote
-base-votes_cast-seat = the votes cast
-base-votes_cast-organisation = the organisations’ votes cast
-base-in_post-seat = the members
-base-in_post-organisation = the members
-base-other = those who count
-class-in-the-plan = ratified at the next meeting
-class-with-signature = { $share }, and a signatory
-needed-in-each = { $share } in each organisation
-ratio-at-least = at least { $top } for to every { $bottom } against
-ratio-more-than = more than { $top } for to every { $bottom } against
-it-takes = It takes { $share }.
+dispute-ends-meeting = { $count ->
+    [one] The dispute ends if the objection is withdrawn, ratification is refused or a new vote is held.
+   *[other] The dispute ends if enough objections are withdrawn, ratification is refused or a new vote is held.
+ }
+dispute-again = Reopened as { $ref }.
+overtaken-by = This decision has been replaced by { $ref }.
+there-on-word = { $there } recorded as present. { $count } of them did not vote and { $count ->
+    [one] was
+   *[other] were
+ } marked present by someone else. If this is incorrect, type /quorate object { $ref }
+agreed-on-word = { $who } recorded that everyone agreed. { $noted ->
+    [0] All { $there } members counted had confirmed their own attendance.
+    [one] 1 of the { $there } members counted was marked present by someone else.
+   *[other] { $noted } of the { $there } members counted were marked present by someone else.
+ } If you did not agree, type /quorate object { $ref }
 
-## Titles
+## Your votes
+
+votes-title = Your votes
+votes-empty = You haven’t voted on anything yet.
+votes-as-deputy = { $choice }, on behalf of { $seat }
+votes-by-proxy = { $choice }, by proxy through { $who }
+votes-ended-superseded = Replaced by a later vote.
+votes-ended-recused = Does not count, because of an interest.
+votes-ended-withdrawn = The proposal was withdrawn.
+votes-ended-not-sent = Does not count: the member says they did not send you.
+votes-ended-named-came = Does not count: the member’s named deputy votes instead.
+votes-ended-objected = Does not count: you said it is incorrect.
+votes-ended-offered = Counts only once the proxy is accepted.
+votes-ended-declined = Does not count: the proxy was declined.
+votes-ended-other = No longer counts.
+votes-recorded = Recorded by the secretary ({ $received }).
+votes-more = Only your latest votes are shown.
+
+## Practice vote
+
+practice-title = Practice vote
+practice-question = Tea and biscuits to be served at the next meeting.
+practice-deadline = Try voting by { $moment }
+practice-count = { $count ->
+    [0] No one has tried it yet
+    [one] 1 person has tried it
+   *[other] { $count } people have tried it
+ }
+practice-intro = Started by { $who }
+practice-unrecorded = Nothing is recorded
+button-practice-end = End practice
+practice-over = Practice vote ended
+practice-receipt-notified = Practice vote received. Nothing is recorded.
+practice-receipt-counts = In a real vote, a message like this is your receipt.
+practice-receipt-none = In a real vote, only voting members and their deputies can vote.
+practice-took-part = { $count ->
+    [0] No one took part.
+   *[other] { $count } took part: { $names }.
+ }
+practice-real = In a real vote: { $result }
+practice-votes = { $for } for, { $against } against{ $abstain ->
+    [0] {""}
+    [one] , 1 abstention
+   *[other] , { $abstain } abstentions
+ }
+practice-needed = { $votes } ({ $needed } needed)
+practice-next = To start a real vote, type /quorate new.
+
+## The demo
+
+welcome = Welcome to { $body }. Try this first:
+welcome-vote = Vote on the proposal below.
+welcome-others = Choose other members at the top, and vote as them.
+welcome-clock = Move the clock to the deadline to see the result.
+
+## Fields of a proposal
+
+consult-label = Who was consulted, and what did they say?
+consult-hint = You must first consult: { $whom }.
+consult-hint-some = Some types of decision need you to consult first: { $whom }.
+open-consulted = Who was consulted under “{ $title }”?
+open-consulted-hint = Needed for commissioning decisions{ $cited }. To read the guidance, type /quorate clauses.
+open-title-cy = Title in Welsh
+open-title-en = Title in English
+open-text-cy = Proposal in Welsh
+    .hint = Shown to Welsh readers. If blank, everyone sees the proposal above.
+open-text-en = Proposal in English
+    .hint = Shown to English readers. If blank, everyone sees the proposal above.
+proposal-taken-up-yours = { $by } has started a vote on your proposal: { $title } ({ $ref }).
+proposal-declined-yours = { $by } has declined your proposal: { $title }. Reason: { $reason }
+
+## Names and lists
 
 named-money = “{ $title }” ({ $amount })
 the-chair = the { $chair }
 lines-and-more = and { $count } more
 names-and-more = { $names } and { $count } others
-
-## Translation
-
-open-title-cy = Title in Welsh
-open-title-en = Title in English
-open-text-cy = What is to be decided, in Welsh
-    .hint = Whoever reads Welsh gets these words. Left empty, everyone reads the ones above.
-open-text-en = What is to be decided, in English
-    .hint = Whoever reads English gets these words. Left empty, everyone reads the ones above.
-
-## Answers
-
-proxy-accepted-free = { $who } will carry your vote on { $decision }, and decides how it is cast. If you vote yourself, that counts instead. You can take it back until { $moment }.
-amended = { $who } has changed the wording of { $decision }. It starts again as { $ref }.
-amended-lapses = Votes on the earlier wording no longer count. If you asked somebody to vote for you on it, please ask again.
-veto-given = { $who } has vetoed { $decision }.
-veto-lapsed = { $decision } stands: nobody vetoed it in time.
-next-vetoed = Nothing is to be carried out. It can be opened again as a new decision.
-button-proxy-revoke = Take the proxy back
-receipt-no-vote = Your vote counts only if a member calls a vote.
-receipt-alternate = { $choice ->
-    [for] You voted for { $decision }, in place of { $seat }.
-    [against] You voted against { $decision }, in place of { $seat }.
-   *[abstain] You abstained on { $decision }, in place of { $seat }.
- } Your receipt is { $ballot }.
-receipt-notified = Your vote on { $decision } is recorded. Your receipt is { $ballot }. Type /quorate votes to see how you voted.
-receipt-replaced = It replaces your earlier vote: { $choice }.
-receipt-overtaken = You tapped again later, and that vote counts. This one stays on record.
-receipt-change = You can change your vote here until { $moment }.
-receipt-stands = You cannot change it. Voting closes on { $moment }.
-receipt-shown-after-the-close = Nobody else sees your choice until voting closes; then the result shows it.
-receipt-shown-as-cast = The card shows your choice to everybody.
-receipt-shown-never = Nobody else sees your choice, then or later.
-refusal-about = This is about { $decision }.
-alternate-accepted = { $who } will vote in your place on { $decision }.
-alternate-declined = { $who } cannot vote in your place on { $decision }. You can vote yourself, or ask somebody else.
-alternate-declined-conflict = { $who } cannot vote in your place on { $decision }. Nobody votes for your seat now; you can ask somebody else.
-alternate-you = You can now vote on { $decision } in place of { $seat }, until { $moment }.
-alternate-you-conflict = The member may not vote because of a conflict. If you are not free of it yourself, do not vote: tap “{ $declare }”.
-proxy-accepted = { $who } will carry your vote on { $decision }. It is counted when voting closes, unless you vote yourself. You can take it back until { $moment }.
-proxy-instructed = Your choice: { $choice } (reference { $proxy }). Nobody else sees it until voting closes.
-proxy-declined = { $who } cannot carry your vote on { $decision }. You can vote yourself, or ask another member.
-signature-given = { $who } has signed { $decision }.
-signature-declined = { $who } has declined to sign { $decision }.
-signature-declined-why = Reason given:
-signature-declined-next = Until it is signed it takes no effect, and no money may be committed.
-signature-declined-still = { $who } can still sign it, once that is settled.
-ratified-yes = The meeting has ratified { $decision }.
-ratified-no = The meeting has not ratified { $decision }. The decision has ended.
-ratified-note = Note: { $note }
-ratified-by = Recorded by { $who } on { $date }.
-ratification-none = { $decision } still has to be ratified.
-withdrawn-by = { $who } has withdrawn { $decision }. No vote on it counts.
-withdrawn-why = Reason given: { $reason }
-welcome = Welcome to { $body }. Try this first:
-welcome-vote = Vote on the decision below: one tap is enough.
-welcome-others = Nothing here is real, so act as other members too: choose them at the top.
-welcome-clock = Move the clock to the deadline, and read the result.
-refusal-about-open = This is about { $decision }, open until { $moment }.
-
-## Further buttons
-
-button-disclose = Not confidential any more
-button-amend = Change the wording
-button-authority-given = I now have the authority
-button-position = Give a written position
-button-views = Share your views
-button-money-back = It commits no money after all
-button-money = This commits money
-button-record-vote = Record somebody’s vote
-button-need-approval = My organisation must still agree
-button-remind-now = Remind them now
-button-correct-mistake = Correct a mistake
-button-withdraw-decision = Withdraw this decision
-button-home-decisions = Register
-button-ask-to-abstain = Ask somebody to abstain
-button-petition-stop = Ask to stop this vote
-
-## My votes
-
-votes-title = Your votes and receipts
-votes-empty = You have not voted on anything yet.
-votes-line = { $ref }, “{ $title }”: { $choice }, receipt { $ballot }, { $moment }. { $state }
-votes-line-alternate = { $ref }, “{ $title }”: { $choice }, in the place of { $seat }, receipt { $ballot }, { $moment }. { $state }
-votes-line-proxy = { $ref }, “{ $title }”: { $choice }, by proxy through { $who }, reference { $ballot }, { $moment }. { $state }
-votes-counts = It counts.
-votes-ended-superseded = A later vote replaced it.
-votes-ended-recused = It no longer counts, because of a conflict.
-votes-ended-withdrawn = The decision was withdrawn.
-votes-ended-not-sent = The member says that they did not send you.
-votes-ended-named-came = The person whom the member had named came, and votes instead.
-votes-ended-objected = You said that it is not yours.
-votes-ended-offered = It counts only once they accept.
-votes-ended-declined = They declined the proxy, so it does not count.
-votes-ended-other = It no longer counts.
-votes-recorded = The secretariat recorded it for you, { $received }.
-votes-more = Only the latest are shown here.
-
-## Practice
-
-button-practice-end = End the practice
-practice-title = Practice vote: nothing here counts
-practice-question = Shall we have tea and biscuits at our next meeting?
-practice-intro = { $who } would like everybody to try voting. Tap a button: you get a receipt in private, as in a real vote. The practice ends on { $moment }.
-practice-count = { $count ->
-    [0] Nobody has tried it yet.
-    [one] One person has tried it.
-   *[other] { $count } people have tried it.
- }
-practice-card-over = The practice is over. Nothing of it was recorded.
-practice-receipt = Practice vote. You chose: { $choice }. Nothing was recorded.
-practice-receipt-notified = Practice vote: your receipt. Nothing was recorded.
-practice-receipt-counts = In a real vote, a message like this is your receipt.
-practice-receipt-none = In a real vote only members with a vote, and those who stand in for them, can vote.
-practice-over = Practice vote: it is over, and nothing of it was recorded.
-practice-took-part = { $count ->
-    [0] Nobody took part.
-    [one] One person took part: { $names }.
-   *[other] { $count } people took part: { $names }.
- }
-practice-real = A real result would read: “{ $result }”
-practice-next = To open a real vote, type `/quorate open`.
-
-## Recorded votes
-
-button-object = This is not my vote
-button-withdraw-objection = Withdraw my objection
-withdraw-objection-title = Withdraw your objection?
-withdraw-objection-sure = The vote that the secretariat recorded for you on { $decision } will then count as yours. This cannot be undone.
-vote-recorded = { $who } has recorded a vote from { $seat } on { $decision }, received { $received }. The member has a receipt, and can object.
-recorded-receipt-notified = The secretariat has recorded a vote for you on { $decision }. Please check it.
-recorded-receipt = Please check: the secretariat has recorded your vote on { $decision }, received { $received }: { $choice }. The receipt is { $ballot }.
-recorded-receipt-abstain = Please check: the secretariat has recorded that you abstain on { $decision }, received { $received }. The receipt is { $ballot }.
-recorded-evidence = { $who } noted: “{ $words }”
-recorded-how = If this is right, you need do nothing. If not, tap “{ $object }”, and it will no longer count. You can also vote yourself until { $moment }.
-recorded-how-late = If this is wrong, tap “{ $object }”. The objection is kept, and the secretariat is told.
-recorded-objected = You have said that the vote recorded for you on { $decision } is not yours ({ $ballot }).
-recorded-objected-void = It no longer counts. You can vote until { $moment }.
-recorded-objected-late = Voting had closed, so the announced result stays on record. The secretariat and the channel have been told.
-recorded-objected-mistake = If you objected by mistake, you can withdraw the objection.
-recorded-stands-again = You have withdrawn your objection. The vote recorded for you on { $decision } counts as yours ({ $ballot }).
-objection-withdrawn = { $who } has withdrawn the objection to the vote recorded for them on { $decision } ({ $ballot }). That vote stands.
-vote-objected = { $who } says that the vote recorded for them on { $decision } is not theirs ({ $ballot }). It no longer counts.
-vote-objected-late = { $who } says that the vote recorded for them on { $decision } is not theirs ({ $ballot }). Voting had closed, so the announced result stays on record.
-vote-objected-why = In their own words: “{ $words }”
-
-## Statement forms
-
-concern-intro-noted = You have a concern about { $decision }. It is noted and does not stop the decision; only a block does. It is not a vote.
-against-intro = You are voting against { $decision }. Here a vote against counts only with its reason{ $cited }. It is shown wherever your vote is shown.
-against-reason = Why are you against it?
-    .hint = In a sentence or two. All members can read it.
-position-intro = You are saying in writing, before the vote, what your organisation wants on { $decision }. All members can read it. It counts neither as a vote nor towards the quorum{ $cited }.
-position-organisation = For which organisation?
-position-choice = What does it want?
-position-words = Anything to add
-    .hint = All members can read it.
-views-intro = The { $chair } and all members can read your views on { $decision }. They count neither as a vote nor towards the quorum.
-views-words = Your views
-    .hint = If you want them to count, please vote, or give a proxy.
-money-back-intro = You are taking back that { $decision } commits money. You cannot say it again for this decision; every other member can.
-money-rule-intro = { $who } says that { $decision } commits money: “{ $reason }” You are ruling that it commits none. Everybody is told, with your reason. If another member then says that it does, that stands.
-money-back-reason = Why does it commit none?
-money-amount = How much at most?
-    .hint = In pounds, such as 12,500. Leave this empty if nobody knows.
-money-intro = If { $decision } commits money, it needs: { $needs }{ $cited }. Votes already cast still count. Everybody is told that you said so, and why. You can take it back until voting closes.
-money-reason = What money does it commit?
-    .hint = In a sentence or two. All members can read it. If nobody knows what it costs, say that.
-record-intro = Use this for a vote on { $decision } that reached you by phone, e-mail or letter. The channel is told at once. The member gets a receipt, and can object.
-record-seat = Whose vote is it?
-record-choice = How did they vote?
-record-received = How did it reach you?
-record-evidence = What record do you have of it?
-record-reason = Why are they against it? A vote against needs a reason.
-    .hint = Who took the call and when, or where the message is kept. Only the member and you see this.
-record-nobody = There is no vote for you to record: everybody who may vote has voted.
-object-intro = You are saying that the vote recorded for you on { $decision } is not yours. It will no longer count.
-object-intro-late = You are saying that the vote recorded for you on { $decision } was not yours. Voting has closed, so the announced result stays on record. The secretariat and the channel are told.
-object-words = Do you want to say why?
-    .hint = All members can read it.
-confirm-result-intro = You are confirming that the vote on { $decision } was in order{ $cited }. This does not change the result, and cannot be undone.
-confirm-result-note = Anything to note
-    .hint = All members can read it.

@@ -7,10 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.services.bodies.channels import LATE, NOT_DRAWN
 from bot.text import Words, own, person
-from bot.views.components.blocks import Block, Message, actions, button, note
+from bot.views.components.blocks import Message, note
 from bot.views.components.message_data import text_of
-from bot.views.decisions import buttons
-from bot.views.decisions.wording import named, running, until
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -58,22 +56,6 @@ def message_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
 def body_moved(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """To the new channel."""
     return note([words.say("body-moved", by=person(text_of(data, "by")), body=_body(data))])
-
-
-def card_direct(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """To a member who owes a vote while the channel cannot be reached: the question with its buttons."""
-    if not running(brief) or (brief.reader is not None and not brief.reader.owes):
-        return None
-    lead = words.say("card-direct", body=own(brief.body.name, 100), decision=named(brief, words))
-    return note(
-        [lead, words.say("reminder-until", moment=until(brief, words))],
-        buttons.voting(brief, words),
-        _more(brief, words),
-    )
-
-
-def _more(brief: DecisionBrief, words: Words) -> Block:
-    return actions("besides", button("decision.needed", words.say("button-needed"), brief.id))
 
 
 def _body(data: Data) -> str:

@@ -1,11 +1,11 @@
-"""The buttons by which people act; each label says what happens, even read alone."""
+"""The buttons on messages about a decision."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import body_words
-from bot.views.components.blocks import Block, actions, asking_first, button
+from bot.text import own
+from bot.views.components.blocks import LABEL, Block, actions, asking_first, button
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -17,7 +17,7 @@ CHOICES = ("for", "against", "abstain")
 
 
 def voting(brief: DecisionBrief, words: Words, *others: Block) -> Block:
-    """For, against, abstain: side by side, none of them stressed; then what else stands in the row.
+    """Render the row with For, Against and Abstain, none of them highlighted, followed by `others`.
 
     A proposal that the plan already agreed has one button instead, to call a vote.
     """
@@ -25,7 +25,7 @@ def voting(brief: DecisionBrief, words: Words, *others: Block) -> Block:
         return actions("vote", _call_vote(brief, words), *others)
     if brief.periods.discussed_until:
         return actions("vote", *(others or [needed(brief, words)]))
-    return actions("vote", *choosing(brief.id, brief.ref, words), *others)
+    return actions("vote", *choosing(brief.id, name_for_screen_reader(brief, words), words), *others)
 
 
 def _call_vote(brief: DecisionBrief, words: Words) -> Block:
@@ -35,39 +35,49 @@ def _call_vote(brief: DecisionBrief, words: Words) -> Block:
 
 
 def choosing(decision: str, ref: str, words: Words) -> list[Block]:
-    """The three choices on a decision, by its id."""
+    """Return the three vote buttons. `ref` is what a screen reader calls the decision."""
     return [
-        button(f"vote.{choice}", words.say(f"button-{choice}"), decision, words.say(f"button-{choice}-long", ref=ref))
+        button(
+            f"vote.{choice}",
+            words.say(f"button-{choice}"),
+            decision,
+            words.say("spoken-vote", choice=choice, title=ref),
+        )
         for choice in CHOICES
     ]
 
 
-def further(brief: DecisionBrief, words: Words) -> tuple[Block, Block]:
-    """What everybody may want beside an answer, in the same row: to declare a conflict, and to see how it stands."""
-    return about(brief, "conflict.declare", words.say("button-conflict"), words), needed(brief, words)
+def declare(brief: DecisionBrief, words: Words) -> Block:
+    return about(brief, "conflict.declare", words.say("button-declare-interest"), words)
 
 
-def by_others(brief: DecisionBrief, words: Words) -> list[Block]:
-    """The row for a member who will not vote in person: somebody else can, or it waits, where the terms allow it."""
-    rule, own = brief.terms.alternates, body_words(brief.terms)
-    sent = rule is not None and rule.votes
-    found = [about(brief, "alternate.send", words.say("button-alternate", **own), words)] if sent else []
-    found += [about(brief, "proxy.give", words.say("button-proxy"), words)] if allows_proxies(brief) else []
-    found += [about(brief, "authority.lack", words.say("button-lack-authority"), words)] if brief.terms.deferral else []
-    return [actions("besides", *found)] if found else []
+def away(brief: DecisionBrief, words: Words) -> Block:
+    return {**about(brief, "away.open", words.say("button-away"), words), "value": f"vote:{brief.id}"}
+
+
+def change(brief: DecisionBrief, words: Words) -> Block:
+    return about(
+        brief, "vote.change", words.say("button-change-response" if brief.consenting else "button-change-vote"), words
+    )
 
 
 def needed(brief: DecisionBrief, words: Words) -> Block:
-    return about(brief, "decision.needed", words.say("button-needed"), words)
+    return about(brief, "decision.needed", words.say("button-details"), words)
 
 
 def explain(brief: DecisionBrief, words: Words) -> Block:
-    return actions("explain", about(brief, "decision.explain", words.say("button-explain"), words))
+    return actions("explain", about(brief, "decision.explain", words.say("button-how-decided"), words))
 
 
 def about(brief: DecisionBrief, action_id: str, label: str, words: Words) -> Block:
-    """A button that carries the decision's id; a screen reader hears the reference as well."""
-    return button(action_id, label, brief.id, words.say("button-about", label=label, ref=brief.ref))
+    """Return a button whose value is the decision's ID. A screen reader also hears the title."""
+    return button(
+        action_id, label, brief.id, words.say("colon", label=label, said=name_for_screen_reader(brief, words))
+    )
+
+
+def name_for_screen_reader(brief: DecisionBrief, words: Words) -> str:
+    return words.called(own(brief.title, LABEL)) if brief.confidential is None else brief.ref
 
 
 def each_about(made: Sequence[Block], what: str, words: Words) -> list[Block]:
@@ -82,8 +92,3 @@ def each_about(made: Sequence[Block], what: str, words: Words) -> list[Block]:
 def answer(words: Words, block_id: str, value: str, *choices: tuple[str, str], **facts: object) -> Block:
     """A row of answers to one question: (action_id, key of the label); `value` is the id of what is answered."""
     return actions(block_id, *(button(action, words.say(key, **facts), value) for action, key in choices))
-
-
-def allows_proxies(brief: DecisionBrief) -> bool:
-    """Whether the terms give proxies at all."""
-    return brief.terms.proxies is not None

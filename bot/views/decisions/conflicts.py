@@ -32,6 +32,17 @@ def declared(brief: DecisionBrief, words: Words) -> list[str]:
     return interests(brief.conflicts, brief.nominations, brief.terms, words, brief.closed_at, others=others)
 
 
+def list_interest_rulings(brief: DecisionBrief, words: Words) -> list[str]:
+    """List each interest with its type and ruling, for Details: "Huw Bevan: financial, can speak only"."""
+    lines = []
+    for conflict in brief.conflicts:
+        ruling = words.say(_ruled(conflict, brief.closed_at), **body_words(brief.terms))
+        kind = "" if conflict.raised_by else words.say(f"conflict-kind-{conflict.kind}").lower()
+        name = _name(conflict.declared_by, brief.names)
+        lines.append(words.say("colon", label=name, said=f"{kind}, {ruling}" if kind else ruling))
+    return list(dict.fromkeys(lines))
+
+
 def _name(who: str, names: Mapping[str, str]) -> str:
     return own(names[who], NAME) if names.get(who) else person(who)
 
@@ -87,11 +98,11 @@ def _on_matter(one: DeclaredOn, terms: Terms, words: Words) -> str:
     if one.held_at is None:
         about = words.say("named", ref=one.ref, title=title)
     else:
-        about = words.say("interests-item", title=title, date=words.date(one.held_at, terms.time_zone))
+        about = words.say("interests-item", title=title, date=words.past(one.held_at, terms.time_zone))
     line = words.say(
         "interests-on-matter",
         entry=words.say("interest-entry", kind=kind, nature=own(one.made.nature, NATURE)),
-        date=words.date(one.made.declared_at, HOME_ZONE),
+        date=words.past(one.made.declared_at, HOME_ZONE),
         about=about,
         ruling=words.say(_ruled(one.made, one.closed_at), **body_words(terms)),
     )

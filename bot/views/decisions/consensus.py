@@ -1,18 +1,19 @@
-"""What is shown of agreement sought before a vote, and of all else that members say beside their votes."""
+"""The consensus stage before a vote, and the statements that members make apart from their votes."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel
-from bot.text import Words, body_words, holder_of, own, title_of
-from bot.views.components.blocks import Block, actions, asking_first, button
+from bot.text import Words, holder_of, own, title_of
+from bot.views.components.blocks import Block, actions, asking_first, button, menu
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import in_dispute
-from bot.views.decisions.money import money_label, money_said
+from bot.views.decisions.money import by_money, keyed, money_label, money_said
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import clause_of, named, seat_title
+from storage.facts import Said
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -26,23 +27,38 @@ Row = tuple[str, str]
 
 
 def answering(brief: DecisionBrief, words: Words, *others: Block) -> Block:
-    """I agree, I have a concern, and I block where the terms know it; then what else stands in the row."""
-    return actions("consensus", *consenting(brief.id, brief.ref, words, block=knows_block(brief)), *others)
+    """Render the row with Agree, Raise a concern and, where the rules allow it, Block."""
+    title = buttons.name_for_screen_reader(brief, words)
+    return actions("consensus", *consenting(brief.id, title, words, block=knows_block(brief)), *others)
 
 
 def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
-    """Everything by which a member can vote or answer, or have somebody else do it."""
-    row = answering if brief.consenting and not brief.periods.discussed_until else buttons.voting
-    by_others = [] if brief.needs_no_vote else buttons.by_others(brief, words)
-    return [row(brief, words, *buttons.further(brief, words)), *by_others]
+    """Render an open vote's two rows of buttons. The first is left out until voting opens."""
+    options = [buttons.needed(brief, words)]
+    if not brief.needs_no_vote and not brief.periods.discussed_until:
+        options.append(buttons.about(brief, "vote.check", words.say("option-check-vote"), words))
+    if not brief.withheld and not isinstance(by_money(brief), Finding):
+        options.append(buttons.about(brief, "money.say", words.say(keyed(brief, "option-spending")), words))
+    if brief.terms.deferral is not None and not brief.needs_no_vote:
+        options.append(buttons.about(brief, "authority.lack", words.say("option-lack-authority"), words))
+    away = None if brief.needs_no_vote else buttons.away(brief, words)
+    return [*render_choices(brief, words), actions("besides", buttons.declare(brief, words), away, menu(*options))]
+
+
+def render_choices(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Render the row that votes or responds, or nothing during the discussion period."""
+    if brief.periods.discussed_until and not brief.needs_no_vote:
+        return []
+    return [answering(brief, words) if brief.consenting else buttons.voting(brief, words)]
 
 
 def consenting(decision: str, ref: str, words: Words, *, block: bool = False) -> list[Block]:
-    """The answers to the question of consensus, by the decision's id."""
-    answers = ("agree", "concern", *(("block",) if block else ()))
+    """Return the buttons of the consensus stage. `ref` is what a screen reader calls the decision."""
+    labels = {answer: words.say(f"button-respond-{answer}") for answer in ("agree", "concern", "block")}
     return [
-        button(f"consensus.{one}", words.say(f"button-{one}"), decision, words.say(f"button-{one}-long", ref=ref))
-        for one in answers
+        button(f"consensus.{answer}", label, decision, words.say("colon", label=label, said=ref))
+        for answer, label in labels.items()
+        if block or answer != "block"
     ]
 
 
@@ -59,42 +75,35 @@ def move_on(brief: DecisionBrief, words: Words) -> Block:
 
 
 def answers_so_far(brief: DecisionBrief, words: Words) -> str:
-    """5 members agree, one has a concern."""
-    count = {kind: sum(one.kind == kind for one in brief.statements) for kind in ("agree", "concern", "block")}
-    key = "card-agreed-blocks" if knows_block(brief) else "card-agreed"
-    return words.say(key, agree=count["agree"], concerns=count["concern"], blocks=count["block"])
+    count = sum(statement.kind == "agree" for statement in brief.statements)
+    return words.say("card-agreed", agree=count)
 
 
 def concerns(brief: DecisionBrief, words: Words) -> list[str]:
-    """How many agree, and whoever does not, with the reason."""
-    said_so = (said(one, brief, words, SHORT) for one in brief.statements if one.kind in IN_THE_WAY)
-    return [answers_so_far(brief, words), *said_so]
+    """Say how many members agree, then who does not and why."""
+    raised = (said(statement, brief, words) for statement in brief.statements if statement.kind in IN_THE_WAY)
+    return [answers_so_far(brief, words), *raised]
 
 
 def rows(brief: DecisionBrief, words: Words) -> list[Row]:
-    """What else is known of an open decision, each with its label."""
-    found: list[Row] = []
-    if said_so := money_said(brief, words):
-        found.append((money_label(brief, words), said_so))
-    if brief.consenting:
-        found.append((words.say("card-agreement-label"), " ".join(concerns(brief, words))))
-    lacking = [holder_of(brief.terms, one.seat, words) for one in brief.statements if one.kind == "lacks-authority"]
-    if lacking:
+    """List the rarer facts about an open vote for Details, each with its label."""
+    labelled = [(money_label(brief, words), money_said(brief, words))]
+    statements = {kind: [made for made in brief.statements if made.kind == kind] for kind in Said}
+    if lacking := [holder_of(brief.terms, made.seat, words) for made in statements[Said.LACKS_AUTHORITY]]:
         rule = "deferral" if brief.terms.deferral is not None else "approval"
         facts = {"seats": words.listing(lacking), "cited": words.cited(clause_of(brief, rule))}
-        found.append((words.say(f"card-{rule}-label"), words.say(f"card-{rule}", **facts)))
-    positions = [_position(one, brief, words) for one in brief.statements if one.kind == "position"]
-    if positions:
-        noted = words.say("card-positions-none", cited=words.cited(clause_of(brief, "absence")))
-        found.append((words.say("card-positions-label"), f"{words.listing(positions)}. {noted}"))
-    counting = [vote for vote in brief.recorded if vote.ballot in brief.taken_down]
-    recorded = [
+        labelled.append((words.say(f"card-{rule}-label"), words.say(f"card-{rule}", **facts)))
+    if positions := [said(made, brief, words) for made in statements[Said.POSITION]]:
+        caveat = words.say("card-positions-none", cited=words.cited(clause_of(brief, "absence")))
+        labelled.append((words.say("card-positions-label"), "\n".join([*positions, caveat])))
+    views = "\n".join(said(made, brief, words) for made in statements[Said.VIEW])
+    recorded = "\n".join(
         f"{words.called(holder_of(brief.terms, vote.seat, words))} ({words.say(f'received-{vote.received}')})"
-        for vote in counting
-    ]
-    if recorded:
-        found.append((words.say("card-recorded-label"), f"{words.listing(recorded)}."))
-    return found
+        for vote in brief.recorded
+        if vote.ballot in brief.taken_down
+    )
+    labelled += [(words.say("card-views-label"), views), (words.say("card-recorded-label"), recorded)]
+    return [(label.rstrip(":"), text) for label, text in labelled if text]
 
 
 def all_said(brief: DecisionBrief, words: Words) -> list[str]:
@@ -122,11 +131,6 @@ def speaker(one: Statement, brief: DecisionBrief, words: Words) -> str:
 def recused(one: Statement, brief: DecisionBrief) -> bool:
     """Whether it was ruled that the seat for which somebody spoke has a conflict."""
     return any(seat.seat == one.seat and seat.recused for seat in brief.seats)
-
-
-def _position(one: Statement, brief: DecisionBrief, words: Words) -> str:
-    organisation = title_of(brief.terms, one.organisation)
-    return words.say("card-position", organisation=organisation, choice=words.say(f"choice-{one.choice}"))
 
 
 def steps_taken(brief: DecisionBrief, words: Words) -> list[str]:
@@ -174,9 +178,9 @@ def own_lines_for(brief: DecisionBrief, seat: str, words: Words) -> list[str]:
 
 
 def deadline_words(brief: DecisionBrief, words: Words) -> list[str]:
-    """What is said beneath the deadline while agreement is sought."""
+    """Explain the consensus stage."""
     cited = words.cited(clause_of(brief, "consensus"))
-    return [words.say("card-consensus-first", cited=cited, **body_words(brief.terms)), words.say("card-consensus-open")]
+    return [words.say("card-consensus-first", cited=cited), words.say("card-consensus-silence")]
 
 
 def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:

@@ -1,4 +1,4 @@
-"""What the pages about a decision say of it besides its votes: its words, what it is for, what else is known of it."""
+"""Sentences about a decision apart from its votes: its deadline, proposal and background."""
 
 from __future__ import annotations
 
@@ -29,11 +29,15 @@ def proposal(brief: DecisionBrief, words: Words, ending: str) -> Block:
 
 
 def known(brief: DecisionBrief, words: Words) -> list[str]:
-    """Its kind and who opened it, why now, out of which budget, who was consulted."""
-    date = words.date(brief.opened_at, brief.zone)
+    """List the type of decision and who proposed it, then its background."""
+    date = words.past(brief.opened_at, brief.zone)
     opened = words.say("card-opened-by", who=by_names(brief, [brief.opened_by], words), date=date)
-    said = [
-        f"{words.say('colon', label=brief.ref, said=kind(brief, words))}. {opened}",
+    return [f"{words.say('colon', label=brief.ref, said=kind(brief, words))}. {opened}", *list_background(brief, words)]
+
+
+def list_background(brief: DecisionBrief, words: Words) -> list[str]:
+    """List what was submitted with the proposal, such as its papers, its budget and who was consulted."""
+    lines = [
         kept(brief, words),
         in_place_of(brief, words),
         falls_under(brief, words) if brief.plan_line else "",
@@ -42,7 +46,7 @@ def known(brief: DecisionBrief, words: Words) -> list[str]:
         *paid_from(brief.funding, brief.amount_pence, words),
         words.say("card-reason", reason=own(brief.reason, 500)) if brief.reason else "",
     ]
-    return [line for line in said if line]
+    return [line for line in lines if line]
 
 
 def to_read(brief: DecisionBrief, words: Words) -> str:
@@ -70,7 +74,7 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
     if earlier is None or brief.state == "withdrawn":
         return ""
     key = "card-ends-dispute" if earlier.disputed else "card-again"
-    said = words.say(key, ref=earlier.ref, title=own(earlier.title))
+    said = words.say(key, ref=earlier.ref, title=own(earlier.title, 150))
     if earlier.committed:
         said = f"{said} {words.say('card-again-committed')}"
     if earlier.in_force:
@@ -79,15 +83,22 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
     return f"{said} {words.say('card-again-halted')}" if earlier.halted else said
 
 
-def by_when(brief: DecisionBrief, words: Words) -> str:
-    """Until when, by the clock of the body."""
+def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
+    """Say what to do and by when. With `live`, Slack writes a near deadline as "today" or "tomorrow"."""
+    moment = closing_time(brief, words, live=live)
     if brief.needs_no_vote:
-        return words.say("card-call-vote-by", moment=until(brief, words))
+        return words.say("card-call-vote-by", moment=moment)
     if brief.periods.discussed_until:
         return discussed(brief, words)
     if brief.closes_at is None:
-        return words.say("card-at-the-meeting" if brief.channel == "meeting" else "card-no-deadline")
-    return words.say("card-answer-by-text" if brief.consenting else "card-vote-by-text", moment=until(brief, words))
+        return words.say("card-respond-now" if brief.consenting else "card-no-deadline")
+    return words.say("card-answer-by-text" if brief.consenting else "card-vote-by-text", moment=moment)
+
+
+def closing_time(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
+    if brief.closes_at is None:
+        return until(brief, words)
+    return (words.live_deadline if live else words.deadline)(brief.closes_at, brief.zone)
 
 
 def deadline(brief: DecisionBrief, words: Words) -> list[str]:

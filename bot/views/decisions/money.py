@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.decision.money import reclassify_as_money
@@ -106,8 +107,14 @@ def passed(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> tu
         return ()
     zone, later = str(data["zone"]), str(data["next"])
     cited = words.cited(clause_of(brief, "ratification"))
-    said = words.say("money-told-passed", date=words.iso_date(str(data["passed"]), zone), cited=cited)
-    then = words.say("money-told-next", date=words.iso_date(later, zone)) if later else words.say("money-told-no-next")
+    said = words.say(
+        "money-told-passed", date=words.due(datetime.fromisoformat(str(data["passed"])), zone), cited=cited
+    )
+    then = (
+        words.say("money-told-next", date=words.due(datetime.fromisoformat(later), zone))
+        if later
+        else words.say("money-told-no-next")
+    )
     return (f"{said} {then}",)
 
 

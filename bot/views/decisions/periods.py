@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.periods import discussion
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.views.decisions.titles import by_names
 
@@ -15,13 +14,9 @@ if TYPE_CHECKING:
 
 
 def discussed(brief: DecisionBrief, words: Words) -> str:
-    """When voting begins; empty once it has."""
-    until = brief.periods.discussed_until
-    if until is None:
-        return ""
-    said = discussion(brief.terms, brief.terms.classes[brief.opened_as or brief.decision_class], brief.channel)
-    cited = words.cited(said.clause if said else "")
-    return words.say("discussion-until", moment=words.moment(until, brief.zone), cited=cited)
+    """Say when voting opens. Empty once it has."""
+    opens_at = brief.periods.discussed_until
+    return "" if opens_at is None else words.say("discussion-until", moment=words.deadline(opens_at, brief.zone))
 
 
 def is_veto(brief: DecisionBrief) -> bool:
@@ -35,7 +30,7 @@ def veto_open(brief: DecisionBrief, words: Words) -> str:
     if until is None or not brief.signatories:
         return ""
     who = by_names(brief, brief.signatories, words, of_choices=True)
-    return words.say("veto-open", who=who, moment=words.moment(until, brief.zone))
+    return words.say("veto-open", who=who, moment=words.deadline(until, brief.zone))
 
 
 def left_to_above(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:

@@ -22,27 +22,44 @@ def is_asked(brief: DecisionBrief, seat: SeatBrief) -> bool:
     return brief.room is None or (not brief.room.agreed and seat.seat in brief.room.there)
 
 
-def so_far(brief: DecisionBrief, words: Words) -> str:
-    """How many have answered of those who are asked; at a meeting, also of those who voted and left.
+def count_turnout(brief: DecisionBrief) -> tuple[int, int]:
+    """Return how many have voted and how many are asked to, counting organisations where they are the voters.
 
-    Where one vote is an organisation's, organisations are counted.
+    At a meeting, those who voted and then left still count.
     """
     if brief.room is None:
         asked = voters(brief)
     else:
         seats = (seat for seat in brief.seats if seat.seat in brief.terms.voters and not seat.recused)
         asked = tuple(seat for seat in seats if seat.answered or is_asked(brief, seat))
-    key = "card-there" if brief.room is not None else "card-answered" if brief.consenting else "card-voted"
-    facts = {"voted": len(_units(brief, (one for one in asked if one.answered))), "all": len(_units(brief, asked))}
-    lines = [words.say(key, unit=brief.terms.ballots.unit, **facts)]
+    return len(_units(brief, (seat for seat in asked if seat.answered))), len(_units(brief, asked))
+
+
+def has_everyone_voted(brief: DecisionBrief) -> bool:
+    voted, total = count_turnout(brief)
+    return 1 < voted == total and not brief.outstanding
+
+
+def so_far(brief: DecisionBrief, words: Words) -> str:
+    """Give the turnout: "5 of 12 have voted"."""
+    voted, total = count_turnout(brief)
+    key = "card-answered" if brief.consenting else "card-voted"
+    facts = {"voted": voted, "all": total, "unit": brief.terms.ballots.unit}
+    return words.say(f"{key}-all" if has_everyone_voted(brief) else key, **facts)
+
+
+def list_outstanding(brief: DecisionBrief, words: Words) -> list[str]:
+    """Name the votes at a meeting that can still be cast, although the turnout does not show them."""
+    voted, total = count_turnout(brief)
     present = [seat for seat in brief.outstanding if brief.room is not None and seat in brief.room.there]
     by_proxy = [seat for seat in brief.outstanding if seat not in present]
     # If each organisation has one vote, the count can be complete while a member can still change that vote.
-    uncounted = present if facts["voted"] == facts["all"] else []
-    for line, waiting in (("card-votes-outstanding", uncounted), ("card-proxies-outstanding", by_proxy)):
-        if waiting:
-            lines.append(words.say(line, seats=words.listing(holder_of(brief.terms, seat, words) for seat in waiting)))
-    return " ".join(lines)
+    waiting = {"card-votes-outstanding": present if voted == total else [], "card-proxies-outstanding": by_proxy}
+    return [
+        words.say(key, seats=words.listing(holder_of(brief.terms, seat, words) for seat in seats))
+        for key, seats in waiting.items()
+        if seats
+    ]
 
 
 def _units(brief: DecisionBrief, seats: Iterable[SeatBrief]) -> frozenset[str]:

@@ -1,12 +1,13 @@
-"""What one reader can do now about a decision, and what that reader has done."""
+"""The reader's own position on a decision: how they voted, and what they can still do."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import Words, body_words, holder_of, person, stress
+from bot.text import Words, body_words, holder_of
 from bot.views.decisions.presence import spoken_for
-from bot.views.decisions.wording import clause_of, instruction, running, seat_title, until
+from bot.views.decisions.titles import by_names, sitting
+from bot.views.decisions.wording import clause_of, instruction, running
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -18,93 +19,101 @@ ANSWERS = ("agree", "concern", "block")
 
 
 def what_you_can_do(brief: DecisionBrief, words: Words) -> list[str]:
-    """In sentences to the reader; for a reader unknown, nothing."""
+    """List the reader's own position: first their vote, then any proxies, rulings or signature that fall to them."""
     reader = brief.reader
     if reader is None:
         return []
-    said = [*_place(brief, reader, words), *_vote(brief, reader, words), *_offices(brief, reader, words)]
-    free = {p.grantor for p in brief.proxies if p.id in brief.free_proxies and p.state == "accepted"}
-    for key, held in (("you-carry", set(reader.proxies_held) - free), ("you-carry-free", free)):
-        seats = [seat for seat in reader.proxies_held if seat in held]
-        if seats:
-            titles = words.listing(holder_of(brief.terms, seat, words) for seat in seats)
-            said.append(words.say(key, seats=titles, count=len(seats)))
-    return said + _acts(brief, words)
+    lines = your_vote(brief, words) or [_explain_no_vote(brief, reader, words)]
+    free = {proxy.grantor for proxy in brief.proxies if proxy.id in brief.free_proxies and proxy.state == "accepted"}
+    for key, is_free in (("you-carry", False), ("you-carry-free", True)):
+        if names := [holder_of(brief.terms, seat, words) for seat in reader.proxies_held if (seat in free) == is_free]:
+            lines.append(words.say(key, seats=words.listing(names)))
+    if pending := sum(conflict.asked == reader.person.id for conflict in brief.conflicts):
+        lines.append(words.say("you-rule", count=pending))
+    return lines + signing(brief, words)
 
 
-def _acts(brief: DecisionBrief, words: Words) -> list[str]:
-    """What is in order for the reader's own seat now."""
-    own = None if brief.outlook is None else brief.outlook.own
-    if own is None or not own.can_do:
-        return []
-    in_vain = VOTES if brief.consenting else ()
-    if brief.reader is not None and brief.reader.recused and not _sends(brief):
-        in_vain = (*in_vain, "send-alternate")
-    can_do = [act for act in own.can_do if act not in in_vain]
-    if not can_do:
-        return []
-    acts = words.listing(words.say(f"act-{act}", **body_words(brief.terms)) for act in can_do)
-    return [words.say("you-can", acts=acts)]
-
-
-def _sends(brief: DecisionBrief) -> bool:
-    """Whether the reader may not vote, and may send somebody who is free of the conflict."""
-    return brief.reader is not None and any(s.awaits_alternate and s.seat in brief.reader.seats for s in brief.seats)
-
-
-def _place(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[str]:
-    if reader.seats:
-        titles = words.listing(seat_title(brief, seat) for seat in reader.seats)
-        return [words.say("you-hold", seats=titles)]
-    if reader.acting_for:
-        titles = words.listing(holder_of(brief.terms, seat, words) for seat in reader.acting_for)
-        return [words.say("you-act", seats=titles, **body_words(brief.terms))]
-    rule = "attendance" if reader.attendee else "membership"
-    key = "you-attend" if reader.attendee else "you-have-no-seat"
-    return [words.say(key, cited=words.cited(clause_of(brief, rule)))]
+def _explain_no_vote(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> str:
+    key, rule = ("you-attend", "attendance") if reader.attendee else ("you-have-no-seat", "membership")
+    return words.say(key, cited=words.cited(clause_of(brief, rule)))
 
 
 def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
-    """Whether the reader has voted or answered, and until when that can be done or changed."""
-    return [] if brief.reader is None else _vote(brief, brief.reader, words)
-
-
-def _vote(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[str]:
-    if not reader.seats and not reader.acting_for:
+    """Say whether and how the reader has voted or responded. Empty for someone who is not a member or deputy."""
+    reader = brief.reader
+    if reader is None or not (reader.seats or reader.acting_for or reader.my_ballot):
         return []
     if reader.recused:
-        said = [words.say("you-are-recused", cited=words.cited(clause_of(brief, "conflicts")))]
-        return (
-            [*said, words.say("you-may-send", moment=until(brief, words), **body_words(brief.terms))]
-            if _sends(brief)
-            else said
-        )
+        deputy = [words.say("you-may-send", **body_words(brief.terms))] if _can_send_deputy(brief, reader) else []
+        return [words.say("you-are-recused"), *deputy]
     if brief.periods.discussed_until and lodged(brief) is None:
         return [words.say("discussion-you")]
-    if brief.consenting:
-        return [_answer(brief, reader, words)]
+    if brief.consenting and (answer := find_own_response(brief)):
+        return [words.say("you-answered", answer=answer)]
     if reader.my_ballot is not None:
-        choice, ref = reader.my_ballot
-        facts = {"choice": stress(words.say(f"choice-{choice}")), "ballot": ref, "moment": until(brief, words)}
-        return [words.say("you-voted" if brief.terms.ballots.may_change else "you-voted-stands", **facts)]
-    owes = [words.say("you-owe", moment=until(brief, words))] if reader.owes else []
-    mine = lodged(brief)
-    if mine is None:
-        return owes or [_need_not(brief, reader, words)]
-    key = "you-lodged" if mine.state == "accepted" else "you-lodged-asked"
-    facts = {"who": person(mine.holder_person), "choice": instruction(mine.instruction, words), "proxy": mine.id}
-    return [*owes, words.say(key, **facts)]
+        return [describe_ballot(brief, reader.my_ballot[0], reader.voted_for, words)]
+    owes = [words.say("you-owe-answer" if brief.consenting else "you-owe")] if reader.owes else []
+    proxy = lodged(brief)
+    if proxy is None or brief.consenting:
+        return owes or [_explain_not_asked(brief, reader, words)]
+    key = "you-lodged" if proxy.state == "accepted" else "you-lodged-asked"
+    holder = by_names(brief, [proxy.holder_person], words)
+    return [
+        *owes,
+        words.say(key, who=holder),
+        words.say("you-instructed", choice=instruction(proxy.instruction, words)),
+    ]
 
 
-def _need_not(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> str:
-    """Who has voted, or will, in the seat of a reader who owes nothing."""
+def describe_ballot(brief: DecisionBrief, choice: str, acting_for: str, words: Words) -> str:
+    """Say how the reader voted. `acting_for` is the seat in which they voted as a deputy, if any."""
+    if acting_for:
+        return words.say("you-voted-as-deputy", choice=str(choice), seat=sitting(brief, acting_for, words))
+    return words.say("you-voted", choice=str(choice))
+
+
+def find_own_response(brief: DecisionBrief) -> str:
+    """Return the reader's response at the consensus stage, or "" if they have given none."""
+    person_id = brief.reader.person.id if brief.reader else ""
+    responses = (made for made in brief.statements if made.person == person_id and made.kind in ANSWERS)
+    return next((response.kind.value for response in responses), "")
+
+
+def can_vote(brief: DecisionBrief) -> bool:
+    """Return whether the reader can cast a first vote or response now, so that its buttons are worth showing."""
+    reader = brief.reader
+    if reader is None or reader.recused or not running(brief) or reader.my_ballot is not None:
+        return False
+    seats = {*reader.seats, *reader.acting_for} & brief.terms.voters
+    if brief.room is not None:
+        seats &= set(brief.room.there)
+    return any(seat.seat in seats and not seat.answered for seat in brief.seats)
+
+
+def can_change_vote(brief: DecisionBrief) -> bool:
+    reader = brief.reader
+    if reader is None or reader.recused or not running(brief) or brief.needs_no_vote:
+        return False
+    if brief.consenting:
+        return bool(find_own_response(brief))
+    return reader.my_ballot is not None and (brief.terms.ballots.may_change or reader.my_ballot[1] in brief.taken_down)
+
+
+def _can_send_deputy(brief: DecisionBrief, reader: ReaderBrief) -> bool:
+    return running(brief) and any(seat.awaits_alternate and seat.seat in reader.seats for seat in brief.seats)
+
+
+def _explain_not_asked(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> str:
+    """Say who has voted, or will, instead of a reader who is not asked to."""
     for seat in brief.seats:
         if seat.seat in reader.seats and seat.alternate:
-            return words.say("you-voted-by" if seat.answered else "you-vote-by", who=person(seat.alternate))
+            key = "you-voted-by" if seat.answered else "you-vote-by"
+            return words.say(key, who=by_names(brief, [seat.alternate], words))
         if seat.seat in reader.acting_for and seat.answered and seat.person:
-            return words.say("you-voted-for", who=person(seat.person))
-    shared = all(spoken_for(brief, seat) for seat in reader.seats or reader.acting_for)
-    return words.say("you-share-a-vote" if shared else "you-need-not")
+            return words.say("you-voted-for", who=by_names(brief, [seat.person], words))
+    if all(spoken_for(brief, seat) for seat in reader.seats or reader.acting_for):
+        return words.say("you-share-a-vote")
+    return words.say("you-need-not" if running(brief) else "you-did-not-vote")
 
 
 def by_proxy(brief: DecisionBrief) -> frozenset[str]:
@@ -121,7 +130,7 @@ def since_cast(brief: DecisionBrief, ballot: str, words: Words) -> str:
     now = brief.reader.my_ballot
     if now is None:
         return words.say("receipt-ended")
-    return "" if now[1] == ballot else words.say("receipt-changed", ballot=stress(now[1]))
+    return "" if now[1] == ballot else words.say("receipt-changed")
 
 
 def may_fall(brief: DecisionBrief, seat: str, words: Words) -> str:
@@ -143,23 +152,6 @@ def proxy_quorum(brief: DecisionBrief) -> str:
     """The key of the words for whether a vote that another member carries counts towards the quorum."""
     rule = brief.terms.proxies
     return "proxy-in-quorum" if rule is not None and rule.counts_as_present else "proxy-not-in-quorum"
-
-
-def _answer(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> str:
-    """What the reader has answered to the question of consensus, or still owes."""
-    seats = {*reader.seats, *reader.acting_for}
-    mine = next((one.kind for one in brief.statements if one.seat in seats and one.kind in ANSWERS), None)
-    if mine is not None:
-        return words.say("you-answered", answer=words.say(f"button-{mine}"), moment=until(brief, words))
-    return words.say("you-owe-answer", moment=until(brief, words)) if reader.owes else words.say("you-need-not")
-
-
-def _offices(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[str]:
-    said: list[str] = []
-    pending = sum(conflict.asked == reader.person.id for conflict in brief.conflicts)
-    if pending:
-        said.append(words.say("you-rule", count=pending))
-    return said + signing(brief, words)
 
 
 def signing(brief: DecisionBrief, words: Words) -> list[str]:

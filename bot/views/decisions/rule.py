@@ -46,20 +46,41 @@ def _was_not_voted_on(brief: DecisionBrief) -> bool:
 
 
 def must(brief: DecisionBrief, words: Words) -> str:
-    """The same in one short sentence, for the card: 9 of the 12 members must vote for it."""
+    """Say what the proposal needs, for the card: "Needs 9 in favour to carry"."""
     kind, outlook = class_of(brief.terms, brief.decision_class), brief.outlook
     if kind is None or brief.consenting:
         return ""
     if brief.needs_no_vote:
         return words.say("must-plan")
-    unit = brief.terms.ballots.unit
     if _of_all(kind, brief) and outlook is not None and outlook.needed is not None and outlook.base:
-        key = "must-all" if outlook.needed == outlook.base else "must-number"
-        return words.say(key, needed=outlook.needed, base=outlook.base, unit=unit)
+        is_unanimous = 1 < outlook.needed == outlook.base
+        key = "must-weight" if _is_weighted(brief.terms) else "must-all" if is_unanimous else "must-number"
+        return words.say(key, needed=outlook.needed, base=outlook.base, unit=brief.terms.ballots.unit)
     condition = kind.vote_in(brief.channel).condition
-    wanted = next((count for count in counts(condition) if count.what == "for"), None)
     key = "must-share" if _of_all(kind, brief) else "it-takes"
-    return "" if wanted is None else words.say(key, share=share_of(condition, brief.terms, words))
+    return "" if _find_votes_for(condition) is None else words.say(key, share=share_of(condition, brief.terms, words))
+
+
+def describe_majority(brief: DecisionBrief, words: Words) -> str:
+    """Say what the proposal needs and why, for Details: "Needs 9 of 11 in favour: 75% for spending (clause 3.2.4)"."""
+    kind, outlook = brief.terms.classes[brief.decision_class], brief.outlook
+    rule = kind.vote_in(brief.channel)
+    facts = {"share": share_of(rule.condition, brief.terms, words), "cited": words.cited(rule.clause)}
+    count = _find_votes_for(rule.condition)
+    if count is None or not _of_all(kind, brief) or outlook is None or outlook.needed is None or not outlook.base:
+        return words.say("details-majority-share", **facts)
+    if count.share is not None and count.op is not Op.MORE_THAN and (count.share * 100).denominator == 1:
+        facts["share"] = f"{count.share * 100}%"
+    facts |= {"spending": "yes" if kind.financial else "no", "weighted": "yes" if _is_weighted(brief.terms) else "no"}
+    return words.say("details-majority", needed=outlook.needed, base=outlook.base, **facts)
+
+
+def _find_votes_for(condition: Condition) -> Count | None:
+    return next((count for count in counts(condition) if count.what == "for"), None)
+
+
+def _is_weighted(terms: Terms) -> bool:
+    return terms.weight_of(frozenset(terms.units)) != len(terms.units)
 
 
 def _of_all(kind: DecisionClass, brief: DecisionBrief) -> bool:
@@ -81,7 +102,7 @@ def class_needs(terms: Terms, kind: DecisionClass, channel: Channel, words: Word
 
 def share_of(condition: Condition, terms: Terms, words: Words, *, fewer: bool = False) -> str:
     """Three quarters of the members; more than half of the votes cast. `fewer`: not all the members may vote."""
-    wanted = next((count for count in counts(condition) if count.what == "for"), None)
+    wanted = _find_votes_for(condition)
     if wanted is None:
         among = next((count for count in counts(condition) if "for" in count.what.split(SUM)), None)
         if among is None or among.share is None:

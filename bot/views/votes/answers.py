@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, own_lines, person, spoken, stress
+from bot.text import Words, own, own_lines, person, spoken
 from bot.views.components.blocks import (
     Message,
     actions,
@@ -22,63 +22,21 @@ from bot.views.components.blocks import (
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import member_barred
-from bot.views.decisions.consensus import own_lines_for, to_next_agenda, to_open_again
-from bot.views.decisions.details import proposing, to_read
+from bot.views.decisions.consensus import to_next_agenda, to_open_again
+from bot.views.decisions.details import closing_time, proposing, to_read
 from bot.views.decisions.periods import is_veto
-from bot.views.decisions.readers import may_fall, proxy_quorum, signing, since_cast
+from bot.views.decisions.readers import proxy_quorum, signing
 from bot.views.decisions.result import first_line, result
 from bot.views.decisions.tallies import ratified_how, tally
 from bot.views.decisions.titles import by_names, in_short, sitting
-from bot.views.decisions.wording import instruction, named, running, secrecy, until, what_follows
+from bot.views.decisions.vote_blocks import render_notice
+from bot.views.decisions.wording import instruction, named, running, until, what_follows
 from bot.views.votes.refused import decision_of, instead, knowing
 
 if TYPE_CHECKING:
     from bot.services.people.seated import Seated
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Nomination
-
-
-def receipt(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the voter alone: what was recorded, under which reference, and how to change it."""
-    facts = {"decision": in_short(brief, words), "ballot": text_of(data, "ballot")}
-    notified = [words.say("receipt-notified", **facts), _since(brief, data, words)]
-    return discreetly(_receipt(brief, data, words), " ".join(filter(None, notified)))
-
-
-def _since(brief: DecisionBrief, data: Data, words: Words) -> str:
-    """What became of the vote since it was recorded; "": it stands."""
-    overtaken = data.get("stands") is False
-    return words.say("receipt-overtaken") if overtaken else since_cast(brief, text_of(data, "ballot"), words)
-
-
-def _receipt(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    choice, seat = text_of(data, "choice"), text_of(data, "seat")
-    said = words.say(
-        "receipt-alternate" if text_of(data, "capacity") == "alternate" else "receipt",
-        choice=choice,
-        decision=in_short(brief, words),
-        ballot=stress(text_of(data, "ballot")),
-        seat=sitting(brief, seat, words),
-    )
-    lines = [said]
-    lines += own_lines_for(brief, seat, words)
-    replaced = text_of(data, "replaced")
-    since = _since(brief, data, words)
-    if data.get("stands") is False:
-        lines.append(since)
-    elif since:
-        return note([said, since])
-    elif replaced and replaced != choice:
-        lines.append(words.say("receipt-replaced", choice=words.say(f"choice-{replaced}")))
-    if not running(brief):
-        return note(lines)
-    if brief.needs_no_vote:
-        return note([*lines, words.say("must-plan"), words.say("receipt-no-vote")], buttons.voting(brief, words))
-    lines.append(may_fall(brief, seat, words))
-    change = "receipt-change" if brief.terms.ballots.may_change else "receipt-stands"
-    secret = words.say(f"receipt-{secrecy(brief)}")
-    lines.append(f"{words.say(change, moment=until(brief, words))} {secret}")
-    return note(lines, *([buttons.voting(brief, words)] if brief.terms.ballots.may_change else []))
 
 
 def refusal(place: DecisionBrief | Seated | None, data: Data, words: Words) -> Message:
@@ -90,7 +48,7 @@ def refusal(place: DecisionBrief | Seated | None, data: Data, words: Words) -> M
     if brief is None:
         return note(lines)
     key = "refusal-about-open" if running(brief) and brief.closes_at else "refusal-about"
-    lines += [words.say(key, decision=named(brief, words), moment=until(brief, words)), *signing(brief, words)]
+    lines += [words.say(key, decision=named(brief, words), moment=closing_time(brief, words)), *signing(brief, words)]
     return note(lines, *instead(finding, brief, words))
 
 
@@ -206,17 +164,15 @@ def ratified(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 
 def withdrawn(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the channel: it will not be decided."""
+    """Tell the channel that a proposal was withdrawn, or replaced by an amended one."""
     by = text_of(data, "by") or text_of(data, "person")
     who = by_names(brief, [by], words) if by else ""
-    facts = {"who": who, "decision": named(brief, words)}
     if ref := text_of(data, "amended"):
-        return note([words.say("amended", ref=ref, **facts), words.say("amended-lapses")])
-    lines = [words.say("withdrawn-by" if who else "withdrawn", **facts)]
-    reason = own(text_of(data, "reason"), 1000)
-    if reason:
-        lines.append(words.say("withdrawn-why", reason=reason))
-    return note(lines)
+        return render_notice(brief, words, [words.say("amended", ref=ref, who=who), words.say("amended-lapses")])
+    lines = [words.say("withdrawn-by", who=who), words.say("withdrawn-votes")] if who else [words.say("withdrawn")]
+    reason = own_lines(text_of(data, "reason"), 1000)
+    summary = [*lines, reason if brief.confidential is None else ""]
+    return render_notice(brief, words, lines, *([rich(quote(reason))] if reason else []), summary=summary)
 
 
 WELCOME = ("vote", "others", "clock")

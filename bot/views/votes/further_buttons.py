@@ -1,4 +1,4 @@
-"""The buttons at the foot of a page about a decision: what this reader may do besides, while it is open and after."""
+"""The tools that one reader has for a decision, while it is open and after it has closed."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.rules.terms.supporting import STOP
 from bot.text import Words, own
-from bot.views.components.blocks import Block, Message, actions, button, note
+from bot.views.components.blocks import Block, Message, actions, button, menu, note, select_menu
 from bot.views.components.files import file_button
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import awaits_confirmation, move_on, to_next_agenda
@@ -24,29 +24,37 @@ if TYPE_CHECKING:
     from storage.facts import Decision
 
 TITLE, MAX_DECISIONS = 50, 10
+MAX_TOOL_BUTTONS, MAX_OVERFLOW_OPTIONS = 2, 5
 
 
 def acts(brief: DecisionBrief, words: Words) -> list[Block]:
-    """While it is open: what a member says, what the chair does next, what the secretariat takes down."""
+    """Render the reader's tools for an open vote: two buttons at most, and the rest in a menu."""
     reader = brief.reader
     if reader is None:
         return []
-    found = [_about(brief, "vote.remind", "button-remind-now", words)] if reader.reminds else []
-    found += [_about(brief, action, key, words) for action, key in _sayings(brief, reader)]
-    begun = brief.periods.discussed_until is None
-    if begun and brief.consenting and brief.presiding == reader.person.id:
-        found.append(move_on(brief, words))
-    if brief.presiding == reader.person.id and not brief.consenting and not brief.terms.conflicts.members_decide:
-        found.append(_about(brief, "abstain.ask", "button-ask-to-abstain", words))
-    if begun and reader.is_secretariat and not brief.consenting:
-        found.append(_about(brief, "vote.record", "button-record-vote", words))
+    presides, has_begun = brief.presiding == reader.person.id, brief.periods.discussed_until is None
+    main = [_about(brief, "vote.remind", "button-remind-now", words)] if reader.reminds else []
+    if has_begun and brief.consenting and presides:
+        main.append(move_on(brief, words))  # It stays a button, because a menu option cannot ask for confirmation.
+    if reader.is_chair or reader.person.id == brief.opened_by:
+        main.append(_about(brief, "decision.withdraw", "button-withdraw-decision", words))
+    options = main[MAX_TOOL_BUTTONS:]
+    if has_begun and reader.is_secretariat and not brief.consenting:
+        options.append(_about(brief, "vote.record", "button-record-vote", words))
     if reader.corrects:
         amends = brief.terms.channels[brief.channel].amended is not None
-        found.append(_about(brief, "decision.correct", "button-amend" if amends else "button-correct-mistake", words))
-    if reader.is_chair or reader.person.id == brief.opened_by:
-        found.append(_about(brief, "decision.withdraw", "button-withdraw-decision", words))
-    found += _disclosing(brief, reader, words)
-    return [actions("acts", *found)] if found else []
+        options.append(_about(brief, "decision.correct", "button-amend" if amends else "button-correct-mistake", words))
+    if presides and not brief.consenting and not brief.terms.conflicts.members_decide:
+        options.append(_about(brief, "abstain.ask", "button-ask-to-abstain", words))
+    options += _disclosing(brief, reader, words)
+    if reader.seats or reader.acting_for:
+        options += [buttons.declare(brief, words), *([] if brief.needs_no_vote else [buttons.away(brief, words)])]
+    options += [_about(brief, action, key, words) for action, key in _sayings(brief, reader)]
+    if not options:
+        return [actions("acts", *main)] if main else []
+    fits_overflow = main and len(options) <= MAX_OVERFLOW_OPTIONS
+    more = menu(*options) if fits_overflow else select_menu(words.say("details-more"), *options)
+    return [actions("acts", *main[:MAX_TOOL_BUTTONS], more)]
 
 
 def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -90,7 +98,7 @@ def _sayings(brief: DecisionBrief, reader: ReaderBrief) -> list[tuple[str, str]]
     to_leave = reader.recused and any(one.seat in seats and one.ruling == "withdraw" for one in brief.conflicts)
     if not seats or to_leave:
         return []
-    found = [("money.say", keyed(brief, "button-money"))] if may_say(brief, reader) else []
+    found = [("money.say", keyed(brief, "option-spending"))] if may_say(brief, reader) else []
     found += [("money.back", "button-money-back")] if may_take_back(brief) else []
     found.append(("view.share", "button-views"))
     if STOP in brief.terms.supports and brief.channel == "remote":
@@ -100,7 +108,7 @@ def _sayings(brief: DecisionBrief, reader: ReaderBrief) -> list[tuple[str, str]]
     found += may_need_approval(brief, seats)
     if brief.terms.deferral is not None and seats & brief.terms.voters:
         lacks = any(one.kind == "lacks-authority" and one.seat in seats for one in brief.statements)
-        given, lacking = ("authority.given", "button-authority-given"), ("authority.lack", "button-lack-authority")
+        given, lacking = ("authority.given", "button-authority-given"), ("authority.lack", "option-lack-authority")
         found.append(given if lacks else lacking)
     return found
 

@@ -1,12 +1,13 @@
-"""One's own votes, with their receipts: which count, and why others do not."""
+"""The list of a member's own votes, with their receipts and the reason why any does not count."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, person, stress
-from bot.views.components.blocks import Message, bullets, header, message, rich
+from bot.text import Words, own, person, strong
+from bot.views.components.blocks import Block, Message, header, message, section
+from bot.views.decisions.vote_blocks import join_facts
 
 if TYPE_CHECKING:
     from bot.services.votes.my_votes import MyVote
@@ -15,29 +16,24 @@ MAX_VOTES = 20
 
 
 def my_votes(votes: Sequence[MyVote], words: Words) -> Message:
-    """The latest first; shown to nobody else."""
+    """List the reader's votes, latest first. The notification reveals none of them."""
     title = words.say("votes-title")
-    said = [_line(vote, words) for vote in votes[:MAX_VOTES]] or [words.say("votes-empty")]
-    if len(votes) > MAX_VOTES:
-        said.append(words.say("votes-more"))
-    return message([title, *said], [header(title), rich(bullets(said))])
+    rows = [_render_vote(vote, words) for vote in votes[:MAX_VOTES]] or [section(words.say("votes-empty"))]
+    more = words.say("votes-more")
+    return message([title], [header(title), *rows], rest=more, footer=more if len(votes) > MAX_VOTES else "")
 
 
-def _line(vote: MyVote, words: Words) -> str:
-    ended = f"votes-ended-{vote.ended}"
-    state = words.say("votes-counts" if not vote.ended else ended if words.has(ended) else "votes-ended-other")
-    if vote.received:
-        state = f"{state} {words.say('votes-recorded', received=words.say(f'received-{vote.received}'))}"
-    facts = {
-        "ref": stress(vote.ref),
-        "title": own(vote.title, 150),
-        "choice": words.say(f"choice-{vote.choice}") if vote.choice else words.say("proxy-instruction-free"),
-        "ballot": stress(vote.ballot),
-        "moment": words.moment(vote.cast_at, vote.zone),
-        "state": state,
-    }
+def _render_vote(vote: MyVote, words: Words) -> Block:
+    choice = words.say(f"choice-{vote.choice}" if vote.choice else "proxy-instruction-free")
     if vote.carried_by:
-        return words.say("votes-line-proxy", who=person(vote.carried_by), **facts)
-    if vote.acting:
-        return words.say("votes-line-alternate", seat=vote.seat_title, **facts)
-    return words.say("votes-line", **facts)
+        choice = words.say("votes-by-proxy", choice=choice, who=person(vote.carried_by))
+    elif vote.acting:
+        choice = words.say("votes-as-deputy", choice=choice, seat=vote.seat_title)
+    ended = f"votes-ended-{vote.ended}"
+    receipt = words.say("details-receipt", ballot=vote.ballot)
+    return section(
+        strong(words.called(own(vote.title, 150))),
+        join_facts(choice, words.past(vote.cast_at, vote.zone), receipt, vote.ref),
+        words.say(ended if words.has(ended) else "votes-ended-other") if vote.ended else "",
+        words.say("votes-recorded", received=words.say(f"received-{vote.received}")) if vote.received else "",
+    )

@@ -7,23 +7,21 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Outcome, Result, Waiting
-from bot.text import HOME_ZONE, own
+from bot.text import HOME_ZONE, own, strong
 from bot.views.components.blocks import (
     Message,
     actions,
     button,
-    discreetly,
     header,
     message,
-    note,
-    paragraph,
     quote,
     rich,
-    spaced,
+    section,
 )
 from bot.views.components.message_data import text_of
 from bot.views.decisions.buttons import CHOICES
-from bot.views.decisions.tallies import ballots, with_needed
+from bot.views.decisions.titles import some
+from bot.views.decisions.vote_blocks import join_facts
 
 if TYPE_CHECKING:
     from bot.text import Words
@@ -33,52 +31,52 @@ NAME = 100
 
 
 def card(_brief: object, data: Data, words: Words) -> Message:
-    """To the channel, with a question that harms nobody; once it is over without its buttons."""
-    title, question = words.say("practice-title"), words.say("practice-question")
-    ident = text_of(data, "practice") or "-"
+    """Render the practice card, which loses its buttons when the practice ends."""
+    title, proposal = words.say("practice-title"), words.say("practice-question")
+    unrecorded = words.say("practice-unrecorded")
     if data.get("over") or not text_of(data, "ends_at"):
-        over = words.say("practice-card-over")
-        return message([title, over], [header(title), rich(quote(question), paragraph(over))])
-    ends = words.moment(datetime.fromisoformat(text_of(data, "ends_at")), text_of(data, "zone") or HOME_ZONE)
-    facts = {"who": own(text_of(data, "by"), NAME) or words.say("somebody"), "moment": ends}
-    said = [words.say("practice-intro", **facts), words.say("practice-count", count=int(data.get("count") or 0))]
-    row = [button(f"practice.{choice}", words.say(f"button-{choice}"), ident) for choice in CHOICES]
-    end = button("practice.end", words.say("button-practice-end"), ident)
-    shown = rich(quote(question), *(paragraph(line) for line in spaced(said)))
-    return message([title, question, *said], [header(title), shown, actions("practice", *row, end)])
+        over = words.say("practice-over")
+        return message([f"{over}. {unrecorded}."], [header(over), rich(quote(proposal))], footer=unrecorded)
+    ends_at = words.deadline(datetime.fromisoformat(text_of(data, "ends_at")), text_of(data, "zone") or HOME_ZONE)
+    deadline = words.say("practice-deadline", moment=ends_at)
+    turnout = words.say("practice-count", count=int(data.get("count") or 0))
+    practice, starter = text_of(data, "practice") or "-", own(text_of(data, "by"), NAME)
+    choices = [button(f"practice.{choice}", words.say(f"button-{choice}"), practice) for choice in CHOICES]
+    row = actions("practice", *choices, button("practice.end", words.say("button-practice-end"), practice))
+    return message(
+        [f"{title}: {deadline}. {proposal} {turnout}. {unrecorded}."],
+        [header(title), section(strong(deadline)), rich(quote(proposal)), section(strong(turnout)), row],
+        footer=join_facts(words.say("practice-intro", who=starter) if starter else "", unrecorded),
+    )
 
 
 def receipt(_brief: object, data: Data, words: Words) -> Message:
-    """To whoever tapped: what they chose, and what it would be worth. No notification tells a choice."""
-    choice = words.say(f"choice-{text_of(data, 'choice') or 'for'}")
-    real = words.say("practice-receipt-counts" if data.get("votes") else "practice-receipt-none")
-    return discreetly(
-        note([words.say("practice-receipt", choice=choice), real]), words.say("practice-receipt-notified")
-    )
+    """Show the voter their choice. As in a real vote, the notification does not reveal it."""
+    voted = words.say("you-voted", choice=text_of(data, "choice") or "for")
+    in_a_real_vote = words.say("practice-receipt-counts" if data.get("votes") else "practice-receipt-none")
+    blocks = [section(strong(words.say("practice-title"))), section(strong(voted), in_a_real_vote)]
+    return message([words.say("practice-receipt-notified")], blocks, footer=words.say("practice-unrecorded"))
 
 
 def result(_brief: object, data: Data, words: Words) -> Message:
-    """To the channel: who took part, and how a real result would read."""
-    names = words.listing(own(name, NAME) for name in data.get("names") or ())
-    took = words.say("practice-took-part", count=int(data.get("count") or 0), names=names)
-    said = [words.say("practice-over"), took]
-    if text_of(data, "result"):
-        said.append(words.say("practice-real", result=_real(data, words)))
-    return note([*said, words.say("practice-next") if data.get("remote") else ""])
+    """Tell the channel who took part, and what the result of a real vote would have been."""
+    names = some([own(name, NAME) for name in data.get("names") or ()], words)
+    over, unrecorded = words.say("practice-over"), words.say("practice-unrecorded")
+    took_part = words.say("practice-took-part", count=int(data.get("count") or 0), names=names)
+    outcome, *figures = _describe_result(data, words) if text_of(data, "result") else [""]
+    real_vote = words.say("practice-next") if data.get("remote") else ""
+    blocks = [header(over), section(strong(outcome), *figures, took_part), *([section(real_vote)] if real_vote else [])]
+    sentences = [f"{line}." for line in (over, outcome, *figures, unrecorded) if line]
+    return message([" ".join([*sentences, took_part])], blocks, footer=unrecorded)
 
 
-def _real(data: Data, words: Words) -> str:
-    """The result by the body's terms, with its sums where there are any."""
-    votes_for, against, abstained = data["votes"]
-    needed, base = data["needed"]
-    outcome = Outcome(
-        result=Result(text_of(data, "result")),
-        waiting_for=frozenset(Waiting(one) for one in data["waits"]),
-        votes_for=votes_for,
-        votes_against=against,
-        abstentions=abstained,
-        needed=needed,
-        base=base,
-    )
-    votes = with_needed(ballots(outcome, words), outcome, words) if any(data["votes"]) else ""
-    return f"{words.result(outcome)}. {votes}".strip()
+def _describe_result(data: Data, words: Words) -> list[str]:
+    """Give the result under the committee's rules and, if anyone voted, the figures."""
+    outcome = Outcome(result=Result(text_of(data, "result")), waiting_for=frozenset(map(Waiting, data["waits"])))
+    heading = words.say("practice-real", result=words.heading(outcome))
+    if not any(data["votes"]):
+        return [heading]
+    votes = words.say("practice-votes", **dict(zip(CHOICES, data["votes"], strict=True)))
+    needed, _ = data["needed"]
+    is_informative = (needed or 0) > 1  # "1 needed" says nothing that the figures do not.
+    return [heading, words.say("practice-needed", votes=votes, needed=needed) if is_informative else votes]

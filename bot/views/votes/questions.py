@@ -6,19 +6,16 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.text import Words, body_words, holder_of, own_lines, person
+from bot.text import Words, body_words, own_lines, person
 from bot.views.components.blocks import Block, Message, actions, message, note, paragraph, quote, rich
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import after_close, many_recused, member_barred
-from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.details import proposing, to_read
-from bot.views.decisions.periods import discussed
-from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.prospects import if_barred, no_way
 from bot.views.decisions.readers import proxy_quorum, signing
-from bot.views.decisions.titles import in_short, sitting
-from bot.views.decisions.wording import named, running, seat_title, until, who_with_seat
+from bot.views.decisions.titles import in_short
+from bot.views.decisions.wording import running, seat_title, until, who_with_seat
 from bot.views.votes.earlier_rulings import change_button
 from bot.views.votes.rulings import by_name, final_rulings, rulings
 
@@ -131,56 +128,3 @@ def proxy_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | Non
     what = [words.say("offer-proxy-what-free" if free else "offer-proxy-what")]
     what += [] if free else [words.say(proxy_quorum(brief))]
     return proposing(brief, words.say("offer-proxy", **facts), [to_read(brief, words), " ".join(what)], row)
-
-
-def _to_discuss(brief: DecisionBrief, words: Words) -> Message:
-    """Before the vote: what there is to read, and until when it is discussed."""
-    if not brief.periods.discussed_until:
-        return note([words.say("discussion-over", decision=in_short(brief, words))])
-    asked = f"{words.say('discussion-asked', decision=in_short(brief, words))} {discussed(brief, words)}"
-    return proposing(brief, asked, [to_read(brief, words), words.say("discussion-you")], *to_answer(brief, words))
-
-
-def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To somebody who owes a vote, with the buttons in it: when it opens, and again before it closes.
-
-    Of very many members, to all in the channel.
-
-    Nothing once it is owed no more.
-    """
-    if running(brief) and text_of(data, "slot") == "discussion":
-        return _to_discuss(brief, words)
-    if not running(brief) or (brief.reader is not None and not brief.reader.owes):
-        return None
-    if data.get("everybody"):
-        asked = words.say("reminder-everybody", decision=in_short(brief, words), moment=until(brief, words))
-        return proposing(brief, asked, [to_read(brief, words)], *to_answer(brief, words))
-    seat = text_of(data, "seat")
-    if data.get("here") or brief.closes_at is None:
-        asked = words.say("vote-here", decision=named(brief, words), seat=holder_of(brief.terms, seat, words))
-        return proposing(brief, asked, [to_read(brief, words)], *to_answer(brief, words))
-    key = "reminder-answer" if brief.consenting else "reminder"
-    acting = brief.reader is not None and seat in brief.reader.acting_for and seat not in brief.reader.seats
-    facts = {"decision": in_short(brief, words), "moment": until(brief, words)}
-    asked = words.say(f"{key}-for" if acting else key, seat=sitting(brief, seat, words), **facts)
-    slot = text_of(data, "slot")
-    again = "" if slot == "opened" else words.say("reminder-extended" if slot == "extended" else "reminder-again")
-    return proposing(brief, asked, [to_read(brief, words), again], *to_answer(brief, words))
-
-
-def spent(brief: DecisionBrief, _data: Data, words: Words) -> Message:
-    """In the place of a message that asked for a vote or an answer: nothing more is asked of the reader."""
-    if running(brief):
-        if _shares_a_vote(brief):
-            return note([words.say("reminder-shared", decision=named(brief, words))])
-        return note([words.say("reminder-answered", decision=named(brief, words), moment=until(brief, words))])
-    if brief.corrected_as:
-        return note([words.say("reminder-corrected", decision=named(brief, words), ref=brief.corrected_as)])
-    return note([words.say("reminder-closed", decision=named(brief, words))], buttons.explain(brief, words))
-
-
-def _shares_a_vote(brief: DecisionBrief) -> bool:
-    """Whether the reader has not voted, and need not: their organisation has."""
-    reader = brief.reader
-    mine = () if reader is None or reader.my_ballot is not None else reader.seats or reader.acting_for
-    return bool(mine) and all(spoken_for(brief, seat) for seat in mine)

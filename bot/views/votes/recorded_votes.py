@@ -5,12 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, person, stress
-from bot.views.components.blocks import Block, Message, actions, asking_first, discreetly, note
+from bot.text import Words, own
+from bot.views.components.blocks import Block, Message, actions, asking_first, quote, rich
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
+from bot.views.decisions.details import by_when
 from bot.views.decisions.hindrances import objections
-from bot.views.decisions.wording import named, running, until
+from bot.views.decisions.readers import since_cast
+from bot.views.decisions.vote_blocks import render_notice
+from bot.views.decisions.wording import running
 from bot.views.votes.naming import by_name, member
 
 if TYPE_CHECKING:
@@ -18,6 +21,7 @@ if TYPE_CHECKING:
     from storage.facts import RecordedVote
 
 Data = Mapping[str, object]
+MAX_EVIDENCE_LENGTH = 500
 
 
 def _vote(brief: DecisionBrief, data: Data) -> RecordedVote | None:
@@ -25,58 +29,47 @@ def _vote(brief: DecisionBrief, data: Data) -> RecordedVote | None:
 
 
 def vote_recorded(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To the channel, at once: for whom, how it came and who took it down; never how it was cast."""
+    """Tell the channel who recorded whose vote and how it arrived, but never the choice."""
     vote = _vote(brief, data)
     if vote is None:
         return None
-    facts = {
-        "seat": member(brief, vote.seat, words),
-        "decision": named(brief, words),
-        "received": words.say(f"received-{vote.received}"),
-        "who": by_name(brief, vote.recorded_by),
-    }
-    return note([words.say("vote-recorded", **facts)])
+    facts = {"seat": member(brief, vote.seat, words), "received": words.say(f"received-{vote.received}")}
+    return render_notice(brief, words, [words.say("vote-recorded", who=by_name(brief, vote.recorded_by), **facts)])
 
 
-def recorded_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To the member: what was taken down in their name, what shows it, and how to object."""
+def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = False) -> Message | None:
+    """Show a member the vote that was recorded for them. With `changing`, the vote buttons replace Change vote."""
     vote = _vote(brief, data)
     if vote is None:
         return None
     if vote.objected_at is not None:
-        return _objected(brief, vote, words)
-    choice = text_of(data, "choice")
-    key = "recorded-receipt-abstain" if choice == "abstain" else "recorded-receipt"
-    said = words.say(
-        key,
-        choice=stress(words.say(f"choice-{choice}")) if choice else "",
-        decision=named(brief, words),
-        received=words.say(f"received-{vote.received}"),
-        ballot=stress(vote.ballot),
+        return _render_objected(brief, vote, words)
+    recorder = by_name(brief, vote.recorded_by)
+    choice = words.say(f"choice-{text_of(data, 'choice') or 'abstain'}")
+    recorded = words.say(
+        "recorded-receipt", who=recorder, choice=choice, received=words.say(f"received-{vote.received}")
     )
-    label = words.say("button-object")
-    how = "recorded-how" if running(brief) else "recorded-how-late"
-    lines = [
-        said,
-        words.say("recorded-evidence", who=person(vote.recorded_by), words=own(vote.evidence, 500)),
-        words.say(how, object=label, moment=until(brief, words)),
-    ]
-    rows = [buttons.voting(brief, words)] if running(brief) else []
-    shown = note(lines, actions("object", buttons.about(brief, "vote.object", label, words)), *rows)
-    return discreetly(shown, words.say("recorded-receipt-notified", decision=named(brief, words)))
+    ended = since_cast(brief, vote.ballot, words) if vote.ballot not in brief.taken_down else ""
+    can_change = running(brief) and not ended
+    incorrect = buttons.about(brief, "vote.object", words.say("button-object"), words)
+    blocks = [rich(quote(own(vote.evidence, MAX_EVIDENCE_LENGTH)))] if vote.evidence else []
+    if can_change and changing:
+        blocks.append(buttons.voting(brief, words))
+    else:
+        blocks.append(actions("object", incorrect, buttons.change(brief, words) if can_change else None))
+    summary = [words.say("recorded-receipt-notified", who=recorder)]
+    return render_notice(brief, words, [recorded, ended], *blocks, summary=summary)
 
 
-def _objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> Message:
-    facts = {"ballot": vote.ballot, "decision": named(brief, words), "moment": until(brief, words)}
-    lead = words.say("recorded-objected", **facts)
+def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> Message:
+    objected = words.say("recorded-objected")
     if running(brief):
-        return note([lead, words.say("recorded-objected-void", **facts)], buttons.voting(brief, words))
+        lines = [objected, words.say("recorded-objected-void"), by_when(brief, words)]
+        return render_notice(brief, words, lines, buttons.voting(brief, words))
     if vote.withdrawn_at is not None:
-        return note([words.say("recorded-stands-again", **facts)], buttons.explain(brief, words))
-    said = [lead, words.say("recorded-objected-late")]
-    if not withdrawable(brief, vote):
-        return note(said)
-    return note([*said, words.say("recorded-objected-mistake")], actions("object", stand_by(brief, words)))
+        return render_notice(brief, words, [words.say("recorded-stands-again")], buttons.explain(brief, words))
+    rows = [actions("object", stand_by(brief, words))] if withdrawable(brief, vote) else []
+    return render_notice(brief, words, [objected, words.say("recorded-objected-late")], *rows)
 
 
 def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
@@ -88,19 +81,21 @@ def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
 def stand_by(brief: DecisionBrief, words: Words) -> Block:
     """Withdraws an objection made after the close; asked about first, for it is done once."""
     label = words.say("button-withdraw-objection")
-    asked = words.say("withdraw-objection-sure", decision=named(brief, words))
+    asked = words.say("withdraw-objection-sure")
     made = buttons.about(brief, "objection.withdraw", label, words)
     return asking_first(made, words.say("withdraw-objection-title"), asked, label, words.say("close-form"))
 
 
 def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To the channel, the secretariat and whoever presides: who objects to what, and what becomes of it."""
+    """Tell the channel and the officers that a member disputes their recorded vote, or no longer does."""
     vote = _vote(brief, data)
     if vote is None:
         return None
-    facts = {"who": by_name(brief, vote.person), "ballot": vote.ballot, "decision": named(brief, words)}
+    who, effect = by_name(brief, vote.person), objections(brief, words)
     if data.get("withdrawn") is True:
-        return note([words.say("objection-withdrawn", **facts), objections(brief, words)])
-    key = "vote-objected" if data.get("voided") is True else "vote-objected-late"
-    why = words.say("vote-objected-why", words=own(vote.objection, 500)) if vote.objection else ""
-    return note([words.say(key, **facts), why, objections(brief, words)])
+        return render_notice(brief, words, [words.say("objection-withdrawn", who=who), effect])
+    if data.get("voided") is True:
+        effect = words.say("recorded-objected-void")
+    objected = words.say("vote-objected", who=who)
+    reason = [rich(quote(own(vote.objection, MAX_EVIDENCE_LENGTH)))] if vote.objection else []
+    return render_notice(brief, words, [objected, effect or words.say("recorded-objected-late")], *reason)

@@ -1,4 +1,4 @@
-"""The forms behind the buttons around a vote: a concern, a position, views, a vote taken down, an objection."""
+"""The forms around a vote: a concern, a written position, views, spending, a recorded vote and an objection."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding
-from bot.text import Words, body_words, own, person
+from bot.text import Words, body_words, own, strong
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block
+from bot.views.components.blocks import Block, context, quote, rich, section
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
 from bot.views.decisions.buttons import CHOICES
@@ -16,8 +16,10 @@ from bot.views.decisions.consensus import knows_block
 from bot.views.decisions.funding import ask_budget
 from bot.views.decisions.money import by_money, keyed, may_take_back
 from bot.views.decisions.rule import class_needs
-from bot.views.decisions.wording import clause_of, named, running, seat_title
-from bot.views.votes.decision_forms import about_decision, no_seat
+from bot.views.decisions.titles import by_names
+from bot.views.decisions.vote_blocks import format_title
+from bot.views.decisions.wording import clause_of, running, seat_title
+from bot.views.votes.decision_forms import no_seat
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -33,9 +35,7 @@ def concern(brief: DecisionBrief, words: Words, *, block: bool = False) -> Block
     name = "block" if block else "concern"
     key = f"{name}-intro" if block or not knows_block(brief) else "concern-intro-noted"
     asked = form.typed(question("words", f"{name}-words", words), lines=True, most=SHORT)
-    return about_decision(
-        brief, words, (f"consensus.{name}", name), words.say(key, decision=named(brief, words)), [asked]
-    )
+    return _render_form(brief, words, (f"consensus.{name}", name), words.say(key), [asked])
 
 
 def against(brief: DecisionBrief, words: Words) -> Block:
@@ -43,15 +43,15 @@ def against(brief: DecisionBrief, words: Words) -> Block:
     if (stop := no_seat(brief, words)) is not None:
         return stop
     asked = form.typed(question("reason", "against-reason", words), lines=True, most=SHORT)
-    facts = {"decision": named(brief, words), "cited": words.cited(clause_of(brief, "ballots"))}
-    return about_decision(brief, words, ("vote.against", "against"), words.say("against-intro", **facts), [asked])
+    facts = {"cited": words.cited(clause_of(brief, "ballots"))}
+    return _render_form(brief, words, ("vote.against", "against"), words.say("against-intro", **facts), [asked])
 
 
 def position(brief: DecisionBrief, words: Words) -> Block:
     """For which organisation, and what it intends."""
     if (stop := no_seat(brief, words)) is not None:
         return stop
-    facts = {"decision": named(brief, words), "cited": words.cited(clause_of(brief, "absence"))}
+    facts = {"cited": words.cited(clause_of(brief, "absence"))}
     reader = brief.reader
     seats = (*reader.seats, *reader.acting_for) if reader else ()
     named_by_seats = dict.fromkeys(one for seat in seats for one in brief.terms.seat(seat).organisations)
@@ -65,16 +65,16 @@ def position(brief: DecisionBrief, words: Words) -> Block:
     ]
     if len(choices) > 1:
         fields.insert(0, form.chosen(Field(name="organisation", label=words.say("position-organisation")), choices))
-    return about_decision(brief, words, ("position.state", "position"), words.say("position-intro", **facts), fields)
+    return _render_form(brief, words, ("position.state", "position"), words.say("position-intro", **facts), fields)
 
 
 def views(brief: DecisionBrief, words: Words) -> Block:
     """What the member wants the chair and the others to know beforehand."""
     if (stop := no_seat(brief, words)) is not None:
         return stop
-    intro = words.say("views-intro", decision=named(brief, words), **body_words(brief.terms))
+    intro = words.say("views-intro")
     asked = form.typed(question("words", "views-words", words), lines=True, most=LONG)
-    return about_decision(brief, words, ("view.share", "views"), intro, [asked])
+    return _render_form(brief, words, ("view.share", "views"), intro, [asked])
 
 
 def money(brief: DecisionBrief, words: Words) -> Block:
@@ -87,10 +87,10 @@ def money(brief: DecisionBrief, words: Words) -> Block:
     if isinstance(kind, Finding):
         return pages.refusal(kind, brief.terms, words)
     needs = class_needs(brief.terms, kind, brief.channel, words)
-    facts = {"decision": named(brief, words), "needs": needs, "cited": words.cited(kind.clause)}
+    facts = {"needs": needs, "cited": words.cited(kind.clause)}
     asked = form.typed(question("reason", keyed(brief, "money-reason"), words), lines=True, most=SHORT)
     how_much = form.typed(question("amount", "money-amount", words, optional=True), most=AMOUNT)
-    return about_decision(
+    return _render_form(
         brief,
         words,
         ("money.say", keyed(brief, "money")),
@@ -100,15 +100,15 @@ def money(brief: DecisionBrief, words: Words) -> Block:
 
 
 def money_back(brief: DecisionBrief, words: Words) -> Block:
-    """Why it commits none after all: whoever said so need not say, whoever presides must."""
-    said = brief.money.word if brief.money is not None and may_take_back(brief) else None
-    if said is None:
+    """Ask why there is no spending after all. The chair must give a reason; the member who raised it need not."""
+    claim = brief.money.word if brief.money is not None and may_take_back(brief) else None
+    if claim is None:
         return pages.refusal(Finding(code="not-your-word", met=False), brief.terms, words)
-    own_word = brief.reader is not None and brief.reader.person.id == said.person
-    facts = {"who": person(said.person), "decision": named(brief, words), "reason": own(said.words, SHORT)}
-    intro = words.say("money-back-intro" if own_word else "money-rule-intro", **facts)
-    asked = form.typed(question("reason", "money-back-reason", words, optional=own_word), lines=True, most=SHORT)
-    return about_decision(brief, words, ("money.back", "money-back"), intro, [asked])
+    is_own = brief.reader is not None and brief.reader.person.id == claim.person
+    intro = words.say("money-back-intro" if is_own else "money-rule-intro", who=by_names(brief, [claim.person], words))
+    fields = [] if is_own else [rich(quote(own(claim.words, SHORT)))]
+    fields.append(form.typed(question("reason", "money-back-reason", words, optional=is_own), lines=True, most=SHORT))
+    return _render_form(brief, words, ("money.back", "money-back"), intro, fields)
 
 
 def record(brief: DecisionBrief, words: Words) -> Block:
@@ -136,9 +136,7 @@ def record(brief: DecisionBrief, words: Words) -> Block:
     ]
     if needs_reason(brief.terms, "against"):
         fields.append(form.typed(question("reason", "record-reason", words, optional=True), lines=True, most=SHORT))
-    return about_decision(
-        brief, words, ("vote.record", "record"), words.say("record-intro", decision=named(brief, words)), fields
-    )
+    return _render_form(brief, words, ("vote.record", "record"), words.say("record-intro"), fields)
 
 
 def objection(brief: DecisionBrief, words: Words) -> Block:
@@ -147,17 +145,24 @@ def objection(brief: DecisionBrief, words: Words) -> Block:
     if reader is None or all(vote.person != reader.person.id for vote in brief.recorded):
         return pages.refusal(Finding(code="no-recorded-vote", met=False, reading="register"), brief.terms, words)
     asked = form.typed(question("words", "object-words", words, optional=True), lines=True, most=SHORT)
-    intro = words.say("object-intro" if running(brief) else "object-intro-late", decision=named(brief, words))
-    return about_decision(brief, words, ("vote.object", "object"), intro, [asked])
+    intro = words.say("object-intro" if running(brief) else "object-intro-late")
+    return _render_form(brief, words, ("vote.object", "object"), intro, [asked])
 
 
 def confirm_result(brief: DecisionBrief, words: Words) -> Block:
     """Anything that the record should say of how it was taken."""
-    facts = {"decision": named(brief, words), "cited": words.cited(clause_of(brief, "confirmation"))}
+    facts = {"cited": words.cited(clause_of(brief, "confirmation"))}
     asked = form.typed(question("note", "confirm-result-note", words, optional=True), lines=True, most=SHORT)
     intro = words.say("confirm-result-intro", **facts)
-    return about_decision(brief, words, ("result.confirm", "confirm-result"), intro, [asked])
+    return _render_form(brief, words, ("result.confirm", "confirm-result"), intro, [asked])
 
 
-def _capital(said: str) -> str:
-    return said[:1].upper() + said[1:]
+def _render_form(brief: DecisionBrief, words: Words, names: tuple[str, str], intro: str, fields: list[Block]) -> Block:
+    """Render a form about a decision. `names` are its callback ID and the suffix of its title and submit keys."""
+    callback_id, name = names
+    blocks = [section(strong(format_title(brief, words)), intro), *fields, context(brief.ref)]
+    return form.sheet(callback_id, name, blocks, words, about=brief.id, **body_words(brief.terms))
+
+
+def _capital(text: str) -> str:
+    return text[:1].upper() + text[1:]

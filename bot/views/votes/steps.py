@@ -15,12 +15,11 @@ from bot.views.decisions.consensus import answering, knows_block, move_on, recus
 from bot.views.decisions.hindrances import disputed, in_dispute, objections, short_ending
 from bot.views.decisions.money import classes, how_much, money_told, overtaken, passed, said_by
 from bot.views.decisions.readers import your_vote
-from bot.views.decisions.rule import carries, must
+from bot.views.decisions.rule import carries
 from bot.views.decisions.ties import CASTING_ANSWERS, confirm_casting, is_casting_not_given
 from bot.views.decisions.wording import (
     casting_deadline,
     clause_of,
-    gist,
     named,
     running,
     seat_title,
@@ -97,19 +96,6 @@ def _vote_called(brief: DecisionBrief, data: Data, words: Words) -> Message:
     asked = words.say("vote-called", decision=named(brief, words), moment=until(brief, words))
     why = words.say("vote-called-by", who=by_name(brief, caller)) if caller else words.say("vote-called-why")
     return note([asked, why, *passed(brief, data, words)])
-
-
-def vote_asked(brief: DecisionBrief, _data: Data, words: Words) -> Message:
-    """To each member: please vote now, with the buttons."""
-    if not running(brief):
-        return note([words.say("colon", label=named(brief, words), said=words.say("reminder-over"))])
-    if _is_planned(brief):
-        asked = words.say("vote-called", decision=named(brief, words), moment=until(brief, words))
-        lines = [asked, gist(brief, words), words.say("vote-called-why"), must(brief, words), *your_vote(brief, words)]
-        return note(lines, *to_answer(brief, words))
-    asked = words.say("vote-asked", decision=named(brief, words), moment=until(brief, words))
-    said = [asked, gist(brief, words), words.say("vote-asked-fresh")]
-    return note(said, *to_answer(brief, words))
 
 
 def money_said(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
@@ -278,15 +264,3 @@ def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Mes
     label = words.say("button-confirm-result")
     row = actions("confirmation", buttons.about(brief, "result.confirm", label, words), _explain(brief, words))
     return note([asked, disputed(brief, words), words.say("confirmation-how")], row)
-
-
-def nudge(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """To somebody who typed what looks like a vote: the real buttons; nothing once it is over."""
-    if not running(brief):
-        return None
-    if brief.needs_no_vote:
-        lead = words.say("colon", label=named(brief, words), said=words.say("must-plan"))
-        return note([lead], buttons.voting(brief, words))
-    key, row = ("nudge-consent", answering) if brief.consenting else ("nudge-vote", buttons.voting)
-    asked = words.say(key, decision=named(brief, words), moment=until(brief, words))
-    return note([asked, gist(brief, words)], row(brief, words))

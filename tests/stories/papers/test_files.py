@@ -12,7 +12,7 @@ from playwright.async_api import expect
 
 from bot.evidence.verifier.main import verify
 from tests.stories.steps import MESSAGES
-from tests.stories.workspace import CARD, shown
+from tests.stories.workspace import shown
 
 LEAD, PHARMACY, NOBODY = "U0LEAD", "U0PHARMACY", "U0ALTERNATE2"
 
@@ -86,7 +86,7 @@ async def test_a_stranger_to_the_body_is_offered_nothing(demo):
 
 
 async def test_the_notice_of_a_decision_is_had_by_its_reference_once_it_is_closed(demo):
-    ref = CARD.search(shown(demo.card()))[0].strip(" .")
+    ref = shown(demo.card()).rpartition(" · ")[2]
     await demo.slack.command(PHARMACY, "C0CLUSTER", f"/quorate file {ref}")
     assert "still open" in str(demo.slack.view(PHARMACY)["blocks"])
     await demo.slack.close(PHARMACY)

@@ -1,0 +1,113 @@
+"""Shows members their own vote: after they cast it, and when they choose Check my vote or Change vote."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import suppress
+from http import HTTPStatus
+
+import aiohttp
+from slack_sdk.errors import SlackClientError
+from slack_sdk.webhook.async_client import AsyncWebhookClient
+
+from bot.handlers.core.answers import open_decision_modal, render_refusal_page
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
+from bot.rules.facts.findings import Refusal
+from bot.services.read_models.decision import DecisionBrief
+from bot.services.read_models.register import BriefQuery, brief
+from bot.views.components import pages
+from bot.views.components.blocks import Message, note
+from bot.views.decisions.translation import read_in
+from bot.views.decisions.wording import running
+from bot.views.votes import explanation
+from bot.views.votes.receipts import render_own_vote
+from bot.views.votes.vote_details import CALLBACK_ID, render_details
+
+RECEIPT_DELAY_SECONDS = 0.1
+"""The receipt in the channel waits this long, so that the vote is acknowledged first."""
+MAX_COMMANDS_DURING_DELAY = 10
+"""More commands than this during the delay mean a burst of votes, which receipts in the channel must not slow."""
+
+
+def show_outcome(desk: HandlerContext, tap: Interaction, result: object) -> None:
+    """Show a vote where it was cast, in the background. The outbox sends the lasting receipt, or the refusal."""
+    refresh_details(desk, tap, result)
+    is_in_channel = tap.message and (tap.is_ephemeral or not tap.channel.startswith("D"))
+    if is_in_channel and not isinstance(result, Refusal):
+        desk.run_in_background(_show_receipt(desk, tap))
+
+
+def refresh_details(desk: HandlerContext, tap: Interaction, result: object) -> None:
+    """If the button was in Vote details, show the new state or the refusal there, in the background."""
+    if tap.view.get("callback_id") == CALLBACK_ID:
+        desk.run_in_background(_show_in_details(desk, tap, result))
+
+
+async def _show_in_details(desk: HandlerContext, tap: Interaction, result: object) -> None:
+    if isinstance(result, Refusal):
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+    else:
+        await update_details(desk, tap)
+
+
+async def _show_receipt(desk: HandlerContext, tap: Interaction) -> None:
+    commands_before = desk.store.acts
+    await asyncio.sleep(RECEIPT_DELAY_SECONDS)
+    if tap.is_ephemeral or desk.store.acts - commands_before <= MAX_COMMANDS_DURING_DELAY:
+        await _show_privately(desk, tap, await _render_own_vote(desk, tap), replace=tap.is_ephemeral)
+
+
+async def on_check_vote(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show the reader's vote privately. Home has no conversation to show it in, so there it opens Details."""
+    if tap.channel:
+        await _show_privately(desk, tap, await _render_own_vote(desk, tap), replace=False)
+    else:
+        await open_decision_modal(desk, tap, explanation.needed)
+    return None
+
+
+async def on_change_vote(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Put the vote buttons in place of Change vote. Nothing is recorded until one of them is pressed."""
+    if tap.view:
+        await update_details(desk, tap, changing=True)
+    else:
+        is_private = tap.is_ephemeral or tap.channel.startswith("D")
+        await _show_privately(desk, tap, await _render_own_vote(desk, tap, changing=True), replace=is_private)
+    return None
+
+
+async def update_details(desk: HandlerContext, tap: Interaction, *, changing: bool = False, outcome: str = "") -> None:
+    """Render the open Vote details modal again from the current facts."""
+    decision, words = await _read_decision(desk, tap, outlook=True), await desk.words(tap)
+    if decision is None:
+        view = pages.not_found(words)
+    elif running(decision):
+        view = render_details(read_in(decision, words), words, changing=changing, outcome=outcome)
+    else:
+        view = explanation.needed(read_in(decision, words), words)
+    await desk.update_modal(tap, view)
+
+
+async def _read_decision(desk: HandlerContext, tap: Interaction, *, outlook: bool) -> DecisionBrief | None:
+    reader = tap.act.person
+    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=reader, outlook=outlook, names=True)
+    return await desk.read(brief, query)
+
+
+async def _render_own_vote(desk: HandlerContext, tap: Interaction, *, changing: bool = False) -> Message:
+    decision, words = await _read_decision(desk, tap, outlook=False), await desk.words(tap)
+    if decision is None:
+        return note([words.say("page-not-found")])
+    return render_own_vote(read_in(decision, words), words, changing=changing)
+
+
+async def _show_privately(desk: HandlerContext, tap: Interaction, message: Message, *, replace: bool) -> None:
+    """Replace the private message whose button was pressed or, failing that, add an ephemeral one."""
+    if replace and tap.response_url:
+        webhook = AsyncWebhookClient(tap.response_url, session=desk.client.session, retry_handlers=[])
+        with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
+            sending = webhook.send(text=message.text, blocks=message.blocks, replace_original=True)
+            if (await desk.call_with_deadline(sending)).status_code == HTTPStatus.OK:
+                return
+    await desk.send_ephemeral(tap, message.text, message.blocks)

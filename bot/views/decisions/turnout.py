@@ -1,0 +1,72 @@
+"""How an open vote stands: its turnout, and what its quorum still lacks."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.text import Words, body_words, holder_of
+from bot.views.decisions.presence import count_turnout
+from bot.views.decisions.prospects import PLAIN
+from bot.views.decisions.readers import by_proxy
+
+if TYPE_CHECKING:
+    from bot.rules.forecast.standing import Outlook
+    from bot.services.read_models.decision import DecisionBrief
+
+MAX_DOTS = 15
+
+
+def render_dots(brief: DecisionBrief) -> str:
+    """Return one dot per voter, filled for each who has voted. Large committees get none."""
+    voted, total = count_turnout(brief)
+    return "●" * voted + "○" * (total - voted) if total <= MAX_DOTS else ""
+
+
+def list_quorum_risks(brief: DecisionBrief, words: Words, *, offices_only: bool = False) -> list[str]:
+    """Say what the quorum lacks, but only if enough votes in favour would not supply it anyway.
+
+    With `offices_only`, list every officer whom it lacks, and nothing else.
+    """
+    outlook = brief.outlook
+    if outlook is None or outlook.quorate is not False:
+        return []
+    in_person = 0 if outlook.needed is None or brief.room is not None else outlook.needed - len(by_proxy(brief))
+    needs_everyone = in_person > 0 and in_person == outlook.base
+    stage = "meeting" if brief.room is not None else "consensus" if brief.consenting else "vote"
+    offices = [(office, _find_office_state(brief, office)) for office in outlook.missing_offices]
+    risks = [
+        words.say(f"card-quorum-{state}", who=name_office(brief, office, words), stage=stage, **body_words(brief.terms))
+        for office, state in offices
+        if offices_only or state != "office" or not needs_everyone
+    ]
+    if offices_only:
+        return risks
+    if outlook.missing_heads > len(offices) and in_person < (outlook.quorum or 0):
+        risks.append(words.say("card-quorum-count", count=outlook.missing_heads, stage=stage))
+    if not risks and not needs_everyone and _lacks_a_group(outlook):
+        risks.append(words.say("card-quorum-other"))
+    return risks
+
+
+def _lacks_a_group(outlook: Outlook) -> bool:
+    return any(missing.what not in PLAIN for missing in outlook.missing)
+
+
+def _find_office_state(brief: DecisionBrief, office: str) -> str:
+    """Return whether the office can still take part itself, only through a deputy, or not at all."""
+    seats = [seat for seat in brief.seats if seat.seat in _list_office_seats(brief, office)]
+    if not seats or not all(seat.recused for seat in seats):
+        return "office"
+    return "deputy" if any(seat.awaits_alternate for seat in seats) else "barred"
+
+
+def name_office(brief: DecisionBrief, office: str, words: Words) -> str:
+    """Name the chair by the committee's word for it, and any other officer by name."""
+    if office == "chair":
+        return words.say("the-chair", **body_words(brief.terms))
+    names = (holder_of(brief.terms, seat, words) for seat in _list_office_seats(brief, office))
+    return words.listing(names, of_choices=True)
+
+
+def _list_office_seats(brief: DecisionBrief, office: str) -> tuple[str, ...]:
+    return next((seats for name, seats in brief.terms.offices.items() if name == office), ()) or (office,)

@@ -1,0 +1,101 @@
+"""The blocks that every screen about one vote shares: its title, deadline, proposal and buttons."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.text import Words, own, own_lines, strong
+from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
+from bot.views.decisions.consensus import to_answer
+from bot.views.decisions.details import by_when, kept, to_read
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.services.read_models.decision import DecisionBrief
+
+MAX_TITLE_LENGTH = 150
+MAX_PROPOSAL_LENGTH = 600
+MAX_NAME_LENGTH = 80
+
+
+def render_vote(brief: DecisionBrief, words: Words, *notes: str, live: bool = False) -> list[Block]:
+    """Render an open vote in full: title, deadline, `notes`, proposal and two rows of buttons.
+
+    The brief needs neither its outlook nor names. With `live`, Slack writes a near deadline as "today" or "tomorrow".
+    """
+    status = join_facts(by_when(brief, words, live=live), *list_status_facts(brief, words))
+    return [
+        section(strong(format_title(brief, words)), status, kept(brief, words), *notes),
+        *render_proposal(brief, words),
+        *to_answer(brief, words),
+    ]
+
+
+def render_proposal(brief: DecisionBrief, words: Words, ending: str = "card-cut") -> list[Block]:
+    """Quote the start of the proposal, with links to its papers. `ending` is the key that says where the rest is."""
+    text = own_lines(words.called(brief.text), MAX_PROPOSAL_LENGTH, words.say(ending))
+    papers = to_read(brief, words)
+    return [rich(quote(text) if text else None, paragraph(papers) if papers else None)] if text or papers else []
+
+
+def render_title(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Render the title on its own line. A confidential title is never in the first block, which previews show."""
+    warning = [section(kept(brief, words))] if brief.confidential is not None else []
+    return [*warning, section(strong(format_title(brief, words)))]
+
+
+def render_notice(
+    brief: DecisionBrief, words: Words, lines: Sequence[str], *blocks: Block, summary: Sequence[str] = ()
+) -> Message:
+    """Render a short message about a decision. The first line is the outcome.
+
+    If the lines are private, give a `summary` for the notification to show instead.
+    """
+    outcome, *rest = lines
+    shown = [*render_title(brief, words), section(strong(outcome), *rest), *blocks]
+    return message([summarise(brief, words, *(summary or lines))], shown, footer=brief.ref)
+
+
+def summarise(brief: DecisionBrief, words: Words, lead: str, *facts: str) -> str:
+    """Write a notification: the task or outcome, the title, then the other facts. It omits anything confidential."""
+    if brief.confidential is None:
+        subject = ", ".join([format_title(brief, words), *_list_cost(brief, words)])
+    else:
+        subject = brief.ref
+    sentences = [words.say("colon", label=lead.rstrip("."), said=subject), *facts]
+    return " ".join(text if text.endswith((".", "?", "!", "…")) else f"{text}." for text in sentences if text)
+
+
+def summarise_proposal(brief: DecisionBrief, words: Words) -> list[str]:
+    """Return the proposal and its papers for a notification or, if they are confidential, only that."""
+    if brief.confidential is not None:
+        return [kept(brief, words)]
+    return [own(brief.text, MAX_PROPOSAL_LENGTH), to_read(brief, words)]
+
+
+def format_title(brief: DecisionBrief, words: Words) -> str:
+    return words.say("card-confidential-title") if brief.withheld else words.called(own(brief.title, MAX_TITLE_LENGTH))
+
+
+def list_status_facts(brief: DecisionBrief, words: Words) -> list[str]:
+    """List what follows the deadline on the status line."""
+    is_at_meeting = brief.closes_at is None and brief.channel == "meeting"
+    return [*([words.say("card-members-present")] if is_at_meeting else []), *_list_cost(brief, words)]
+
+
+def _list_cost(brief: DecisionBrief, words: Words) -> list[str]:
+    return [words.money(brief.amount_pence)] if brief.amount_pence else []
+
+
+def name_proposer(brief: DecisionBrief, words: Words) -> str:
+    """Say who made the proposal, and whether they stated that it costs nothing. Empty if their name is not known."""
+    name = own(brief.names.get(brief.opened_by, ""), MAX_NAME_LENGTH)
+    if not name or brief.withheld:
+        return ""
+    is_free = brief.amount_pence == 0 and not brief.terms.classes[brief.decision_class].financial
+    return words.say("card-proposed-free" if is_free else "card-proposed", who=name)
+
+
+def join_facts(*facts: str) -> str:
+    return " · ".join(fact for fact in facts if fact)

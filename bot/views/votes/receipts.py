@@ -1,0 +1,89 @@
+"""Receipts, which show a member their own vote. No notification reveals the choice."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.text import Words, strong
+from bot.views.components.blocks import Block, Message, actions, message, section
+from bot.views.components.message_data import Data, text_of
+from bot.views.decisions import buttons
+from bot.views.decisions.consensus import own_lines_for, render_choices
+from bot.views.decisions.details import closing_time
+from bot.views.decisions.readers import (
+    can_change_vote,
+    can_vote,
+    describe_ballot,
+    may_fall,
+    since_cast,
+    what_you_can_do,
+)
+from bot.views.decisions.vote_blocks import join_facts, render_notice, render_title, summarise
+from bot.views.decisions.wording import running
+from bot.views.votes.recorded_votes import recorded_receipt
+
+if TYPE_CHECKING:
+    from bot.services.read_models.decision import DecisionBrief
+
+
+def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = False) -> Message:
+    """Render the receipt for one ballot. With `changing`, the three vote buttons replace Change vote."""
+    seat, ballot = text_of(data, "seat"), text_of(data, "ballot")
+    acting_for = seat if text_of(data, "capacity") == "alternate" else ""
+    voted = describe_ballot(brief, text_of(data, "choice"), acting_for, words)
+    ended = words.say("receipt-overtaken") if data.get("stands") is False else since_cast(brief, ballot, words)
+    if ended:
+        return render_notice(brief, words, [ended, voted], summary=[ended])
+    lines = [*_list_next_steps(brief, words), *own_lines_for(brief, seat, words), may_fall(brief, seat, words)]
+    recorded = ""
+    if brief.reader is not None and (cast_at := brief.reader.voted_at) is not None:
+        day, time = words.past(cast_at, brief.zone), words.clock(cast_at, brief.zone)
+        recorded = words.say("receipt-recorded", day=day, time=time)
+    blocks = [
+        *render_title(brief, words),
+        section(strong(voted), *lines),
+        *_render_buttons(brief, words, can_change=brief.terms.ballots.may_change, changing=changing),
+    ]
+    text = summarise(brief, words, words.say("receipt-notified"), *lines)
+    return message([text], blocks, footer=join_facts(recorded, brief.ref))
+
+
+def render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool = False) -> Message:
+    """Answer Check my vote: with the receipt for the vote that counts now, or else with the reader's position."""
+    words = words.naming(brief.held)
+    reader = brief.reader
+    if reader is not None and reader.my_ballot is not None:
+        choice, ballot = reader.my_ballot
+        seat = reader.voted_for or next((seat for seat in reader.seats if seat in brief.terms.voters), "")
+        capacity = "alternate" if reader.voted_for else "self"
+        data = {"ballot": ballot, "choice": choice.value, "seat": seat, "capacity": capacity}
+        recorded = recorded_receipt(brief, data, words, changing=changing)
+        return recorded or receipt(brief, data, words, changing=changing)
+    if can_vote(brief):
+        rows = [*render_choices(brief, words), actions("receipt", buttons.needed(brief, words))]
+    else:
+        rows = _render_buttons(brief, words, can_change=can_change_vote(brief), changing=changing)
+    lines = what_you_can_do(brief, words) or [words.say("you-need-not")]
+    return render_notice(brief, words, lines, *rows, summary=[words.say("receipt-checked")])
+
+
+def _list_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
+    if not running(brief):
+        return [words.say("withdrawn" if brief.state == "withdrawn" else "request-closed")]
+    if brief.needs_no_vote:
+        return [words.say("receipt-no-vote")]
+    if not brief.terms.ballots.may_change:
+        return [words.say("receipt-stands")]
+    if brief.closes_at is None:
+        return [words.say("receipt-change-open")]
+    return [words.say("receipt-change", moment=closing_time(brief, words))]
+
+
+def _render_buttons(brief: DecisionBrief, words: Words, *, can_change: bool, changing: bool) -> list[Block]:
+    if not running(brief):
+        return [buttons.explain(brief, words)]
+    if brief.needs_no_vote:
+        return [buttons.voting(brief, words, buttons.needed(brief, words))]
+    if can_change and changing:
+        return render_choices(brief, words)
+    return [actions("receipt", buttons.change(brief, words) if can_change else None, buttons.needed(brief, words))]

@@ -1,0 +1,108 @@
+"""Private requests to vote, and what replaces them once no vote is needed."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.decision.stages import is_consensus_first
+from bot.text import Words, own
+from bot.views.components.blocks import Message, actions, header, message
+from bot.views.components.message_data import Data, text_of
+from bot.views.decisions import buttons
+from bot.views.decisions.details import by_when
+from bot.views.decisions.presence import spoken_for
+from bot.views.decisions.titles import sitting
+from bot.views.decisions.vote_blocks import (
+    join_facts,
+    name_proposer,
+    render_notice,
+    render_vote,
+    summarise,
+    summarise_proposal,
+)
+from bot.views.decisions.wording import running
+
+if TYPE_CHECKING:
+    from bot.services.read_models.decision import DecisionBrief
+
+MAX_NAME_LENGTH = 100
+
+
+def render_request(brief: DecisionBrief, words: Words, *notes: str, heading: str = "") -> Message:
+    """Ask for a vote or a response, with the whole vote and its buttons. `heading` replaces the usual one."""
+    if brief.needs_no_vote:
+        usual, notes = "request-plan", (*notes, words.say("must-plan"))
+    elif brief.periods.discussed_until:
+        usual = "request-discussion"
+    else:
+        usual = "request-response" if brief.consenting else "request-vote"
+    blocks = [header(heading or words.say(usual)), *render_vote(brief, words, *notes)]
+    lead, facts = by_when(brief, words), (*notes, *summarise_proposal(brief, words))
+    text = summarise(brief, words, heading, lead, *facts) if heading else summarise(brief, words, lead, *facts)
+    footer = join_facts(own(brief.body.name, MAX_NAME_LENGTH), name_proposer(brief, words), brief.ref)
+    return message([text], blocks, footer=footer)
+
+
+def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
+    """Ask for a vote when it opens, and again before it closes. Return None if the reader no longer owes one."""
+    reader, slot, seat = brief.reader, text_of(data, "slot"), text_of(data, "seat")
+    if running(brief) and slot == "discussion":
+        if brief.periods.discussed_until:
+            return render_request(brief, words, words.say("discussion-you"))
+        return _render_settled(brief, words, "request-discussion-over")
+    if not _is_owed(brief):
+        return None
+    if data.get("everybody"):
+        return render_request(brief, words, words.say("request-everyone"))
+    is_deputy = reader is not None and seat in reader.acting_for and seat not in reader.seats
+    notes = [words.say("request-as-deputy", seat=sitting(brief, seat, words))] if is_deputy else []
+    return render_request(brief, words, *notes, words.say("card-extended") if slot == "extended" else "")
+
+
+def vote_asked(brief: DecisionBrief, _data: Data, words: Words) -> Message:
+    """Ask for the vote that follows the consensus stage, or that a member has called on planned spending."""
+    if not running(brief):
+        return spent(brief, {}, words)
+    had_consensus_stage = is_consensus_first(brief.terms, brief.channel)
+    is_planned = brief.terms.classes[brief.opened_as or brief.decision_class].ratification_only
+    why = "request-called" if is_planned and not had_consensus_stage else "request-after-consensus"
+    has_voted = brief.reader is not None and brief.reader.my_ballot is not None
+    return render_request(brief, words, words.say(why), words.say("request-earlier-vote") if has_voted else "")
+
+
+def nudge(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
+    """Give the buttons to someone who typed a vote, which never counts."""
+    if not running(brief):
+        return None
+    if brief.needs_no_vote:
+        return render_request(brief, words)
+    heading = words.say("request-typed-response" if brief.consenting else "request-typed-vote")
+    return render_request(brief, words, words.say("request-typed-why"), heading=heading)
+
+
+def card_direct(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
+    """Ask for a vote while the committee's channel cannot be reached."""
+    return render_request(brief, words, words.say("request-no-channel")) if _is_owed(brief) else None
+
+
+def spent(brief: DecisionBrief, _data: Data, words: Words) -> Message:
+    """Replace a request that needs no answer now. It omits the choice, since it is not updated when that changes."""
+    reader = brief.reader
+    if brief.corrected_as:
+        return render_notice(brief, words, [words.say("request-corrected", ref=brief.corrected_as)])
+    if not running(brief):
+        key = "withdrawn" if brief.state == "withdrawn" else "request-closed"
+        return render_notice(brief, words, [words.say(key)], buttons.explain(brief, words))
+    if reader is not None and reader.my_ballot is not None:
+        return _render_settled(brief, words, "request-voted")
+    seats = () if reader is None else reader.seats or reader.acting_for
+    is_shared = bool(seats) and all(spoken_for(brief, seat) for seat in seats)
+    return _render_settled(brief, words, "you-share-a-vote" if is_shared else "request-settled")
+
+
+def _render_settled(brief: DecisionBrief, words: Words, key: str) -> Message:
+    return render_notice(brief, words, [words.say(key)], actions("needed", buttons.needed(brief, words)))
+
+
+def _is_owed(brief: DecisionBrief) -> bool:
+    return running(brief) and (brief.reader is None or brief.reader.owes)

@@ -1,0 +1,167 @@
+"""Vote details: the reader's own vote and tools, then how an open vote stands and the rules that decide it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.periods import discussion
+from bot.text import Words, body_words, holder_of, own_lines, strong
+from bot.views.components.blocks import PIECE, Block, context, header, paragraph, quote, rich, section, spaced
+from bot.views.components.form import modal
+from bot.views.decisions import buttons
+from bot.views.decisions.card import list_public_votes, list_voting_rules
+from bot.views.decisions.conflicts import list_interest_rulings, many_recused
+from bot.views.decisions.consensus import concerns, deadline_words, own_lines_for, render_choices, rows
+from bot.views.decisions.details import by_when, closing_time, list_background
+from bot.views.decisions.presence import list_outstanding, silent
+from bot.views.decisions.prospects import lacking, prospects, rulings
+from bot.views.decisions.readers import by_proxy, can_change_vote, can_vote, proxy_quorum, what_you_can_do
+from bot.views.decisions.rule import describe_majority, must
+from bot.views.decisions.titles import by_names, listed
+from bot.views.decisions.turnout import list_quorum_risks, name_office
+from bot.views.decisions.vote_blocks import format_title, join_facts
+from bot.views.decisions.wording import clause_of
+from bot.views.votes.further_buttons import acts
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.services.read_models.decision import DecisionBrief
+
+CALLBACK_ID = "page.needed"
+MAX_PROPOSAL_LENGTH = 20_000
+_SUMMARISED = frozenset({"inquorate", "recusals", "many-recused", "quorum-heads", "quorum-office"})
+"""Findings that the Quorum and Interests sections give in their own words."""
+
+
+def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False, outcome: str = "") -> Block:
+    """Render the modal. `changing` shows the vote buttons to someone who has voted, and `outcome` goes first."""
+    words = words.naming(brief.held)
+    labelled = {
+        "details-consensus": [*deadline_words(brief, words), *concerns(brief, words)] if brief.consenting else [],
+        "details-majority-label": _describe_majority(brief, words),
+        "details-quorum": _describe_quorum(brief, words),
+        "details-votes": list_public_votes(brief, words),
+        "details-yet-to-respond" if brief.consenting else "details-yet-to-vote": _list_waiting(brief, words),
+        "details-interests": _list_interests(brief, words),
+        "details-cover": _list_cover(brief, words),
+        "details-if-carried": _describe_next_steps(brief, words),
+        "details-voting": _list_unusual_rules(brief, words),
+    }
+    ballot = brief.reader.my_ballot if brief.reader else None
+    blocks = [
+        header(format_title(brief, words)),
+        *([section(strong(outcome))] if outcome else []),
+        *_render_own_vote(brief, words, changing=changing),
+        *acts(brief, words),
+        *(section(strong(words.say(key)), *listed(lines, words)) for key, lines in labelled.items() if any(lines)),
+        *(block for label, text in rows(brief, words) for block in _render_long(label, text.split("\n"))),
+        *_render_long(words.say("details-background"), list_background(brief, words)),
+        *_render_proposal(brief, words),
+        context(join_facts(words.say("details-receipt", ballot=ballot[1]) if ballot else "", brief.ref)),
+    ]
+    return modal(CALLBACK_ID, words.say("title-vote-details"), blocks, close=words.say("close-page"), about=brief.id)
+
+
+def _render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool) -> list[Block]:
+    if brief.needs_no_vote:
+        plan = section(strong(by_when(brief, words)), must(brief, words))
+        return [plan, *(render_choices(brief, words) if can_vote(brief) else [])]
+    lines = what_you_can_do(brief, words)
+    if brief.reader is not None and brief.reader.my_ballot is not None:
+        seats = [brief.reader.voted_for] if brief.reader.voted_for else brief.reader.seats[:1]
+        lines += [line for seat in seats for line in own_lines_for(brief, seat, words)]
+    if brief.periods.discussed_until:
+        rule = discussion(brief.terms, brief.terms.classes[brief.opened_as or brief.decision_class], brief.channel)
+        lines.append(by_when(brief, words) + words.cited(rule.clause if rule else ""))
+    closes = "details-closes" if brief.closes_at else "card-members-present"
+    first, *rest = [*lines, words.say(closes, moment=closing_time(brief, words))]
+    if can_vote(brief) or (changing and can_change_vote(brief)):
+        return [section(strong(first), *rest), *render_choices(brief, words)]
+    return [section(strong(first), *rest, accessory=buttons.change(brief, words) if can_change_vote(brief) else None)]
+
+
+def _describe_majority(brief: DecisionBrief, words: Words) -> list[str]:
+    rule = describe_majority(brief, words)
+    if brief.needs_no_vote or brief.consenting:
+        return [words.say("details-if-vote"), rule]
+    return [rule, *prospects(brief, words)]
+
+
+def _describe_quorum(brief: DecisionBrief, words: Words) -> list[str]:
+    outlook = brief.outlook
+    if brief.needs_no_vote or outlook is None:
+        return []
+    findings = [finding for finding in outlook.findings if finding.code in {"quorum-heads", "quorum-office"}]
+    lines = []
+    if outlook.quorum is not None:
+        offices = [str(finding.facts["office"]) for finding in findings if finding.met and "office" in finding.facts]
+        names = words.listing(name_office(brief, office, words) for office in dict.fromkeys(offices))
+        stage = "meeting" if brief.room is not None else "consensus" if brief.consenting else "vote"
+        count = words.say("details-quorum-count", count=outlook.present, stage=stage)
+        deciding = [finding for finding in findings if finding.facts.get("needed") == outlook.quorum]
+        facts = {
+            "count": words.say("details-quorum-including", count=count, who=names) if offices else count,
+            "needed": outlook.quorum,
+            "cited": words.cited(next((finding.clause for finding in reversed(deciding)), "")),
+        }
+        lines.append(words.say("details-quorum-met" if outlook.quorate else "details-quorum-not-met", **facts))
+    others = [words.finding(finding, brief.terms) for finding in outlook.findings if finding.code not in _SUMMARISED]
+    return [*lines, *list_quorum_risks(brief, words, offices_only=True), *others, *lacking(brief, words)]
+
+
+def _list_waiting(brief: DecisionBrief, words: Words) -> list[str]:
+    """Name the person who is to cast each outstanding vote, whether the member or their deputy."""
+    there, covered = brief.room.there if brief.room else {}, by_proxy(brief)
+    people = (there.get(s.seat) or s.alternate or s.person or "" for s in silent(brief) if s.seat not in covered)
+    names = listed([by_names(brief, [person], words) for person in people], words)
+    return [", ".join(names), *list_outstanding(brief, words)]
+
+
+def _list_interests(brief: DecisionBrief, words: Words) -> list[str]:
+    return [*list_interest_rulings(brief, words), *rulings(brief, words), many_recused(brief, words)]
+
+
+def _list_cover(brief: DecisionBrief, words: Words) -> list[str]:
+    """List the deputies, and the proxies for members who have not voted themselves."""
+    unused = by_proxy(brief) - {seat.seat for seat in brief.seats if seat.answered}
+    proxies = [proxy for proxy in brief.proxies if proxy.state == "accepted" and proxy.grantor in unused]
+    cover = [("details-deputy", seat.alternate, seat.seat) for seat in brief.seats if seat.alternate]
+    cover += [("details-proxy", proxy.holder_person, proxy.grantor) for proxy in proxies]
+    own_words = body_words(brief.terms)
+    lines = [
+        words.say(key, who=by_names(brief, [person], words), seat=holder_of(brief.terms, seat, words), **own_words)
+        for key, person, seat in cover
+    ]
+    return [*lines, words.say(proxy_quorum(brief))] if proxies else lines
+
+
+def _describe_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
+    required = {
+        "signature": brief.terms.classes[brief.decision_class].needs_signature,
+        "ratification": brief.terms.channels[brief.channel].needs_ratification,
+    }
+    steps = [step for step, is_required in required.items() if is_required]
+    if not steps:
+        return []
+    clauses = list(dict.fromkeys(filter(None, (clause_of(brief, step) for step in steps))))
+    cited = words.say("details-clauses", clauses=", ".join(clauses)) if clauses[1:] else words.cited("".join(clauses))
+    return [words.say("details-needs", steps="both" if steps[1:] else steps[0], cited=cited)]
+
+
+def _list_unusual_rules(brief: DecisionBrief, words: Words) -> list[str]:
+    ballots = brief.terms.ballots
+    is_usual = ballots.may_change and ballots.shown == "after-the-close"
+    extended = [words.say("card-extended")] if brief.periods.extended else []
+    return [*([] if is_usual else list_voting_rules(brief, words)), *extended]
+
+
+def _render_long(label: str, lines: Sequence[str]) -> list[Block]:
+    """Render lines that hold people's own words or links, which a section would cut or flatten."""
+    return [section(strong(label)), rich(*map(paragraph, spaced(lines)))] if lines else []
+
+
+def _render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
+    text = own_lines(brief.text, MAX_PROPOSAL_LENGTH)
+    pieces = [rich(quote(text[start : start + PIECE])) for start in range(0, len(text), PIECE)]
+    return [section(strong(words.say("details-proposal"))), *pieces] if pieces else []
