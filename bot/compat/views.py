@@ -34,6 +34,7 @@ from bot.views.meetings.items import item_title
 from bot.views.meetings.items import state_of_item as current_state_of_item
 from bot.views.meetings.items import with_guests as current_with_guests
 from bot.views.meetings.meeting import before as current_before
+from bot.views.meetings.meeting import list_preparations
 from bot.views.votes.answers import refusal as current_refusal
 from storage.facts import AgendaItem
 
@@ -87,10 +88,11 @@ def absent(brief: MeetingBrief, words: Words) -> list[str]:
 @old_form_of(current_before)
 def before(brief: MeetingBrief, words: Words, *, mine: bool = False) -> list[Block]:
     """Render the channel's buttons or, with `mine`, the fewer that a private message has."""
-    blocks = current_before(brief if mine else replace(brief, reader=None), words)
-    if mine and blocks[-1]["type"] == "actions":
-        blocks[-1] = actions("meeting", *(b for b in blocks[-1]["elements"] if b["action_id"] not in _CHANNEL_BUTTONS))
-    return blocks
+    if not mine:
+        return current_before(replace(brief, reader=None), words)
+    status, buttons = list_preparations(brief, words)
+    kept = [choice for choice in buttons if choice["action_id"] not in _CHANNEL_BUTTONS]
+    return [*([rich(paragraph(status))] if status else []), *([actions("meeting", *kept)] if kept else [])]
 
 
 @old_form_of(current_state_of_item)

@@ -21,6 +21,7 @@ from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from bot.text import Words, own
 from bot.views.components import pages
+from bot.views.components.blocks import note
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.meeting import when
 from bot.views.minutes import drafted
@@ -29,6 +30,7 @@ from bot.views.votes.refused import knowing
 from storage.facts import SittingState
 
 _PAGE_BY_STATE = {SittingState.CALLED: meeting_pages.agenda, SittingState.CLOSED: drafted.minutes}
+_PAGE_BY_CALLBACK = {"page.agenda": meeting_pages.agenda, "page.minutes": drafted.minutes}
 Draw = Callable[[MeetingBrief, Words], Mapping[str, Any]]
 
 RUN = "meeting.run"
@@ -107,7 +109,7 @@ async def respond_to_meeting_form(
 ) -> Answer:
     """Respond to a meeting's form with field errors, a refusal or a confirmation.
 
-    The confirmation appears in the modal that the form was opened from if possible, and otherwise as a receipt.
+    The confirmation appears in the modal that the form was opened from if possible, and otherwise privately.
     """
     words = await desk.words(tap)
     if isinstance(result, FieldErrors):
@@ -121,7 +123,7 @@ async def respond_to_meeting_form(
     text = words.say(key, **facts)
     if await refresh_parent_modal(desk, tap, text, meeting):
         return None
-    return {"response_action": "update", "view": pages.receipt(text, words)}
+    return await desk.confirm(tap, note([text]))
 
 
 async def refresh_parent_modal(desk: HandlerContext, tap: Interaction, text: str, meeting: str = "") -> bool:
@@ -172,15 +174,18 @@ async def refresh_current_modal(desk: HandlerContext, tap: Interaction, result: 
 
 
 async def show_result_page(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
-    """Replace the modal in which a button was pressed with a receipt or a refusal."""
-    if tap.view.get("type") == "modal":
-        words = await desk.words(tap)
-        page = (
-            await render_refusal_page(desk, tap, result.finding)
-            if isinstance(result, Refusal)
-            else pages.receipt(words.say(key), words)
-        )
-        await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, page))
+    """Show a button's result in the modal in which it was pressed. An agenda or minutes page stays open."""
+    if tap.view.get("type") != "modal":
+        return
+    words = await desk.words(tap)
+    render = _PAGE_BY_CALLBACK.get(str(tap.view.get("callback_id")))
+    if isinstance(result, Refusal):
+        page = await render_refusal_page(desk, tap, result.finding)
+    elif render and (brief := await read_meeting_brief(desk, tap, str(tap.view.get("private_metadata", "")))):
+        page = render(brief, words, words.say(key))
+    else:
+        page = pages.receipt(words.say(key), words)
+    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, page))
 
 
 async def notify_if_unseen(desk: HandlerContext, tap: Interaction, result: object, *, shown: bool) -> None:

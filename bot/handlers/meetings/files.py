@@ -53,7 +53,7 @@ async def _open(desk: HandlerContext, tap: Interaction, query: OfferQuery, wante
     if offers:
         await desk.open_modal(tap, asking(offers, said, about=query.about, wanted=wanted))
     else:
-        await desk.open_modal(tap, pages.receipt(said.say("file-none"), said))
+        await desk.open_modal(tap, pages.page(said, "file", [said.say("file-none")]))
 
 
 async def changed(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -1,292 +1,157 @@
 ### Meetings, agendas and minutes on screen.
 
-money-label = Cofnod ariannol
-send-minutes-title = Anfon y drafft at yr aelodau?
-send-minutes-sure = Bydd pob aelod yn ei gael ar unwaith. Ar ôl hynny ni ellir golygu’r nodiadau yma; gall aelodau ofyn am gywiriadau.
-send-minutes-yes = Ei anfon
-approve-minutes-title = A wnaeth y cyfarfod eu cymeradwyo?
-approve-minutes-sure = Mae cyfarfod yn cymeradwyo cofnodion yr un diwethaf, gyda chworwm. Ni ellir dadwneud hyn.
-approve-minutes-yes = Do, eu cymeradwyo
+## Shared
 
-## Meeting answers
+meeting-name = Cyfarfod { $body }, { $date }
+meeting-meant = Cyfarfod: { $body }, { $moment }.
+meeting-state-missed = Mae’r dyddiad wedi mynd heibio. A gafodd y cyfarfod ei gynnal?
+meeting-state-stood-down = Mae’r cyfarfod wedi’i ganslo.
+cut-agenda = Nid oes lle i’r gweddill yma.
 
-meetings-none = Nid oes cyfarfod wedi’i alw. I alw un, teipiwch /quorate meeting new.
-meeting-meant = Mae hyn am gyfarfod { $body }, { $moment }.
+## List of meetings
 
-## Attending
+meetings-label = Cyfarfodydd
+meetings-none = Nid oes cyfarfod wedi’i alw. I alw un, teipiwch /quorate new.
+which-meeting = Pa gyfarfod?
+button-choose-meeting = Dewis
+button-petition-ask = Gofyn am gyfarfod
 
-attendance-both = Yn y ddwy restr: { $names }. Tynnwch nhw allan o un.
-attendance-done = Cadwyd. Mae’r cworwm yn gyfredol.
-everybody-done = Mae pawb wedi’u nodi yn bresennol, heblaw’r rhai y gwyddys nad ydynt yma. Os oes rhywun ar goll, tynnwch yr enw allan: “Pwy sydd yma”.
-nobody-declares-done = Cofnodwyd: nid oes gan neb sydd yma ddim arall i’w ddatgan.
-acting-done = Cadwyd. Gall y person hwn bleidleisio yn y sedd honno. Os nad oedd yr aelod wedi enwi’r person, gofynnwyd i’r aelod.
-preside-done = Cadwyd. Mae’r sianel yn gweld pwy sy’n cadeirio.
+## Notice
 
-## Beforehand
-
-nothing-to-declare-done = Cofnodwyd: nid oes gennych ddim i’w ddatgan ar gyfer y cyfarfod hwn.
-view-shared-done = Cofnodwyd. Mae gan y cadeirydd, a bydd yn ei gweld eto pan drafodir yr eitem.
-
-## Calling
-
-meeting-moved-done = Symudwyd. Mae hysbysiad o’r diwrnod newydd ar ei ffordd i’r sianel, at bob aelod ac at bob gwestai.
-noted-expected = Cofnodwyd: byddwch yno.
+notice-headline = { $kind }: { $moment }
+meeting-moved-from = Dyddiad blaenorol: { $was }
+notice-place = Lleoliad: { $place }
+notice-lasts = Hyd: { $length }
+sent-until = Enwch unrhyw { $alternate } erbyn { $moment }.
+sent-too-late = Y dyddiad cau ar gyfer enwi { $alternate } oedd { $moment }.
+notice-invites-items = Mae croeso i chi awgrymu eitemau ar gyfer yr agenda.
+notice-matters = I’w drafod
+notice-by = Galwyd gan { $who }
+you-said-expected = Byddwch yn bresennol.
+you-said-apologies = Rydych wedi anfon eich ymddiheuriadau.
+button-will-come = Byddaf yno
+button-apologies = Anfon ymddiheuriadau
+noted-expected = Rydych wedi dweud y byddwch yn bresennol.
 noted-present = Rydych wedi’ch nodi yn bresennol.
-noted-apologies = Mae eich ymddiheuriadau wedi’u nodi.
-noted-left = Mae wedi’i nodi eich bod wedi gadael.
-meeting-called-done = Mae’r cyfarfod wedi’i alw. Mae’r hysbysiad ar ei ffordd i’r sianel, at yr aelodau ac at yr ysgrifenyddiaeth.
-stand-down-asked-done = Cofnodwyd. Gofynnwyd i’r lleill y mae angen eu cytundeb.
+noted-apologies = Mae eich ymddiheuriadau wedi’u hanfon.
+noted-left = Rydych wedi’ch nodi fel un sydd wedi gadael.
+nothing-to-declare-done = Cofnodwyd: nid oes gennych ddim i’w ddatgan ar gyfer y cyfarfod hwn.
+view-shared-done = Mae eich barn wedi’i hanfon. Bydd cadeirydd y cyfarfod yn ei gweld eto yn y cyfarfod.
+
+## Call a meeting
+
+call-body = Pwyllgor
+call-kind = Math o gyfarfod
+call-date = Dyddiad
+call-time = Amser
+    .hint = Amser lleol y pwyllgor.
+call-place = Lleoliad
+    .hint = Ystafell neu ddolen i ymuno.
+call-matters = Eitemau’r agenda
+    .hint = Un ar bob llinell.
+call-given = Bydd yr hysbysiad yn mynd allan pan anfonwch y ffurflen hon.
+call-earliest = Y dyddiad cynharaf, os bydd yr hysbysiad yn mynd allan nawr: { $day }
+call-no-notice = Nid oes cyfnod rhybudd ar gyfer y math hwn o gyfarfod.
+meeting-called-done = Mae’r cyfarfod wedi’i alw. Mae’r hysbysiad ar ei ffordd i’r sianel, at yr aelodau ac at yr ysgrifennydd.
+
+## Suggested dates
+
+dates-title = { $kind }: dyddiadau posibl
+dates-rhythm = { $count ->
+    [one] Rhaid i’r pwyllgor gyfarfod bob mis{ $cited }.
+    [two] Rhaid i’r pwyllgor gyfarfod bob 2 fis{ $cited }.
+   *[other] Rhaid i’r pwyllgor gyfarfod bob { $count } mis{ $cited }.
+ }
+dates-no-rhythm = Nid yw eich rheolau’n dweud pa mor aml i gyfarfod, felly mae mis rhwng y dyddiadau.
+dates-usual = Diwrnod arferol: { $day }
+dates-usual-unread = Nid yw’r diwrnod arferol, “{ $day }”, yn un diwrnod o’r wythnos, felly mae’r dyddiadau’n dilyn y cyfarfod diwethaf.
+dates-last = Y cyfarfod diwethaf: { $day }
+dates-latest = Y cyfarfod nesaf i’w gynnal erbyn { $day }
+dates-none = Nid oes gan y pwyllgor ddiwrnod arferol eto. Dewiswch ddyddiad wrth alw’r cyfarfod.
+dates-moved-soon = Mae’r diwrnod arferol, { $day }, wedi mynd heibio neu’n gadael rhy ychydig o amser i’r rhybudd.
+dates-moved-holiday = Mae’r diwrnod arferol, { $day }, yn ŵyl banc neu’n ddiwrnod rhydd.
+dates-moved-taken = Mae cyfarfod eisoes ar y diwrnod arferol: { $day }.
+dates-late = Yn hwyrach nag y mae eich rheolau’n ei ganiatáu: rhaid cynnal y cyfarfod hwn erbyn { $day }.
+
+## Move or cancel a meeting
+
+button-move-meeting = Newid y dyddiad
+move-meeting-place = Newidiwch hwn dim ond os yw’r lleoliad wedi newid.
+meeting-moved-done = Mae’r cyfarfod wedi’i symud. Mae’r dyddiad newydd ar ei ffordd i’r sianel, at yr aelodau ac at unrhyw westeion.
+headline-moved = Cyfarfod wedi’i symud
+meeting-moved-by = Dyddiad blaenorol: { $was }. { $who } sydd wedi’i newid.
+meeting-moved-kept = Mae’r agenda, yr ymddiheuriadau, y gwesteion a’r datganiadau yn aros yr un fath.
+meeting-moved-again = Mae’r cyfarfod wedi symud eto ers hynny, i’r dyddiad uchod.
+button-stand-down = Canslo’r cyfarfod
+stand-down-intro = I ganslo, mae angen cytundeb y rhain: { $seats }.
+stand-down-reason = Rheswm
+    .hint = Bydd pob aelod yn gweld hwn.
+stand-down-asked-done = Heb ei ganslo eto. Mae cais wedi mynd at y lleill y mae angen eu cytundeb.
 stood-down-done = Mae’r cyfarfod wedi’i ganslo. Mae pawb yn cael gwybod.
-meeting-begun-done = Mae’r cyfarfod wedi dechrau. Mae’r sianel yn gweld pwy sydd yma a beth sy’n cael ei drafod.
-item-taken-done = Cofnodwyd. Mae’r eitem hon yn cael ei thrafod nawr.
-
-## Files
-
-file-comes = Byddwch yn ei gael mewn eiliad, yn eich negeseuon gyda Quorate.
-file-none = Nid oes dim yma y gallwch ei gael fel ffeil. Mae dogfennau ar gyfer y rhai sy’n perthyn i gorff.
-
-## Inviting
-
-invite-guest-done = Cofnodwyd. Bydd y cofnodion yn dweud a ddaethant.
-invite-done = Cofnodwyd. Mae’r person wedi cael gwybod.
-take-back-done = Cofnodwyd. Mae’r person wedi cael gwybod bod y gwahoddiad wedi’i dynnu’n ôl.
-
-## Minutes
-
-copies-none-wanted = Nid yw’r cylch gorchwyl yn gofyn am gopïau o’r cofnodion hyn: dim ond at yr aelodau y maent yn mynd.
-copies-not-closed = Nid yw’r cyfarfod wedi dod i ben eto, felly nid oes cofnodion i’w hanfon.
-minutes-copied-done = Cofnodwyd: gan bwy y mae’r cofnodion, ers pryd a sut.
-minutes-released-done = Cofnodwyd. Mae’r aelodau’n eu cael yn y sianel.
-copies-going-done = Mae’r negeseuon e-bost ar eu ffordd. Mae tudalen y cofnodion yn dangos pwy sydd wedi cael un. Os na ellir danfon un, bydd yr ysgrifenyddiaeth yn cael gwybod.
-minutes-nothing = Nid oes cofnodion eto: nid oes yr un cyfarfod wedi’i gau.
-correction-answered-done = Cofnodwyd yn y cofnodion. Mae’r aelod wedi cael gwybod.
-notes-amended-done = Cadwyd. Bydd yr aelodau’n eu gweld pan anfonir y drafft.
-correction-done = Cofnodwyd. Mae’r ysgrifenyddiaeth wedi cael gwybod.
-
-## Papers
-
-papers-out-done = Cofnodwyd: mae’r agenda a’r papurau allan.
-paper-added-done = Mae’r papur o dan yr eitem.
-
-## Running
-
-confidential-done = Cofnodwyd. Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion.
-confidential-ended = Cofnodwyd. Nid yw’r eitem yn gyfrinachol. Mae pawb yn ei darllen fel unrhyw un arall.
-item-added-done = Mae ar yr agenda.
-item-late-done = Daeth yn hwyr, felly gofynnwyd i’r rhai sy’n pennu’r agenda a ddylai fod arni.
-item-left-out-done = Heb ei chynnwys ar yr agenda. Mae’r sawl a ddaeth â hi wedi cael gwybod.
-agenda-agreed-waits = Cofnodwyd. Gofynnwyd i’r lleill sy’n pennu’r agenda.
-agenda-agreed-done = Mae’r agenda wedi’i phennu, ac ar ei ffordd i’r sianel.
-put-open-done = Mae’r bleidlais ar agor. Mae ei cherdyn ar ei ffordd i’r sianel.
-put-decided-done = Penderfynwyd drwy gonsensws. Mae’r canlyniad ar ei ffordd i’r sianel.
-settled-done = Cofnodwyd ar gyfer y cofnodion.
-vote-closed-done = Mae’r bleidlais wedi cau. Mae’r canlyniad ar ei ffordd i’r sianel.
-action-added-done = Cofnodwyd. Mae’r sawl sydd i’w wneud wedi cael gwybod.
-action-finished-done = Cofnodwyd: wedi’i wneud.
-meeting-closed-done = Mae’r cyfarfod wedi cau. Mae ei gofnodion wedi’u drafftio o’r hyn a nodwyd: edrychwch drostynt, yna anfonwch y drafft at yr aelodau.
-minutes-sent-done = Anfonwyd at bob aelod.
-minutes-approved-done = Cofnodwyd: mae’r cofnodion wedi’u cymeradwyo.
+headline-agree-cancel = A ydych yn cytuno i ganslo’r cyfarfod hwn?
+headline-cancelled = Cyfarfod wedi’i ganslo
+headline-not-cancelled = Cyfarfod heb ei ganslo
 
 ## Agenda
 
-item-invited = Gwahoddwyd ar gyfer yr eitem hon: { $names }
-item-and = { $first }. { $second }
-item-late = Daeth yn hwyr, oddi wrth { $who }.
-agenda-set = Mae agenda’r cyfarfod wedi’i phennu: { $moment }.
-agenda-asked-late = Mae { $who } wedi dod â “{ $item }” ar gyfer cyfarfod { $body }, { $moment }. Daeth yn hwyr, ac ni fydd ar yr agenda oni bai eich bod yn cytuno{ $cited }.
-agenda-agreed-by-you = Rydych wedi cytuno i’r agenda fel y mae.
-cut-agenda = Mae mwy nag sy’n ffitio yma.
-button-agree-agenda = Cytuno i’r agenda
-button-leave-out = Gadael yr eitem hon allan
+title-agenda = Agenda
+agenda-label = Agenda
+agenda-waits = Agenda ddrafft, yn aros am gytundeb y rhain: { $seats }
+agenda-not-set = Agenda ddrafft
+agenda-complete = Agenda wedi’i chytuno
+agenda-empty = Dim eitemau eto. Bydd datganiadau, cofnodion a phenderfyniadau i’w cadarnhau yn cael eu hychwanegu’n awtomatig.
+agenda-ask-interests = A oes gennych fuddiant mewn unrhyw eitem?
+headline-agree-agenda = Cytunwch ar yr agenda
+button-agree-agenda = Cytuno ar yr agenda
+agenda-agreed-by-you = Rydych wedi cytuno ar yr agenda
+agenda-agreed-waits = Rydych wedi cytuno ar yr agenda. Mae cais wedi mynd at y lleill y mae angen eu cytundeb.
+agenda-agreed-done = Mae’r agenda wedi’i chytuno, ac ar ei ffordd i’r sianel.
 
-## Attendance
+## Add an item
 
-button-invite = Gwahodd gwestai
-button-look-again = Diweddaru
-chair-handed-you = Chi yw cadeirydd y cyfarfod hwn nawr: { $meeting }. { $who } sydd wedi nodi hynny. Chi sy’n cau ei bleidleisiau.
-chair-handed-you-item = Chi sydd yn y gadair ar gyfer un eitem yn y cyfarfod hwn: { $meeting }. { $who } sydd wedi nodi hynny. Chi sy’n cau ei phleidleisiau.
-chair-handed-on-item = { $presides } sydd yn y gadair ar gyfer un eitem yn y cyfarfod hwn: { $meeting }. { $who } sydd wedi nodi hynny.
-chair-handed-on = { $presides } yw cadeirydd y cyfarfod hwn nawr: { $meeting }. { $who } sydd wedi nodi hynny.
-run-as-of = Fel yr oedd am { $time }. Gall eraill fod wedi dod neu adael ers hynny.
-button-everybody = Mae pawb yma
-button-attendance = Pwy sydd yma
-button-acting = Rhywun yn lle aelod
-button-preside = Pwy sy’n cadeirio
-attendance-intro = Ychwanegwch bawb sydd wedi cyrraedd. Tynnwch allan bawb sydd wedi gadael.
-attendance-here = Pwy sydd yma?
-attendance-takes-over = Os ychwanegwch aelod y mae rhywun arall ({ $alternate }) yma yn lle’r aelod hwnnw, mae’r aelod yn cymryd drosodd.
-attendance-deputy = { $name } ({ $alternate }), { $seat }
-attendance-apologies = Pwy sydd wedi anfon ymddiheuriadau?
-acting-intro = Nodwch yma pwy sy’n gweithredu yn lle aelod. Mae’n cyfrif tuag at y cworwm ac yn pleidleisio yn y sedd honno{ $cited }. Os nad yw’r aelod wedi enwi’r person hwn yma, gofynnir i’r aelod ar unwaith, ac nid oes canlyniad yn dibynnu arno nes i’r aelod gadarnhau.
-acting-seat = Ym mha sedd?
-acting-person = Pwy yw’r person ({ $alternate })?
-preside-intro = Cadeirydd y cyfarfod sy’n dyfarnu ar wrthdaro buddiannau ac yn cau pleidleisiau.
-preside-item-intro = Ar gyfer yr eitem bresennol yn unig y mae hyn. Daw’r trosglwyddo i ben gyda’r eitem.
-preside-seat = Pwy sy’n cadeirio?
-preside-nobody = Nid oes neb wedi’i nodi yn bresennol eto. Nodwch yn gyntaf pwy sydd yma.
+item-title = Teitl
+    .hint = Teitl byr ar gyfer yr agenda.
+item-words = Crynodeb
+    .hint = Bydd yr aelodau’n gweld hwn ar yr agenda.
+item-added-done = Mae’r eitem wedi’i hychwanegu at yr agenda.
+item-late-done = Mae’r eitem hwyr wedi’i hanfon i’w chytuno. Nid yw ar yr agenda eto.
 
-## Before vote
+## Late items
 
-item-recused = Heb ran yn yr eitem hon, oherwydd gwrthdaro buddiannau: { $seats }
-vote-quorum = Ar yr eitem hon: { $said }
-reach-label = Cyn ei roi i’r cyfarfod
-reach-too-few = { $kind }. Pleidleisiau yma: { $votes }. Angen o blaid: { $needed }. Oni bai bod rhywun arall yn dod, ni all pleidlais ei dderbyn.
-reach-consensus = Gall y cyfarfod dderbyn o hyd yr hyn y mae pawb yma yn cytuno arno.
-reach-remote = Gall fynd i bleidlais rhwng cyfarfodydd yn lle hynny.
-money-others = A oes rhywun arall yma’n dweud ei fod yn gwario arian?
-money-others-plan = A oes rhywun arall yma’n dweud nad yw yn y cynllun?
-money-others-none = Nac oes. Rwyf wedi gofyn i bawb sydd yma
-item-in-dispute = Heb gytundeb am yr eildro ({ $ref }), felly’r weithdrefn anghydfod sy’n delio â hi{ $cited }. Gellir pleidleisio arni eto pan fydd honno wedi dod i ben.
-item-dispute-ended = Sut y daeth yr anghydfod i ben: { $note }
-
-## Buttons
-
-approve-minutes-open = { $count ->
-    [one] Nid oes ateb i un cywiriad eto.
-   *[other] Cywiriadau heb ateb eto: { $count }.
-}
-
-## Closing
-
-money-line-budget = O “{ $budget }”.
-money-urgent = Penderfynwyd ar frys, gan un person: { $decision }.
-money-line = { $decision } Swm: { $amount }.
-money-line-unsaid = { $decision } Swm: heb ei enwi.
-money-ratified = Cadarnhawyd: { $decision }.
-money-not-ratified = Heb ei gadarnhau: { $decision }.
-money-none = Dim i’w gofnodi.
-closing-intro = Yna drafftir y cofnodion o’r hyn a nodwyd. Bydd yr hyn na thrafodwyd ar yr agenda nesaf.
-closing-left = Heb eu trafod eto, felly ar gyfer yr agenda nesaf:
-closing-ties = Os byddwch yn cau’r cyfarfod nawr, daw’r bleidlais fwrw i ben ac ni chaiff y cynigion hyn eu derbyn:
-closing-taken = Nid yw “{ $item }” wedi’i gorffen. Beth oedd y canlyniad?
-closing-taken-done = Mae’r cyfarfod wedi delio â hi
-closing-taken-later = Heb ei thrafod: bydd ar yr agenda nesaf
-closing-log = Cofnod ariannol, o’r hyn a nodwyd{ $cited }:
-closing-confirm = A yw’r cofnod ariannol yn gyflawn?
-closing-yes = Rwyf wedi’i ddarllen, ac mae’n gyflawn
-closing-more = I’w ychwanegu at y cofnod ariannol
-    .hint = Gadewch yn wag os nad oes dim i’w ychwanegu.
-
-## Confidences
-
-button-confidential = Cyfrinachol…
-confidential-intro = Mae’r aelodau’n darllen eitem gyfrinachol yn gyfan, oni bai nad ydynt yn cymryd rhan ynddi. Mae pawb arall yn darllen dim ond bod un, a pham y mae’n gyfrinachol.
-confidential-item = Pa eitem?
-confidential-marked = { $title } (cyfrinachol)
-confidential-reason = Pam y mae’n gyfrinachol?
-    .hint = Mae pawb yn darllen y rheswm hwn. Gadewch ef yn wag os nad yw’r eitem yn gyfrinachol wedi’r cyfan.
-
-## Dates
-
-button-date-choose = Dewis { $day }
-dates-title = Dyddiadau ar gyfer: { $kind }
-dates-of = Dyddiadau a awgrymir. Corff: { $body }.
-dates-rhythm = { $count ->
-    [one] Mae’r cylch gorchwyl am gael cyfarfod bob mis{ $cited }.
-   *[other] Mae’r cylch gorchwyl am gael cyfarfod bob { $count } mis{ $cited }.
+headline-late-items = { $count ->
+    [one] Angen eich cytundeb ar eitem hwyr
+   *[other] Angen eich cytundeb ar { $count } eitem hwyr
  }
-dates-no-rhythm = Nid yw’r cylch gorchwyl yn dweud pa mor aml i gyfarfod, felly mae mis rhwng y rhain.
-dates-usual = Diwrnod arferol: { $day }.
-dates-usual-unread = Y diwrnod arferol yn ôl y cylch gorchwyl yw “{ $day }”. Nid yw hynny’n un diwrnod o’r wythnos, felly mae’r rhain yn dilyn diwrnod y cyfarfod diwethaf.
-dates-last = Y cyfarfod diwethaf sy’n hysbys: { $day }.
-dates-latest = Rhaid cynnal y cyfarfod nesaf erbyn { $day }.
-dates-after = {": "}
-dates-none = Nid yw’r cylch gorchwyl na chyfarfod cynharach yn dweud ar ba ddiwrnod o’r wythnos y mae’r corff yn cyfarfod. Dewiswch ddiwrnod yn y ffurflen.
-dates-moved-soon = Mae’r diwrnod arferol, { $day }, wedi mynd heibio neu’n gadael rhy ychydig o amser i’r rhybudd.
-dates-moved-holiday = Mae’r diwrnod arferol, { $day }, yn ŵyl banc neu’n ddiwrnod rhydd.
-dates-moved-taken = Mae gan y corff gyfarfod eisoes ar y diwrnod arferol: { $day }.
-dates-late = Mae hyn yn hwyrach nag y mae’r cylch gorchwyl yn ei ganiatáu: rhaid cynnal y cyfarfod nesaf erbyn { $day }.
+headline-late-settled = Materion hwyr wedi’u setlo
+item-suggested-by = Awgrymwyd gan { $who }
+late-waiting = Hwyr, yn aros am gytundeb ({ $people }): { $items }
+late-now = Hwyr, heb fod ar yr agenda eto: { $items }
+button-agree-late = Ychwanegu at yr agenda
+button-leave-out = Gadael allan
+item-left-out-done = Mae’r eitem wedi’i gadael allan. Mae’r sawl a’i hawgrymodd wedi cael gwybod.
+headline-left-out = Nid yw eich eitem ar yr agenda
+item-suggest-later = Gallwch ei hawgrymu ar gyfer cyfarfod arall.
 
-## Forms
+## Agenda items, on screen and in documents
 
-put-looked-at = Beth wnaethoch chi edrych arno cyn penderfynu?
-    .hint = Ar gyfer y cofnodion: ffigurau, adroddiad, arolwg.
-put-text = Beth sydd i’w benderfynu?
-    .hint = Brawddeg gyfan y gellir ei gweithredu: “Bod pob practis yn cynnal un clinig ffliw ym mis Ionawr.”
-put-replaces = Pa benderfyniad y mae hwn yn ei ddisodli?
-    .hint = Gadewch hwn yn wag ar gyfer cynnig ar wahân. Os caiff y cynnig hwn ei dderbyn, daw’r penderfyniad a ddewiswch i ben ac ni fydd ei gost yn cyfrif.
-call-body = Pa gorff sy’n cyfarfod?
-call-kind = Pa fath o gyfarfod?
-call-date = Ar ba ddiwrnod?
-call-time = Am faint o’r gloch?
-    .hint = Amser lleol.
-call-place = Ble?
-    .hint = Ystafell, neu’r ddolen i ymuno.
-call-matters = Beth sydd i’w drafod?
-    .hint = Un mater ar bob llinell. Bydd pob un yn eitem ar yr agenda.
-call-given = Rhoddir rhybudd pan anfonwch y ffurflen hon.
-call-earliest = Rhoddir rhybudd pan anfonwch y ffurflen hon. Y diwrnod cynharaf ar ei gyfer yw { $day }.
-call-no-notice = Nid yw’r cylch gorchwyl yn gofyn am rybudd o gyfarfod o’r fath.
-stand-down-intro = Caiff y cyfarfod ei ganslo pan fydd y rhain i gyd yn cytuno{ $cited }: { $seats }.
-stand-down-reason = Pam?
-    .hint = Mae’r aelodau i gyd yn darllen hyn.
-item-title = Am beth y mae?
-    .hint = Ychydig eiriau, fel y byddant ar yr agenda.
-item-words = Mwy amdani
-    .hint = Yr hyn y mae angen i’r aelodau ei wybod, mewn ychydig frawddegau.
-put-intro = O dan “{ $item }”. Gall pawb sydd yma bleidleisio ar y cerdyn nes i gadeirydd y cyfarfod gau’r bleidlais.
-consensus-asked = A geisiwyd consensws{ $cited }?
-consensus-agreed = Do, ac mae pawb yn cytuno
-    .gloss = Nid oedd neb yn gwrthwynebu. Mae wedi’i benderfynu ar unwaith.
-consensus-vote = Do, ac mae’n mynd i bleidlais
-    .gloss = Nid yw pawb yn cytuno. Mae’r rhai sydd yma’n pleidleisio.
-settle-outcome = Beth oedd y canlyniad?
-settle-done = Wedi’i thrafod
-    .gloss = Mae’r cyfarfod wedi delio â hi
-settle-deferred = Gohiriwyd
-    .gloss = Bydd ar yr agenda nesaf heb i chi wneud dim
-settle-referred = Cyfeiriwyd
-    .gloss = Bydd rhywun arall yn delio â hi; mae’n aros ar yr agenda nesaf
-settle-goes-on = Nid oedd penderfyniad, felly bydd ar yr agenda nesaf heb i chi wneud dim{ $cited }.
-settle-in-dispute = Heb gytundeb am yr eildro, felly’r weithdrefn anghydfod sy’n delio â hi nawr{ $cited }.
-settle-note = Ar gyfer y cofnodion
-    .hint = Yr hyn a ddywedwyd ac y cytunwyd arno, mewn ychydig frawddegau.
-action-words = Beth sydd i’w wneud?
-    .hint = Mewn un frawddeg.
-action-owner = Pwy sy’n ei wneud?
-action-keeps = A yw’n ymrwymo partner nad yw yma?
-action-keeps-yes = Ydy, ac mae’n cadw at yr hyn a ysgrifennodd y partner hwnnw
-action-due = Erbyn pryd?
-correct-words = Beth sy’n anghywir?
-    .hint = Dywedwch beth ddylai fod yno. Bydd eich geiriau o dan y cofnodion.
-
-## Invitations
-
-invite-intro = Gall gwesteion siarad{ $cited }. Nid ydynt yn pleidleisio nac yn cyfrif tuag at y cworwm. Byddaf yn rhoi gwybod iddynt pryd a ble, ac ar gyfer beth.
-invite-item = Ar gyfer beth mae’r gwahoddiad?
-invite-person = Pwy yw’r gwestai?
-invite-whole = Y cyfarfod cyfan
-invite-name = Ddim yn y Slack hwn? Enw’r person, ac o ble y daw
-    .hint = Er enghraifft: Ann Lee, Age Cymru. Mae’r gwahoddiad ar gyfer y cyfarfod cyfan. Rhowch wybod i’r person eich hun.
-invited-to-all-no-vote = Gallwch siarad{ $cited }. Nid ydych yn pleidleisio nac yn cyfrif tuag at y cworwm.
-invited-lead = Mae { $who } yn eich gwahodd i gyfarfod { $body }, ar gyfer un eitem o’i agenda: { $item }
-invited-no-vote = Gallwch siarad ar yr eitem hon{ $cited }. Nid ydych yn pleidleisio nac yn cyfrif tuag at y cworwm.
-invite-access = A gaiff ddod i sianel y corff tra bydd yr eitem yn cael ei thrafod?
-    .hint = Yna gall ddarllen popeth a ddywedwyd yno erioed. Byddaf yn tynnu’r person o’r sianel ar ôl yr eitem.
-invite-access-yes = Caiff, a darllen y cyfan
-invite-access-no = Na chaiff
-invited-line = { $who }, ar gyfer: { $item }
-button-take-back-invitation = Tynnu’r gwahoddiad hwn yn ôl
-invitation-over = Mae’r gwahoddiad hwn wedi’i dynnu’n ôl.
-guest-by-hand-in = Nid oedd modd i mi ychwanegu { $who } at y sianel ar gyfer yr eitem yng nghyfarfod { $body }, { $moment }. Dywed Slack: { $why }. Ychwanegwch y person eich hun: teipiwch /invite gyda’r enw yn y sianel, a’i dynnu ar ôl yr eitem.
-guest-by-hand-out = Nid oedd modd i mi dynnu { $who } o’r sianel ar ôl yr eitem yng nghyfarfod { $body }, { $moment }. Dywed Slack: { $why }. Tynnwch y person eich hun: teipiwch /remove gyda’r enw yn y sianel.
-meeting-state-stood-down = Mae’r cyfarfod wedi’i ganslo.
-item-became-not-taken = Heb ei thrafod yn y cyfarfod hwn.
-
-## Items
-
-item-noting = I’w nodi, penderfynwyd gan un person ers y cyfarfod diwethaf: { $decision }
+item-declarations = Datganiadau o fuddiant
+item-minutes = Cofnodion y cyfarfod, { $date }
+item-noting = Penderfyniad brys y cadeirydd, i’w nodi: { $title } ({ $ref })
+item-to-ratify = I’w gadarnhau: { $title } ({ $ref })
 item-confidential = { $title } (cyfrinachol: { $reason })
 item-asks = { $title } ({ $asks })
 item-asks-approve = i’w gymeradwyo
 item-asks-note = i’w nodi
 item-asks-review = i’w adolygu
-item-declarations = Datganiadau o fuddiant
-item-minutes = Cofnodion y cyfarfod, { $date }
 item-sum = { $title }, { $amount }
 item-line = { $title } – { $state }
+item-and = { $first }. { $second }
+item-late = Eitem hwyr oddi wrth { $who }.
+item-invited = Gwahoddwyd ar gyfer yr eitem hon: { $names }
+item-chaired-by = Yn y gadair ar gyfer yr eitem hon: { $who }
+item-recused = Ddim yn pleidleisio ar yr eitem hon oherwydd buddiant: { $seats }
 item-state-now = nawr
-item-state-proposed = daeth yn hwyr, heb fod ar yr agenda eto
+item-state-proposed = hwyr, yn aros am gytundeb
 item-state-accepted = ar yr agenda
 item-state-done = wedi’i thrafod
 item-state-ratified = cadarnhawyd
@@ -295,126 +160,120 @@ item-state-deferred = gohiriwyd tan y cyfarfod nesaf
 item-state-referred = cyfeiriwyd
 item-state-not-taken = heb ei chynnwys ar yr agenda
 item-left-off-by = heb ei chynnwys ar yr agenda; penderfyniad: { $who }
-item-on-agenda = Mae ar yr agenda.
+item-on-agenda = Mae’r eitem hon ar yr agenda.
 item-now = Yr eitem hon: { $state }.
-item-chaired-by = Yn y gadair ar gyfer yr eitem hon: { $who }
+item-became-not-taken = Heb ei thrafod yn y cyfarfod hwn.
 
-## Meeting
+## Confidential items
 
-meeting-moved-from = Y dyddiad cyn ei symud: { $was }.
-sent-until = Os na allwch ddod, dywedwch erbyn { $moment } pwy sy’n dod yn eich lle ({ $alternate }).
-sent-too-late = Mae’n rhy hwyr i enwi rhywun yn eich lle ({ $alternate }): roedd yn rhaid gwneud hynny erbyn { $moment }.
-meeting-state-missed = Mae ei ddiwrnod wedi mynd heibio, ac ni ddechreuodd neb ef yma. A gafodd ei gynnal?
-notice-place = Ble: { $place }
-notice-lasts = Am ba hyd: { $length }
-notice-by = Galwyd gan: { $who }.
-notice-matters = I’w drafod
-you-said-expected = Rydych wedi dweud y byddwch yno.
-you-said-apologies = Rydych wedi anfon eich ymddiheuriadau.
-vote-too-few = Pleidleisiau yma: { $votes }. Angen o blaid: { $needed }. Oni bai bod rhywun arall yn dod, ni all y bleidlais hon ei dderbyn.
-item-current = Nawr: { $item }
-agenda-label = Agenda
-button-will-come = Byddaf yno
-button-apologies = Anfon fy ymddiheuriadau
-button-here = Rwyf yma
-button-leave = Rwy’n gadael
-
-## Motions
-
-motion-proposer = Pwy sy’n cynnig?
-motion-seconders = Pwy sy’n eilio?
-motion-hint = Mae angen eu cefnogaeth cyn ei roi gerbron{ $cited }.
-motion-hint-some = Mae angen eu cefnogaeth ar rai mathau o benderfyniad cyn eu rhoi gerbron{ $cited }.
-motion-proposed = Cynigiwyd gan { $who }.
-motion-seconded = Cynigiwyd gan { $who }, eiliwyd gan { $others }.
-
-## Moving
-
-move-meeting-intro = Mae’r agenda, yr ymddiheuriadau, y gwesteion a’r datganiadau yn mynd gydag ef.
-move-meeting-place = Newidiwch ef dim ond os yw’r cyfarfod yn rhywle arall.
-meeting-moved-kept = Mae’r agenda, yr ymddiheuriadau, y gwesteion a’r datganiadau yn mynd gydag ef.
-meeting-moved-again = Cafodd ei symud unwaith eto. Dyddiad newydd: { $moment }.
-
-## Pages
-
-button-move-meeting = Symud i ddiwrnod arall
-meeting-begins = Gall ddechrau o’r amser hwn ymlaen: { $moment }.
-meeting-missed-how = Os cafodd, dechreuwch ef nawr, a nodwch pwy oedd yno a beth oedd y penderfyniadau. Os na chafodd, cansliwch ef.
-which-meeting = Pa gyfarfod sydd dan sylw?
-agenda-of = { $kind }, am { $time }.
-agenda-waits = Heb ei phennu eto. Mae angen cytundeb y rhain o hyd: { $seats }.
-agenda-not-set = Heb ei phennu eto.
-agenda-complete = Mae’r agenda wedi’i phennu.
-agenda-empty = Nid oes neb wedi ychwanegu eitem eto. Daw datganiadau, cofnodion cynharach a phenderfyniadau i’w cadarnhau ar yr agenda ohonynt eu hunain.
-late-waiting = Daeth yn hwyr, heb fod ar yr agenda eto: { $items }. { $count ->
-    [one] Mae’n aros
-   *[other] Maent yn aros
- } am gytundeb y rhain: { $people }.
-late-now = Daeth yn hwyr, heb fod ar yr agenda eto: { $items }.
-meetings-label = Cyfarfodydd
-meetings-line = { $body }, { $kind }: { $moment }. { $state }
-button-stand-down = Canslo’r cyfarfod
-whose-vote-to-close = Cadeirydd y cyfarfod sy’n cau’r bleidlais.
-run-early = Mae’r cyfarfod yn dechrau am { $time }. Tan hynny gallwch nodi pwy sydd yma; ni ellir penderfynu dim.
-button-begin = Dechrau’r cyfarfod
-button-close-vote = Cau’r bleidlais
-button-put = Cynnig penderfyniad
-button-settle = Gorffen yr eitem hon
-button-action = Nodi cam gweithredu
-button-close-meeting = Cau’r cyfarfod
-button-agree-late = Cytuno i’w rhoi ar yr agenda
-take-item = Trafod eitem arall
-close-vote-title = Cau’r bleidlais hon?
-close-vote-sure = { $voted ->
-    [one] Un bleidlais hyd yma.
-   *[other] Pleidleisiau hyd yma: { $voted }.
- } Ar ôl ei chau, ni all neb bleidleisio na newid pleidlais, a chyhoeddir y canlyniad.
-title-run = Cynnal y cyfarfod
-title-agenda = Agenda
-hand-over-needed = Mae’r sawl sydd yn y gadair wedi’i eithrio o’r eitem hon. Trosglwyddwch y gadair cyn penderfynu arni.
-button-hand-over = Trosglwyddo’r gadair
-button-petition-ask = Gofyn am gyfarfod
+button-confidential = Nodi’n gyfrinachol
+confidential-intro = Dim ond aelodau all weld eitem gyfrinachol, oni bai bod rhaid iddynt ymneilltuo ohoni.
+confidential-item = Eitem
+confidential-marked = { $title } (cyfrinachol)
+confidential-reason = Rheswm
+    .hint = Gall pawb weld y rheswm. Gadewch yn wag os nad yw’r eitem yn gyfrinachol mwyach.
+confidential-done = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion.
+confidential-ended = Nid yw’r eitem yn gyfrinachol. Gall pawb sy’n gweld yr agenda ei darllen.
 
 ## Papers
 
-paper-item = Ar gyfer pa eitem?
-paper-title = Beth yw enw’r papur?
-paper-link = Y ddolen iddo
+button-add-paper = Ychwanegu papur
+paper-item = Eitem
+paper-title = Teitl y papur
+paper-link = Dolen
+paper-added-done = Mae’r papur wedi’i ychwanegu.
+papers-none = Dim papur eto: { $items }
 papers-late = Aeth yr agenda a’r papurau allan { $days ->
     [one] ddiwrnod
     [two] { $days } ddiwrnod
    *[other] { $days } diwrnod
 } yn hwyr{ $cited }.
-papers-none = Heb bapurau eto: { $items }.
-papers-out-sure = Bydd y sianel yn cael yr agenda gyda’i phapurau, a chofnodir pryd yr aethant allan.
-button-add-paper = Ychwanegu papur
-button-papers-out = Mae’r agenda a’r papurau allan
+button-papers-out = Anfon y papurau
+papers-out-sure = Bydd yr agenda a’r papurau’n mynd i’r sianel, a bydd yr amser yn cael ei gofnodi.
+papers-out-done = Mae’r agenda a’r papurau wedi’u hanfon.
 
-## Recalled
+## Risks, issues and reports
 
-report-missing = Dim ers { $day }: { $report }{ $cited }.
-report-never = Heb ei wneud eto: { $report }{ $cited }.
-recalled-label = I ddod yn ôl atynt
+recalled-label = Yn dal ar agor
 button-matters = Risgiau a materion
 matter-risk = Risg: { $title }
 matter-attention = Angen sylw: { $title }
 matter-for = { $matter } (at sylw { $whom })
 matter-since = { $matter }, ar agor ers { $date }
+report-missing = Heb ei wneud ers { $day }: { $report }{ $cited }.
+report-never = Heb ei wneud eto: { $report }{ $cited }.
 
-## Standing down
+## Guests
 
-stood-down-why = Y rheswm: { $reason }
-meeting-is-held = Mae’n cael ei gynnal, neu wedi’i gynnal.
+button-invite = Gwahodd gwestai
+invite-intro = Gall gwesteion siarad, ond ni allant bleidleisio na chyfrif tuag at y cworwm.
+invite-item = Gwahoddiad ar gyfer
+invite-whole = Y cyfarfod cyfan
+invite-person = Gwestai
+    .hint = Bydd Quorate yn anfon y gwahoddiad.
+invite-name = Neu westai nad yw yn Slack
+    .hint = Rhowch yr enw a’r sefydliad. Mae’r gwahoddiad ar gyfer y cyfarfod cyfan, a bydd angen i chi roi gwybod i’r gwestai.
+invite-access = Ychwanegu’r gwestai at y sianel yn ystod yr eitem?
+    .hint = Gall y gwestai ddarllen holl hanes y sianel. Bydd Quorate yn tynnu’r gwestai ohoni ar ôl yr eitem.
+invite-access-yes = Ychwanegu, gyda’r holl hanes
+invite-access-no = Peidio ag ychwanegu
+invited-line = { $who }, ar gyfer: { $item }
+button-take-back-invitation = Tynnu gwahoddiad yn ôl
+invite-guest-done = Mae’r gwestai wedi’i ychwanegu. Bydd y cofnodion yn dangos a oedd yn bresennol.
+invite-done = Mae’r gwahoddiad wedi’i anfon.
+take-back-done = Mae’r gwahoddiad wedi’i dynnu’n ôl. Mae’r gwestai wedi cael gwybod.
+headline-invited = Gwahoddiad i gyfarfod
+headline-invited-item = Gwahoddiad ar gyfer eitem ar yr agenda
+invited-by = Oddi wrth { $who }
+invited-no-vote = Gallwch siarad, ond ni allwch bleidleisio na chyfrif tuag at y cworwm.
+invitation-over = Gwahoddiad wedi’i dynnu’n ôl
+invitation-withdrawn-by = { $who } sydd wedi’i dynnu’n ôl
+guest-by-hand-in = Ychwanegwch westai at y sianel
+    .failed = Nid oedd modd i Quorate ychwanegu { $who } (rheswm Slack: { $why }).
+    .next = Teipiwch /invite a’r enw yn y sianel. Tynnwch y gwestai ar ôl yr eitem.
+guest-by-hand-out = Tynnwch westai o’r sianel
+    .failed = Nid oedd modd i Quorate dynnu { $who } (rheswm Slack: { $why }).
+    .next = Teipiwch /remove a’r enw yn y sianel.
 
-## Who is there
+## Attendance
 
-meeting-presiding = Cadeirydd y cyfarfod: { $who }.
-meeting-stands-in = Cadeirydd y cyfarfod: { $who }, yn lle’r cadeirydd arferol ({ $chair }).
-meeting-nobody-presides = Nid oes cadeirydd i’r cyfarfod eto.
+button-here = Rwyf yma
+button-leave = Rwy’n gadael
+button-everybody = Mae pawb yma
+everybody-done = Mae pawb wedi’u nodi yn bresennol, heblaw’r rhai y gwyddom eu bod i ffwrdd. Defnyddiwch Presenoldeb i newid hyn.
+button-attendance = Presenoldeb
+attendance-intro = Ychwanegwch bobl wrth iddynt gyrraedd. Tynnwch unrhyw un sy’n gadael.
+attendance-here = Yn bresennol
+attendance-takes-over = Os ychwanegwch aelod y mae rhywun arall ({ $alternate }) yma yn lle’r aelod hwnnw, mae’r aelod yn cymryd drosodd.
+attendance-deputy = { $name } ({ $alternate }), { $seat }
+attendance-apologies = Ymddiheuriadau
+attendance-both = Dewiswch naill ai Yn bresennol neu Ymddiheuriadau ar gyfer { $names }.
+attendance-done = Mae’r rhestr bresenoldeb wedi’i chadw.
+attendance-list-present = Yn bresennol: { $names }
+attendance-list-acting = Yn bresennol fel { $alternate }: { $names }
+attendance-list-attending = Hefyd yn bresennol: { $names }
+attendance-list-expected = Yn bwriadu dod: { $names }
+attendance-list-apologies = Ymddiheuriadau: { $names }
+attendance-list-left = Wedi gadael: { $names }
+left-at = { $who }, am { $time }
+meeting-guests-expected = Gwesteion a ddisgwylir: { $names }
+meeting-guests-missing = Wedi’u gwahodd ond yn absennol: { $names }
+run-as-of = Diweddarwyd am { $time }
+button-look-again = Diweddaru
+
+## Deputies at a meeting
+
+button-acting = Ychwanegu { $alternate }
+acting-intro = Mae’r person hwn ({ $alternate }) yn pleidleisio ac yn cyfrif tuag at y cworwm.
+acting-seat = Aelod absennol
+acting-person = { CAP($alternate) }
+    .hint = Os nad yw’r aelod wedi enwi’r person hwn, bydd unrhyw ganlyniad sy’n dibynnu arno yn aros i’r aelod gadarnhau.
+acting-done = Wedi’i ychwanegu at y rhestr bresenoldeb. Os nad oedd yr aelod wedi enwi’r person hwn, mae cais i gadarnhau wedi mynd at yr aelod.
 meeting-unconfirmed = Heb gadarnhad gan yr aelod: { $names }.
-meeting-guests-expected = Gwesteion a ddisgwylir: { $names }.
-meeting-guests-missing = Gwahoddwyd, ond heb fod yno: { $names }.
-meeting-not-sent = Heb gyfrif: { $person }, a nodwyd fel { $alternate }. Mae { $member } yn dweud nad anfonwyd y person hwn.
+meeting-not-sent = Heb gyfrif: { $person }. Mae { $member } yn dweud nad oedd wedi anfon y person hwn fel { $alternate }.
+
+## Quorum
+
 quorum-counted = { $of ->
     [partners] { $count ->
         [one] 1 partner
@@ -423,20 +282,126 @@ quorum-counted = { $of ->
         [many] 6 phartner
        *[other] { $count } partner
      }
-   *[members] { $count } aelod
+   *[members] { $count }
  }
 meeting-quorum = { $met ->
     [yes] Mae cworwm: { $counted } yn bresennol, angen { $needed }.
     [no] Nid oes cworwm: { $counted } yn bresennol, angen { $needed }.
-    [was-yes] Roedd cworwm ar y diwedd: { $counted } yn bresennol, angen { $needed }.
-    [was-no] Nid oedd cworwm ar y diwedd: { $counted } yn bresennol, angen { $needed }.
-   *[unknown] Ni all neb ddweud a oes cworwm: mae bwlch heb ei lenwi yn y cylch gorchwyl.
+    [was-yes] Roedd cworwm ar ddiwedd y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
+    [was-no] Nid oedd cworwm ar ddiwedd y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
+   *[unknown] Nid yw’r cworwm yn hysbys, gan fod manylyn heb ei gwblhau yn y cylch gorchwyl.
  }
-meeting-inquorate = Gall y cyfarfod fynd ymlaen, ond ni all benderfynu dim{ $cited }.
-left-at = { $who }, am { $time }
+meeting-inquorate = Gallwch drafod eitemau ond ni allwch benderfynu arnynt{ $cited }.
+vote-quorum = Ar yr eitem hon: { $said }
+
+## The chair
+
+meeting-presiding = Yn y gadair: { $who }
+meeting-stands-in = Yn y gadair: { $who }, yn lle’r cadeirydd arferol ({ $chair })
+meeting-nobody-presides = Nid oes neb yn y gadair eto.
+button-preside = Dewis cadeirydd
+preside-intro = Y person hwn sy’n dyfarnu ar fuddiannau ac yn cau pleidleisiau.
+preside-item-intro = Ar gyfer yr eitem hon yn unig y mae’r trosglwyddo.
+preside-seat = Yn y gadair
+preside-nobody = Nid oes neb a all gadeirio wedi’i nodi yn bresennol. Cofnodwch bresenoldeb yn gyntaf.
+preside-done = Cadwyd. Mae’r sianel yn gweld pwy sy’n cadeirio.
+hand-over-needed = Mae’r sawl sydd yn y gadair wedi’i eithrio o’r eitem hon. Trosglwyddwch y gadair cyn penderfynu arni.
+button-hand-over = Trosglwyddo’r gadair
+headline-chair-handed = Y gadair wedi’i throsglwyddo
+chair-handed-on = { $who } sydd yn y gadair nawr.
+chair-handed-on-item = { $who } sydd yn y gadair ar gyfer un eitem.
+chair-handed-you = Chi sydd yn y gadair
+chair-handed-you-item = Chi sydd yn y gadair ar gyfer un eitem
+chair-handed-by = Cofnodwyd gan { $who }
+chair-handed-votes = Chi sy’n cau’r pleidleisiau.
+
+## Run meeting
+
+title-run = Cynnal y cyfarfod
+meeting-begins = Gallwch ddechrau’r cyfarfod o’r amser hwn ymlaen: { $moment }.
+meeting-missed-how = Os cafodd, dechreuwch ef nawr a chofnodwch y presenoldeb a’r penderfyniadau. Os na chafodd, canslwch ef.
+button-begin = Dechrau’r cyfarfod
+meeting-begun-done = Mae’r cyfarfod wedi dechrau. Mae’r sianel yn dangos pwy sy’n bresennol a’r eitem dan sylw.
+run-early = Gallwch gofnodi presenoldeb nawr. Ni allwch benderfynu dim cyn { $time }.
+item-current = Nawr: { $item }
+take-item = Mynd i eitem arall
+item-taken-done = Mae’r eitem dan sylw wedi newid.
+nobody-declares-done = Cofnodwyd: nid oes gan neb sydd yma ddim arall i’w ddatgan.
+item-in-dispute = Heb gytundeb ar yr ail gynnig ({ $ref }). Dim pleidlais arall nes i’r weithdrefn anghydfod ddod i ben{ $cited }.
+item-dispute-ended = Canlyniad yr anghydfod: { $note }
+
+## Put motion
+
+button-put = Rhoi cynnig gerbron
+reach-label = Cyn rhoi’r cynnig gerbron
+reach-too-few = { $kind }: angen { $needed } o blaid, ond dim ond { $votes } sy’n bresennol a all bleidleisio.
+reach-consensus = Gall y cyfarfod dderbyn cynnig drwy gonsensws o hyd.
+reach-remote = Gall y cynnig fynd i bleidlais rhwng cyfarfodydd yn lle hynny.
+put-text = Cynnig
+    .hint = Ysgrifennwch ef fel y dylai ymddangos yn y cofnodion: “Bod pob practis yn cynnal un clinig ffliw ym mis Ionawr.”
+put-replaces = Pa benderfyniad y mae hwn yn ei ddisodli?
+    .hint = Gadewch hwn yn wag ar gyfer cynnig ar wahân. Os caiff y cynnig hwn ei dderbyn, daw’r penderfyniad a ddewiswch i ben ac ni fydd ei gost yn cyfrif.
+motion-proposer = Cynigydd
+motion-seconders = Eiliwyd gan
+motion-hint = Mae angen y gefnogaeth hon cyn rhoi cynnig gerbron.
+motion-hint-some = Mae angen y gefnogaeth hon cyn rhoi rhai mathau o gynnig gerbron.
+motion-proposed = Cynigiwyd gan { $who }.
+motion-seconded = Cynigiwyd gan { $who }, eiliwyd gan { $others }.
+consensus-asked = Sut mae’r cyfarfod yn penderfynu?
+consensus-agreed = Cytunwyd drwy gonsensws
+    .gloss = Neb yn gwrthwynebu. Mae wedi’i benderfynu nawr.
+consensus-vote = Pleidlais yn Slack
+    .gloss = Ceisiwyd consensws, ond nid oedd pawb yn cytuno.
+put-looked-at = Tystiolaeth a ystyriwyd
+    .hint = Bydd hyn yn y cofnodion, er enghraifft adroddiad neu arolwg.
+put-open-done = Gall yr aelodau sy’n bresennol bleidleisio nawr. Mae’r cerdyn ar ei ffordd i’r sianel.
+put-decided-done = Penderfynwyd drwy gonsensws. Mae’r canlyniad ar ei ffordd i’r sianel.
+
+## Close vote
+
+vote-too-few = Angen { $needed } o blaid, ond dim ond { $votes } sy’n bresennol a all bleidleisio.
+whose-vote-to-close = Cadeirydd y cyfarfod sy’n cau’r bleidlais.
+button-close-vote = Cau’r bleidlais
+close-vote-title = Cau’r bleidlais hon?
+close-vote-sure = { $voted ->
+    [one] 1 bleidlais hyd yma.
+   *[other] Pleidleisiau hyd yma: { $voted }.
+ } Bydd y canlyniad yn cael ei gyhoeddi, ac ni all neb bleidleisio na newid pleidlais wedyn.
+money-others = A oes rhywun arall yma’n dweud ei fod yn gwario arian?
+money-others-plan = A oes rhywun arall yma’n dweud nad yw yn y cynllun?
+money-others-none = Nac oes, mae pawb sy’n bresennol wedi cael eu holi
+vote-closed-done = Mae’r bleidlais wedi cau. Mae’r canlyniad ar ei ffordd i’r sianel.
+
+## Finish item
+
+button-settle = Gorffen yr eitem
+settle-outcome = Canlyniad
+settle-done = Wedi’i thrafod
+    .gloss = Mae’r cyfarfod wedi delio â hi
+settle-deferred = Gohiriwyd
+    .gloss = Mae’n symud i’r cyfarfod nesaf
+settle-referred = Cyfeiriwyd
+    .gloss = Bydd rhywun arall yn delio â hi; mae’n aros ar yr agenda nesaf
+settle-goes-on = Nid oedd penderfyniad, felly mae’r eitem hon yn symud i’r cyfarfod nesaf{ $cited }.
+settle-in-dispute = Heb gytundeb am yr eildro, felly’r weithdrefn anghydfod sy’n delio â hi nawr{ $cited }.
+settle-note = Nodiadau ar gyfer y cofnodion
+    .hint = Crynhowch y drafodaeth mewn ychydig frawddegau.
+settled-done = Wedi’i gadw ar gyfer y cofnodion.
 
 ## Actions
 
+button-action = Ychwanegu cam gweithredu
+action-words = Cam gweithredu
+    .hint = Un frawddeg, ar gyfer y cofnodion.
+action-owner = Pwy fydd yn ei wneud?
+action-due = Dyddiad cau
+action-keeps = A yw hyn yn ymrwymo partner sy’n absennol?
+action-keeps-yes = Ydy, yn unol â safbwynt ysgrifenedig y partner
+action-added-done = Mae’r cam gweithredu wedi’i ychwanegu. Mae’r person cyfrifol wedi cael gwybod.
+action-finished-done = Wedi’i nodi fel un sydd wedi’i wneud.
+headline-action = Cam gweithredu newydd i chi
+headline-action-due = Cam gweithredu erbyn { $day }
+headline-action-done = Cam gweithredu wedi’i wneud
 actions-label = Camau gweithredu
 actions-none = Nid oes cam gweithredu ar agor.
 actions-more = { $count ->
@@ -446,88 +411,141 @@ actions-more = { $count ->
 action-line = { $words } – { $who }
 action-line-due = { $words } – { $who }, erbyn { $day }
 action-done = (wedi’i wneud)
-action-kept = (Yn unol â’r hyn a ysgrifennodd y partner absennol ymlaen llaw.)
-action-late = Hwyr:
+action-kept = (Yn unol â safbwynt ysgrifenedig y partner absennol.)
+action-late = ⚠️ Yn hwyr:
 
-## Copies
+## Close meeting
+
+button-close-meeting = Cau’r cyfarfod
+closing-intro = Bydd Quorate yn drafftio’r cofnodion.
+closing-ties = Os byddwch yn cau’r cyfarfod nawr, daw’r bleidlais fwrw i ben ac ni chaiff y cynigion hyn eu derbyn:
+closing-left = Yn symud i’r cyfarfod nesaf:
+closing-taken = Canlyniad yr eitem dan sylw: { $item }
+closing-taken-done = Wedi’i thrafod
+closing-taken-later = Heb ei gorffen: symud i’r cyfarfod nesaf
+closing-log = Cofnod ariannol
+money-line = { $decision } Swm: { $amount }.
+money-line-unsaid = { $decision } Swm: heb ei nodi.
+money-line-budget = Cyllideb: { $budget }.
+money-urgent = Penderfyniad brys y cadeirydd: { $decision }.
+money-ratified = Cadarnhawyd: { $decision }.
+money-not-ratified = Heb ei gadarnhau: { $decision }.
+money-none = Dim i’w gofnodi.
+closing-confirm = A yw’r cofnod ariannol yn gyflawn?
+closing-yes = Ydy, mae’n gyflawn
+closing-more = Ychwanegiadau at y cofnod ariannol
+    .hint = Bydd y rhain yn y cofnodion.
+meeting-closed-done = Mae’r cyfarfod wedi cau. Gwiriwch y cofnodion drafft, yna anfonwch nhw at yr aelodau.
+headline-summary = Crynodeb o’r cyfarfod
+
+## Minutes
+
+title-minutes = Cofnodion
+minutes-nothing = Nid oes cofnodion eto: nid oes yr un cyfarfod wedi’i gau.
+minutes-of-members = Dim ond y pwyllgor all ddarllen y cofnodion hyn.
+minutes-being-written = Mae’r cofnodion yn cael eu drafftio. Byddwch yn eu cael pan fyddant yn barod.
+minutes-before = Mae’r cofnodion hyn o’r cyfnod cyn i’r pwyllgor ddefnyddio Quorate.
+minutes-before-where = Gallwch eu darllen yma: { $where }
+headline-minutes-none = Gwiriwch ac anfonwch y cofnodion drafft
+headline-minutes-draft = Cofnodion drafft wedi’u hanfon
+headline-minutes-approved = Cofnodion wedi’u cymeradwyo
+minutes-others = Mae rhywun arall yn gofalu amdanynt nawr. Nid oes angen i chi wneud dim.
+check-ask = Cadwch y cod dilysu hwn gyda’r cofnodion wedi’u llofnodi: { $check }
+check-noted = Rydych wedi cadw’r cod dilysu: { $check }
+button-witness = Wedi cadw’r cod
+note-in-cy = { $title }, yn Gymraeg
+note-in-en = { $title }, yn Saesneg
+notes-not-in-cy = Nodiadau heb fod yn Gymraeg eto: { $count }. Gallwch anfon y drafft yr un fath.
+notes-not-in-en = Nodiadau heb fod yn Saesneg eto: { $count }. Gallwch anfon y drafft yr un fath.
+notes-amended-done = Mae’r nodiadau wedi’u cadw. Bydd yr aelodau’n eu gweld pan anfonwch y drafft.
+send-minutes-title = Anfon y drafft at yr aelodau?
+send-minutes-sure = Ni allwch olygu’r nodiadau wedyn, ond gall aelodau ofyn am gywiriadau.
+send-minutes-yes = Anfon y drafft
+minutes-sent-done = Mae’r drafft wedi’i anfon at bob aelod.
+headline-check-minutes = Gwiriwch y cofnodion drafft
+minutes-please = Gallwch ofyn am gywiriadau nes i’r cyfarfod nesaf eu cymeradwyo.
+approve-minutes-title = A wnaeth y cyfarfod gymeradwyo’r cofnodion?
+approve-minutes-open = { $count ->
+    [one] Nid oes ateb i un cywiriad eto.
+   *[other] Cywiriadau heb ateb eto: { $count }.
+}
+approve-minutes-sure = Rhaid bod cworwm yn y cyfarfod. Ni allwch ddadwneud hyn.
+approve-minutes-yes = Cofnodi’r gymeradwyaeth
+minutes-approved-done = Mae’r cofnodion wedi’u cymeradwyo.
+minutes-released-done = Mae’r cofnodion wedi’u rhyddhau i’r aelodau yn y sianel.
+headline-minutes-released = Cofnodion cymeradwy wedi’u rhyddhau
+minutes-released-on = Rhyddhawyd i’r aelodau { MEDDAL($day) }.
+
+## Corrections
+
+button-correct = Gofyn am gywiriad
+correct-words = Cywiriad
+    .hint = Dywedwch beth ddylai’r cofnodion ei ddweud. Bydd eich geiriau ar ddiwedd y cofnodion.
+correction-done = Mae’r cywiriad wedi’i anfon at yr ysgrifennydd.
+headline-correction = Cywiriad i’r cofnodion drafft
+correction-said = Cais gan { $who }
+button-answer-correction = Ateb y cywiriad
+correction-became = A fyddwch yn newid y cofnodion?
+correction-became-right = Byddaf, eu cywiro
+correction-became-left = Na fyddaf, eu gadael heb eu newid
+correction-words = Eich ateb
+    .hint = Bydd yr aelod yn gweld hwn, a bydd yn y cofnodion. Rhaid ateb os nad ydych yn newid dim.
+correction-notes = Golygwch unrhyw nodiadau y mae angen eu cywiro
+correction-answered-done = Mae’r ateb wedi’i anfon a’i ychwanegu at y cofnodion.
+headline-correction-accepted = Mae eich cywiriad wedi’i dderbyn
+headline-correction-declined = Nid yw eich cywiriad wedi’i dderbyn
+correction-yours = Eich geiriau: “{ $words }”
+correction-answered = Ateb gan { $who }
+draft-again = Mae drafft { $number } yn disodli’r cofnodion blaenorol
+
+## Copies of the minutes
 
 copies-label = Copïau o’r cofnodion
-copies-due = I’w hanfon at y canlynol erbyn { $day }{ $cited }: { $office }.
-copies-once-approved = Pan fydd y cyfarfod nesaf wedi cymeradwyo’r cofnodion hyn, byddant yn mynd at y canlynol{ $cited }: { $office }.
-copies-late = Hwyr: mae’r diwrnod wedi mynd heibio.
-copies-nobody = Nid oes neb wedi’i enwi: { $office }. Enwch rywun yn gyntaf: teipiwch /quorate appoint.
+copies-none-wanted = Dim ond at yr aelodau y mae’r cofnodion hyn yn mynd. Nid yw eich rheolau’n gofyn am gopïau eraill.
+copies-not-closed = Nid yw’r cyfarfod wedi dod i ben eto, felly nid oes cofnodion i’w hanfon.
+copies-due = Copïau i’w hanfon erbyn { $day }: { $office }
+copies-once-approved = Copïau i’w hanfon ar ôl cymeradwyo’r cofnodion: { $office }.
+copies-late = ⚠️ Yn hwyr
+copies-nobody = Nid oes neb wedi’i enwi: { $office }. I ychwanegu rhywun, teipiwch /quorate admin.
 copy-missing = { $who }: heb eu hanfon eto
+copy-going = { $who }: ar ei ffordd drwy e-bost
 copy-sent = { $who }: anfonwyd { MEDDAL($day) }, { $way }
 copy-way-email = drwy e-bost
 copy-way-post = drwy’r post
 copy-way-hand = â llaw
-copy-way-mail = Sut?
-copy-way-email-sent = Rwyf wedi’u hanfon drwy e-bost fy hun
-copy-way-post-sent = Rwyf wedi’u hanfon drwy’r post
-copy-way-hand-sent = Rwyf wedi’u rhoi â llaw
-copy-going = { $who }: ar ei ffordd drwy e-bost
-
-## Copy forms
-
-copy-way = Sut yr anfonwyd hwy?
-copy-intro = Yn gyntaf anfonwch y testun isod eich hun, drwy e-bost neu’r post. Yna dywedwch yma pwy sydd wedi’i gael.
-copy-recipients = At bwy yr anfonwyd hwy?
+copy-intro = Anfonwch y testun isod eich hun, yna cofnodwch pwy sydd wedi’i gael.
+copy-intro-mail = Gall Quorate e-bostio’r cofnodion, neu gallwch anfon y testun isod eich hun.
+copy-recipients = Anfonwyd at
+copy-recipients-mail = Derbynwyr
+copy-way = Sut cafodd y copïau eu hanfon?
+copy-way-mail = Dull anfon
+copy-way-send = Eu he-bostio o Quorate nawr
+copy-way-email-sent = Wedi’u hanfon drwy e-bost
+copy-way-post-sent = Wedi’u hanfon drwy’r post
+copy-way-hand-sent = Wedi’u rhoi â llaw
 copy-text = Y testun i’w anfon
-copy-intro-mail = Gall Quorate anfon y cofnodion drwy e-bost ar eich rhan. Os ydych yn eu hanfon eich hun, defnyddiwch y testun isod yn gyntaf, yna dywedwch yma sut yr aethant.
-copy-recipients-mail = Pwy sy’n eu cael?
-copy-way-send = Quorate yn eu hanfon nawr, drwy e-bost
-
-## Corrections
-
-correction-answered = Mae { $who } wedi ateb eich cywiriad i gofnodion { $body }, { $date } (“{ $words }”):
-draft-again = Mae drafft { $number } o gofnodion { $body }, { $date }, yn disodli’r un sydd gennych.
-correction-said = Mae { $who } yn dweud bod rhywbeth yn anghywir:
-correction-became = A ydych yn newid y cofnodion?
-correction-became-right = Ydw, eu cywiro
-correction-became-left = Nac ydw, eu gadael fel y maent
-correction-words = Beth yw eich ateb?
-    .hint = Bydd yr aelod yn ei ddarllen, a bydd yn y cofnodion. Mae ei angen os gadewch hwy fel y maent.
-button-answer-correction = Ateb y cywiriad
-correction-notes = Y nodiadau o dan bob eitem. Newidiwch yr hyn sy’n anghywir:
-correction-lead = Mae { $who } yn dweud bod rhywbeth yn anghywir yng nghofnodion drafft { $body }, { $date }:
-
-## Drafted
-
-minutes-released-on = Rhyddhawyd i’r aelodau { MEDDAL($day) }.
-minutes-before = Ysgrifennwyd y cofnodion hyn cyn i { $body } gael Quorate. Fe’u cedwir fel y maent.
-minutes-before-where = Gallwch eu darllen yma: { $where }
-minutes-none = Drafft cyntaf yw’r cofnodion hyn. Nid ydynt wedi’u hanfon eto.
-minutes-of-members = Mae cofnodion { $body }, { $date }, ar gyfer y rhai sy’n perthyn iddo.
-minutes-being-written = Mae cofnodion { $body }, { $date }, yn cael eu hysgrifennu. Byddwch yn eu cael pan fyddant yn barod.
-check-ask = Ysgrifennwch y pedwar gair hyn ar eich copi eich hun: { $check }. Os bydd rhywun yn newid cofnod y cyfarfod hwn yn ddiweddarach, ni fyddant yn cyfateb iddo mwyach.
-check-noted = Rydych wedi ysgrifennu { $check }. Os bydd rhywun yn newid cofnod y cyfarfod hwn yn ddiweddarach, ni fydd y geiriau hyn yn cyfateb iddo mwyach.
-button-witness = Rwyf wedi’u hysgrifennu
-minutes-others = Mae rhywun arall yn gofalu amdanynt nawr. Nid oes angen i chi wneud dim.
-minutes-please = Edrychwch a yw cofnodion drafft { $body }, { $date }, yn gywir.
-minutes-approved-lead = Mae cofnodion { $body }, { $date }, wedi’u cymeradwyo.
-button-correct = Gofyn am gywiriad
-title-minutes = Cofnodion
-
-## Letters
-
-letter-subject-minutes = Cofnodion { $body }, { $date }
-letter-subject-note = Penderfyniadau { $body }, { $date }
-letter-minutes = Dyma gofnodion cymeradwy cyfarfod { $body }, { $date }. Mae dwy ffeil ynghlwm: un yn Gymraeg ac un yn Saesneg.
-letter-note = Dyma benderfyniadau cyfarfod { $body }, { $date }. Nid yw’r cofnodion eu hunain wedi’u cymeradwyo eto. Mae dwy ffeil ynghlwm: un yn Gymraeg ac un yn Saesneg.
-letter-why = Yn ôl y cylch gorchwyl, mae copi’n mynd at y canlynol{ $cited }: { $office }.
-letter-ask = Os dylai rhywun arall gael hwn, rhowch wybod i ysgrifenyddiaeth { $body }.
+minutes-copied-done = Mae’r copïau wedi’u cofnodi fel rhai a anfonwyd.
+copies-going-done = Mae’r negeseuon e-bost ar eu ffordd. Bydd yr ysgrifennydd yn cael gwybod os na fydd un yn cyrraedd.
+headline-not-emailed = Cofnodion heb gyrraedd
 copies-refused-line = { $who }: { $why }
 copies-refused-no-address = nid yw’r cyfeiriad yn bod
 copies-refused-full = mae’r blwch post yn llawn
 copies-refused-late = nid yw’r gweinydd post wedi derbyn y neges ers oriau
 copies-refused-refused = mae’r gweinydd post yn gwrthod y neges
-copies-refused-faulty = ni allai Quorate lunio’r ffeiliau. Rhowch wybod i bwy bynnag sy’n ei redeg
-copies-refused-said = { $why }. Dywed y gweinydd: “{ $said }”
-copies-refused-next = I newid cyfeiriad, teipiwch /quorate appoint. Yna anfonwch y cofnodion ymlaen eto.
+copies-refused-faulty = nid oedd modd i Quorate greu’r ffeiliau. Rhowch wybod i’ch gweinyddwr Quorate
+copies-refused-said = { $why } (“{ $said }”)
+copies-refused-next = I newid cyfeiriad, teipiwch /quorate admin. Yna anfonwch y copïau eto.
 
-## Notes
+## Covering email
 
-note-in-cy = { $title }, yn Gymraeg
-note-in-en = { $title }, yn Saesneg
-notes-not-in-cy = Nodiadau heb fod yn Gymraeg eto: { $count }. Gallwch anfon y drafft yr un fath.
-notes-not-in-en = Nodiadau heb fod yn Saesneg eto: { $count }. Gallwch anfon y drafft yr un fath.
+letter-subject-minutes = Cofnodion { $body }, { $date }
+letter-subject-note = Penderfyniadau { $body }, { $date }
+letter-minutes = Mae cofnodion cymeradwy cyfarfod { $body }, { $date }, ynghlwm, yn Gymraeg ac yn Saesneg.
+letter-note = Mae penderfyniadau cyfarfod { $body }, { $date }, ynghlwm, yn Gymraeg ac yn Saesneg. Nid yw’r cofnodion wedi’u cymeradwyo eto.
+letter-why = Yn ôl y cylch gorchwyl, mae copi’n mynd at y canlynol{ $cited }: { $office }.
+letter-ask = Os dylai rhywun arall gael hwn, rhowch wybod i ysgrifennydd { $body }.
+
+## Downloads
+
+file-comes = Mae eich ffeil ar ei ffordd. Edrychwch yn eich negeseuon gan Quorate.
+file-none = Nid oes dim i chi ei lawrlwytho. Dim ond i bobl ar bwyllgor y mae dogfennau ar gael.

@@ -1,33 +1,6 @@
-### Documents, workbooks and the public site.
+### Documents, workbooks and the public site. Documents use long dates and no contractions.
 
-## Earlier
-
-recorded-before = { $said } (recorded before Quorate)
-
-## Files
-
-file-earlier = before-quorate
-file-agenda = agenda
-file-pack = agenda-and-papers
-file-minutes = minutes
-file-note = note-of-decisions
-file-evidence = evidence
-button-file = As a file
-file-since = From
-    .hint = Leave both days empty for everything.
-file-until = Until
-file-log = financial-log
-file-registers = registers
-file-decisions = register-of-decisions
-file-interests = register-of-interests
-file-attendance = attendance
-file-acting = deputies-and-proxies
-file-to-ratify = to-be-ratified
-file-terms = terms-of-reference
-file-notice = notice-of-decision
-file-report = report
-
-## Agenda
+## Agendas and minutes
 
 confidential-why = Confidential: { $reason }
 item-numbered = { $number }. { $title }
@@ -36,96 +9,252 @@ paper-agenda = Agenda
 paper-pack = Agenda and papers
 paper-minutes = Minutes and actions
 paper-note = Note of decisions
-paper-status-agenda-open = Draft: not agreed yet
+paper-status-agenda-open = Draft: not yet agreed
 paper-status-agenda = Agreed on { $day }
 paper-status-stood-down = Cancelled
-paper-chair = Presiding:
-paper-short = In short
-paper-there = Who was there
-paper-discussed = What was discussed and decided
+paper-chair = In the chair:
+paper-discussed = Business
 paper-actions = Actions
 paper-money = Financial log
-paper-corrections = Corrections
-paper-next = Next meeting
+paper-next = Date of next meeting
 paper-approval = Approval
 paper-items = Agenda
-paper-items-none = Nothing is on the agenda yet.
-paper-brought-by = Brought by { $who }.
+paper-items-none = There are no items on the agenda yet.
+paper-brought-by = Submitted by { $who }.
 paper-papers = Papers
-paper-papers-about = Papers for this meeting, in the order of the agenda
+paper-papers-about = Papers for this meeting, in agenda order
 paper-papers-none = There are no papers for this meeting.
 paper-papers-item = Item
 paper-papers-title = Paper
-paper-declare = Please say before the meeting whether you have a conflict with anything on this agenda.
+paper-declare = Members should declare any interest in these items before the meeting.
 paper-papers-number = No.
+paper-proof-words = Produced from the record of { $body } at entry { $entry }. Verification code: { $words }.
+paper-foot = { $body }, { $title }, { $day }
+paper-page = Page { $page } of { $pages }
+paper-not-ratified = Not ratified
+paper-meeting = { $kind }, { $day }
+paper-contents = Contents
+paper-also-here = This document is also available in English.
+paper-when = Date:
+paper-where = Venue:
+paper-from-until = { $from } to { $until }
+paper-proof = Produced from the record of { $body }, { $moment }.
+declared-at-item = { $item }. { $declared }
+unanswered = No declaration received from: { $seats }
+view-minuted = { CAP($who) } ({ $seat }) was absent and sent these views on { $item }:
+nothing-declared = Nothing to declare: { $seats }
+minutes-looked-at = Evidence considered: { $said }
+item-was = This item was { $state }.
+item-became-deferred = Deferred to the next meeting.
+item-became-referred = Referred.
+minutes-item-approved = Approved.
+minutes-item-not-approved = Not approved at this meeting.
+minutes-since = Since then: { $said }
+minutes-decided-on = Text of the motion:
+minutes-disputed = Members have since disputed this record. No action may be taken until the dispute is settled. { $way }
+answer-waits-short = The outcome awaits a ruling on a declared interest.
+answer-fell-short = The outcome no longer stood after a ruling on a declared interest.
+paper-status-none = First draft: not yet sent to members
+paper-status-draft = Draft 1, sent to members on { $day }
+paper-status-corrected = Draft { $number } of { $day }, with { $count ->
+        [one] 1 correction
+       *[other] { $count } corrections
+    } to draft 1: see “Corrections”
+paper-status-approved = Approved on { $day }
+paper-status-note = Produced when the meeting closed
+paper-until-approved = Members may request corrections until the next meeting approves these minutes.
+paper-note-only = This note records the decisions only. The minutes will follow.
+paper-quorum = Quorum:
+paper-no-items = There were no items on the agenda.
+paper-result = { $result }:
+paper-reference = Reference: { $ref }.
+paper-actions-about = Actions agreed at this meeting, and open actions from earlier meetings
+paper-actions-none = No actions were agreed, and none remain open.
+paper-action-number = No.
+paper-action-what = Action
+paper-action-who = Owner
+paper-action-due = Due
+paper-action-how = Status
+paper-action-done = Done
+paper-action-late = Overdue
+paper-action-open = Open
+paper-money-about = Spending decisions reported to this meeting
+paper-money-none = There were no spending decisions.
+paper-money-ref = Reference
+paper-money-what = Decision
+paper-money-sum = Amount
+paper-money-how = Result
+paper-money-unnamed = not stated
+paper-money-alone = Chair’s action
+paper-money-added = Added when the meeting closed:
+paper-next-none = To be confirmed.
+paper-approved-on = These minutes were approved on { $day }.
+paper-sign-meeting = Approved as a true record at the meeting on:
+paper-sign-chair = Signed (in the chair):
+paper-stood-down = This meeting was cancelled for the following reason:
+paper-vote-open = The vote is still open
+paper-ratified = Ratified
 
-## Books
+## Summary of a meeting
+
+paper-short = Summary
+paper-short-carried = Carried:
+paper-short-waiting = Carried, not yet final:
+paper-short-lost = Not carried:
+paper-short-undecided = No decision:
+paper-short-ratified = Ratified:
+paper-short-refused = Not ratified:
+paper-short-deferred = Deferred:
+paper-short-actions = Actions:
+paper-short-actions-count = { $count } agreed
+paper-short-none = No decisions were made.
+paper-short-declined = { $title }, signature declined
+paper-short-item = { $title } (item { $number })
+paper-more = and { $count } more
+
+## Attendance in the minutes
+
+paper-there = Attendance
+paper-guest = a guest
+paper-alternate = { A($alternate) }
+paper-there-about = Attendance of each member, in the order of the terms of reference
+paper-there-how = Attendance
+paper-was-present = Present
+paper-was-chair = Present, in the chair
+paper-was-from = Present from item { $number }
+paper-was-left = Left at { $time }, after item { $number }
+paper-was-left-first = Left at { $time }, during the first item
+paper-was-apologies = Apologies
+paper-was-absent = Absent
+paper-was-acting = Represented by { $who } ({ $alternate })
+paper-was-vacant = Vacant
+paper-vacant = –
+paper-attending = In attendance:
+paper-attending-item = { $who } (for item { $number })
+paper-there-member = Member
+paper-there-seat = Role
+
+## Corrections to the minutes
+
+paper-corrections = Corrections
+correction-line = { $who }: { $words }
+correction-open = Not yet answered.
+correction-taken = Corrected.
+correction-left = Not changed.
+draft-changed = Corrected: “{ $words }”
+draft-changed-under = Corrected under { $items }: “{ $words }”
+
+## Notice of decision
+
+decision-notice-title = Notice of decision
+decision-notice-foot = { $body }, notice of decision { $ref }
+decision-notice-reference = Reference:
+decision-notice-kind = Type:
+decision-notice-taken = Decided:
+decision-notice-confidential = Confidential:
+decision-notice-amount = Amount:
+decision-notice-disputed = This decision is disputed.
+decision-notice-decision = Proposal
+decision-notice-why = How this was decided
+decision-notice-votes = Votes
+    .about = Voting figures
+    .names = Votes by member
+decision-notice-interests = Interests
+    .about = Interests declared on this decision, and the rulings
+decision-notice-next = Progress and next steps
+decision-notice-for = For
+decision-notice-against = Against
+decision-notice-abstained = Abstained
+decision-notice-silent = Did not vote
+decision-notice-recused = Not eligible
+decision-notice-who = Name
+decision-notice-seat = Role
+decision-notice-vote = Vote
+decision-notice-interest = Interest
+decision-notice-ruling = Ruling
+decision-notice-by-alternate = { $choice }, by the { $alternate }
+decision-notice-by-proxy = { $choice }, by proxy
+decision-notice-signatory = an authorised signatory
+
+## Report to the parent committee
+
+report-paper-title = Report to { $to }
+report-paper-draft = Draft: not yet sent
+report-paper-sent = Sent on { $day }
+report-paper-sent-by = Sent on { $day } by { $who }
+report-paper-asked = Action required
+report-paper-asks-approve = For approval: { $title }
+report-paper-asks-note = For noting: { $title }
+report-paper-asks-nothing = For information: { $title }
+report-paper-asks-later = To be completed when the report is sent.
+report-paper-attention = Matters for attention
+report-paper-no-attention = Nothing was raised.
+report-paper-decided = Decisions since the last report
+    .about = Decisions since the last report, in date order
+report-paper-no-decisions = No decisions were made.
+report-paper-result = { $result }. { $status }
+report-paper-money = Finance and concerns
+    .about = Budgets, with the amounts decided and remaining
+report-paper-no-budgets = No budget has been entered.
+report-paper-no-concern = No concerns were raised about finance or progress.
+report-paper-held = Meetings
+report-paper-no-meetings = No meetings were held.
+report-paper-held-on = { $day }: { $there } present, { $met ->
+    [yes] quorate
+    [no] not quorate
+   *[unknown] quorum not known
+}
+report-paper-next = Next meeting:
+
+## Sheets and columns. The importer also reads the decisions, interests and budgets sheets
 
 book-title = { $body }, { $title }
 book-days = { $first } to { $last }
 book-until = Up to { $last }
 sheet-log = Log
-    .title = Financial log of { $body }
-    .none = No decisions about money.
+    .title = { $body }: financial log
+    .none = No spending decisions.
 sheet-budgets = Budgets
-    .title = Budgets of { $body }, and what was decided from them
+    .title = { $body }: budgets and commitments
     .none = No budget has been entered for this year.
 sheet-meetings = Meetings
-    .title = What each meeting of { $body } was told about money
-    .none = No meeting has been held in this year yet.
+    .title = { $body }: spending reported to each meeting
+    .none = No meetings have been held this year.
 sheet-decisions = Decisions
-    .title = Register of decisions of { $body }
+    .title = { $body }: decision log
     .none = No decisions.
 sheet-interests = Interests
-    .title = Register of interests of { $body }
-    .none = Nothing to show.
+    .title = { $body }: register of interests
+    .none = No entries.
 sheet-attendance = Attendance
-    .title = Attendance and votes in { $body }
-    .none = Nobody holds a seat.
-sheet-acting = Who acts for whom
-    .title = Who may act or vote for whom in { $body }
-    .none = Nobody.
-sheet-to-ratify = To be ratified
-    .title = Decisions of { $body } that a meeting has still to ratify
+    .title = { $body }: attendance and voting
+    .none = No members.
+sheet-acting = Deputies and proxies
+    .title = { $body }: deputies and proxies
     .none = None.
-sheet-terms = Terms
-    .title = Terms of reference of { $body }, version by version
+sheet-to-ratify = For ratification
+    .title = { $body }: decisions awaiting ratification
     .none = None.
-how-meeting-vote = At a meeting, by vote
-how-meeting-agreed = At a meeting, all agreed
-how-remote-vote = Between meetings, by vote
-how-remote-agreed = Between meetings, all agreed
-how-alone = Urgently, by the { $chair }
-status-open = Still open
-status-withdrawn = Withdrawn
-status-corrected = Withdrawn, put right as { $ref }
-status-again = Decided again: { $ref }
-status-disputed = Disputed
-status-final = Final
-status-undecided = Nothing was decided
-status-declined = The signatory has declined to sign
-status-declined-ratification = The signatory has declined to sign. Needs ratification
-status-signature = Needs a signature
-status-ratification = Needs ratification
-status-ratification-signature = Needs a signature and ratification
-status-waits = Needs { $waits }
+sheet-terms = Terms of reference
+    .title = { $body }: versions of the terms of reference
+    .none = None.
 column-reference = Reference
 column-decided-on = Decided on
 column-decision = Decision
 column-amount = Amount
-column-total = Total so far
-column-left = Left
-column-left-of-it = Left of the budget
+column-total = Running total
+column-left = Remaining
+column-left-of-it = Budget remaining
 column-budget = Budget
-column-plan-line = Line of the plan
+column-plan-line = Plan line
 column-carried-by = Carried by
 column-signed-by = Signed by
 column-signed-on = Signed on
 column-ratified-on = Ratified on
 column-status = Status
-column-source = From
-column-begins = Begins
-column-ends = Ends
+column-source = Source
+column-begins = Start date
+column-ends = End date
 column-given = Amount
 column-decided = Decided
 column-meeting = Meeting
@@ -133,8 +262,8 @@ column-decisions = Decisions
 column-confirmed-by = Confirmed by
 column-confirmed-on = Confirmed on
 column-note = Note
-column-class = Class
-column-how = How
+column-class = Type
+column-how = Method
 column-for = For
 column-against = Against
 column-abstained = Abstained
@@ -142,7 +271,7 @@ column-needed = Needed
 column-out-of = Out of
 column-result = Result
 column-clause = Clause
-column-due-at = Due at the meeting of
+column-due-at = Meeting date
 column-due = Due
 column-version = Version
 column-in-force-from = In force from
@@ -150,8 +279,8 @@ column-agreed = Agreed
 column-entered-by = Entered by
 column-hash = Hash (SHA-256)
 column-name = Name
-column-seat = Seat
-column-kind = Kind
+column-seat = Role
+column-kind = Type
 column-interest = Interest
 column-organisation = Organisation
 column-from = Since
@@ -159,80 +288,148 @@ column-until = Until
 column-declared-on = Declared on
 column-rulings = Rulings
 column-meetings = Meetings
-column-came = Came
-column-alternate-came = { CAP($alternate) } came
+column-came = Present
+column-alternate-came = { CAP($alternate) } present
 column-apologies = Apologies
-column-neither = Nobody came
-column-seat-filled = Seat filled
-column-votes-asked = Votes asked for
+column-neither = Absent
+column-seat-filled = Represented
+column-votes-asked = Votes held
 column-voted = Voted
 column-member = Member
-column-as = As
-column-who = Who
-column-for-what = For
+column-as = Type
+column-who = Name
+column-for-what = Covers
 column-instruction = Instruction
 column-given-on = Given on
 
-## Corrected
+## Registers
 
-correction-line = { $who }: { $words }
-correction-open = Not answered yet.
-correction-taken = Corrected.
-correction-left = Left as it is.
-draft-changed = Corrected: “{ $words }”
-draft-changed-under = Corrected under { $items }: “{ $words }”
+how-meeting-vote = At a meeting, by vote
+how-meeting-agreed = At a meeting, by consensus
+how-remote-vote = Between meetings, by vote
+how-remote-agreed = Between meetings, by consensus
+how-alone = Chair’s action
+status-open = Open
+status-withdrawn = Withdrawn
+status-corrected = Withdrawn and corrected as { $ref }
+status-again = Reconsidered as { $ref }
+status-disputed = Disputed
+status-final = Final
+status-undecided = No decision
+status-declined = Signature declined
+status-declined-ratification = Signature declined. Awaiting ratification
+status-signature = Awaiting signature
+status-ratification = Awaiting ratification
+status-ratification-signature = Awaiting signature and ratification
+status-waits = Awaiting { $waits }
+ended-vetoed = Vetoed
+registers-title = Registers
+decisions-said = Newest first, including open and withdrawn proposals. { $days }.
+interests-said-members = All members, whether or not they have made a declaration. As at { $day }.
+interests-said-outside = Rulings on interests declared by members. As at { $day }.
+interests-said-public = All members. Each interest is listed until six months after it ends. As at { $day }.
+interest-not-yet = No declaration yet
+ruling-at-meeting = Meeting on { $day }
+attendance-said = Meetings and votes between meetings since each member was appointed. { $days }.
+acting-said = Newest first. { $days }.
+acts-as-alternate = { CAP($alternate) }
+acts-as-proxy = Proxy
+acts-at-meeting = Meeting on { $day }
+acts-between = { $first } to { $last }
+acts-until = Until { $last }
+acts-always = Until further notice
+offer-offered = Awaiting reply
+offer-accepted = Accepted
+offer-declined = Declined
+offer-ended = Ended
+not-a-member = Not a member
+to-ratify-said = Longest overdue first. As at { $day }.
+due-late = Overdue
+due-ahead = Upcoming
+due-unknown = No meeting called yet
+terms-said = Use the hash to check that a rules file matches the agreed version.
+ended-carried = Carried
+ended-lost = Not carried
+ended-inquorate = Not quorate
+ended-tied = Tied
+ended-no-consensus = No consensus
+ended-referred = Referred
+ended-disputed = In dispute
+ended-deferred = Deferred
+ended-not-ratified = Not ratified
+ended-undetermined = Not yet decided
 
-## Documents
+## Financial log
 
-paper-proof-words = Drawn up from the record of { $body } at entry { $entry } ({ $words }). Anybody who has this file can have it checked against the record.
-file-draft = draft-{ $number }
+log-title = financial log { $first }–{ $last }
+log-said = Spending decisions, not payments. { $days }.
+log-withheld = { $count ->
+    [one] These totals exclude 1 confidential decision.
+   *[other] These totals exclude { $count } confidential decisions.
+}
+log-unnamed = { $status }. No amount was stated
+log-refused-cost = { $status }. The decision was for { $amount }
+log-counted-once = { $status }. The rest of its { $amount } is counted under a later decision
+log-votes = { $how }: { $votes } for, { $needed } needed
+log-signatory = An authorised signatory
+log-secretariat = The secretary
+budgets-said = As at { $day }. Decided amounts include those awaiting signature.
+budgets-chart = Decided and remaining, by budget
+    .about = Bar chart of the amounts decided and remaining.
+budgets-bar = { $budget }: { $decided } decided, { $left } remaining.
+meetings-said = Each decision is listed under the first meeting that made, ratified or noted it.
+log-nil = Nil return
+log-unconfirmed = Log not confirmed for this meeting
+log-added = Added: { $said }
+log-no-meeting = Not reported to a meeting this year
 
-## Earlier
+## Workbook for importing past records. The importer recognises its sheet names and examples
 
-earlier-book = What { $body } had before Quorate
+recorded-before = { $said } (recorded before Quorate)
+earlier-book = { $body }: records from before Quorate
 earlier-sheet-notes = Notes
 earlier-sheet-decisions = Decisions
 earlier-sheet-minutes = Minutes
 earlier-sheet-actions = Actions
 earlier-sheet-interests = Interests
 earlier-sheet-budgets = Budgets
-earlier-said-notes = What each column takes. Nothing on this sheet is taken in.
-earlier-said-decisions = Decisions that were taken before Quorate. They stand as you write them, and are never counted again.
-earlier-said-minutes = Meetings whose minutes are still to be approved. They come on the next agenda.
-earlier-said-actions = What somebody still has to do.
+earlier-said-notes = How to fill in each column. This sheet is not imported.
+earlier-said-decisions = Decisions made before Quorate. They are recorded as entered and are not recounted.
+earlier-said-minutes = Meetings whose minutes await approval. They will be on the next agenda.
+earlier-said-actions = Actions that are still open.
 earlier-said-interests = Interests that members have declared.
-earlier-said-budgets = Budgets that are running now.
-earlier-example = A row with the word “Example:” in it is left out.
+earlier-said-budgets = Current budgets.
+earlier-example = Rows containing “Example:” are not imported.
 earlier-column-sheet = Sheet
 earlier-column-column = Column
-earlier-column-needed = Must it be filled in?
-earlier-column-takes = What it takes
+earlier-column-needed = Required?
+earlier-column-takes = What to enter
 earlier-needed = Yes
 earlier-not-needed = No
 earlier-note-decisions-title = What was decided.
-earlier-note-decisions-day = The day, such as 1 April 2026 or 01/04/2026.
-earlier-note-decisions-result = How it ended, in your own words.
-earlier-note-decisions-ref = Your own number for it.
-earlier-note-decisions-amount = The money that it committed, in pounds.
-earlier-note-minutes-day = The day of the meeting.
-earlier-note-minutes-link = A link, or where else they can be read.
-earlier-note-actions-title = What is to be done.
-earlier-note-actions-who = The person’s name, as Slack has it.
-earlier-note-actions-due = The last day for it.
-earlier-note-actions-day = The day of the meeting that agreed it.
-earlier-note-interests-who = The member’s name, as Slack has it.
-earlier-note-interests-kind = Financial, professional, personal or indirect. Or write: nothing to declare.
-earlier-note-interests-title = What the interest is. Only empty where there is nothing to declare.
-earlier-note-interests-organisation = The organisation that it is about.
-earlier-note-interests-begins = Since when the member has had it.
-earlier-note-interests-ends = Its last day, if it has one.
-earlier-note-interests-declared = The day on which it was declared.
-earlier-note-budgets-title = What you call it.
-earlier-note-budgets-source = From whom the money comes.
-earlier-note-budgets-begins = The first day on which it can be used.
-earlier-note-budgets-ends = The last one.
-earlier-note-budgets-amount = All that was given, in pounds.
-earlier-note-budgets-decided = How much of it was decided on already, in pounds.
+earlier-note-decisions-day = The date, such as 1 April 2026 or 01/04/2026.
+earlier-note-decisions-result = The result, in your own words.
+earlier-note-decisions-ref = Your own reference.
+earlier-note-decisions-amount = The cost, in pounds.
+earlier-note-minutes-day = The date of the meeting.
+earlier-note-minutes-link = A link to the minutes, or where they are kept.
+earlier-note-actions-title = What needs to be done.
+earlier-note-actions-who = The person’s name as it appears in Slack.
+earlier-note-actions-due = The due date.
+earlier-note-actions-day = The date of the meeting that agreed the action.
+earlier-note-interests-who = The member’s name as it appears in Slack.
+earlier-note-interests-kind = Financial, professional, personal, indirect or nothing to declare.
+earlier-note-interests-title = The nature of the interest. Leave empty only if there is nothing to declare.
+earlier-note-interests-organisation = The organisation concerned.
+earlier-note-interests-begins = The date the interest started.
+earlier-note-interests-ends = The end date, if there is one.
+earlier-note-interests-declared = The date the interest was declared.
+earlier-note-budgets-title = The name of the budget.
+earlier-note-budgets-source = Who provides the funding.
+earlier-note-budgets-begins = The first day the budget can be used.
+earlier-note-budgets-ends = The last day the budget can be used.
+earlier-note-budgets-amount = The total budget, in pounds.
+earlier-note-budgets-decided = The amount already committed, in pounds.
 earlier-example-decisions-title = Example: buy a second ultrasound scanner
 earlier-example-decisions-result = Carried
 earlier-example-minutes-link = Example: https://example.org/minutes.pdf
@@ -245,308 +442,88 @@ earlier-example-interests-organisation = Example Pharmacy Ltd
 earlier-example-budgets-title = Example: development fund
 earlier-example-budgets-source = Health board
 
-## Evidence
+## Public site
 
-paper-foot = { $body }, { $title }, { $day }
-paper-page = Page { $page } of { $pages }
-evidence-for-whom = It names people and how they voted: give it to an auditor only
+site-decisions = Decisions in { $year }
+site-decisions-about = Decisions, newest first, each linked to its notice
+site-nothing = No decisions have been made yet.
+site-more = More
+site-meetings = Minutes
+site-no-minutes = No minutes have been approved and released yet.
+site-interests = Register of interests
+site-money = Budgets and spending
+site-about = About this committee
+site-members = Members
+site-members-about = Members and their roles
+site-terms = Terms of reference
+site-terms-hash = Every decision is checked against the terms of reference. The hash of the current version starts with { $hash }.
+site-access = Accessibility
+site-access-said = These pages aim to meet WCAG 2.2 AA. They work without scripts, by keyboard and with a screen reader. Report any problem to the committee’s secretary.
+site-foot = Published from the record of { $body }
+
+## Download form and delivery
+
+button-file = Download
+file-since = From
+    .hint = Leave both dates empty to include everything.
+file-until = To
+evidence-for-whom = This file shows how named people voted. Give it only to an auditor
 document-evidence = Evidence for an auditor
-
-## File form
-
-document-earlier = The empty workbook for what there was before Quorate
+document-earlier = Blank workbook for importing past records
 document-agenda = Agenda
 document-pack = Agenda and papers
 document-minutes = Minutes and actions
 document-note = Note of decisions
-document-notice = Notice of the decision
-document-report = Report to the body above
+document-notice = Notice of decision
+document-report = Report to the parent committee
 document-log = Financial log
 document-registers = All registers
-document-decisions = Register of decisions
+document-decisions = Decision log
 document-interests = Register of interests
 document-attendance = Attendance
 document-acting = Deputies and proxies
-document-to-ratify = Decisions to be ratified
-document-terms = Versions of the terms
-file-what = What
+document-to-ratify = Decisions for ratification
+document-terms = Versions of the terms of reference
+file-what = Document
 file-of-day = { $what }, { $day }
 file-of-decision = { $what }, { $ref }
 file-of-body = { $body }: { $what }
-file-form = Kind of file
+file-form = Format
 form-word = Word
 form-pdf = PDF
-form-workbook = Workbook, for Excel
+form-workbook = Excel workbook
 form-csv = CSV, for other programs
 form-json = JSON, for developers
 file-tongue = Language
 file-in-mine = English
 file-in-other = Welsh
-file-in-both = English and Welsh, a file each
+file-in-both = English and Welsh, as separate files
+file-not-made = Your file was not sent. { $reason }
+file-at-address = { $what }, { $body }. Quorate can’t attach files here, so use this private link within { $hours } hours:
+file-address-yours = Do not share the link. Anyone who has it can read the document.
+file-as-text = { $what }, { $body }. Quorate can’t attach files here, so here is the text to copy:
+file-by-command = { $what }, { $body }. Quorate can’t attach files here.
+file-command = For the file itself, ask your Quorate administrator to run:
+files-barred-scope = Ask a Slack administrator to give Quorate the “files:write” permission and reinstall it.
+files-barred-settings = Ask a Slack administrator to allow file uploads in the workspace settings.
+files-unavailable = Slack isn’t letting Quorate send files. People get a private link or the text instead.
 
-## Files
+## File names. Published links depend on them
 
-file-not-made = I cannot send you the file. { $reason }
-file-at-address = { $what }, { $body }. Slack takes no files here, so open it at this private address, which works for { $hours } hours:
-file-address-yours = Anyone who has the address can read it, so do not share it.
-file-as-text = { $what }, { $body }. Slack takes no files here, so this is the text, to copy:
-file-by-command = { $what }, { $body }. Slack takes no files here.
-file-command = For the file itself, ask whoever runs Quorate to type this:
-files-barred-scope = To change that, an administrator of the workspace adds the permission “files:write” to the app Quorate, and installs it again.
-files-barred-settings = To change that, an administrator of the workspace allows files in its settings.
-
-## Financial log
-
-paper-not-ratified = Not ratified
-log-title = financial log { $first }–{ $last }
-log-said = Decisions that commit money, not payments. { $days }.
-log-withheld = { $count ->
-    [one] One confidential decision is in none of these sums.
-   *[other] { $count } confidential decisions are in none of these sums.
-}
-log-unnamed = { $status }. No amount was named
-log-refused-cost = { $status }. The decision was for { $amount }
-log-counted-once = { $status }. The rest of its { $amount } is counted under a later decision
-log-votes = { $how }: { $votes } for, { $needed } needed
-log-signatory = An authorised signatory
-log-secretariat = The secretariat
-budgets-said = As they stood on { $day }. What is promised counts as decided, whether or not it has been signed.
-budgets-chart = Decided and left, by budget
-    .about = Bars of what was decided and what is left.
-budgets-bar = { $budget }: { $decided } decided, { $left } left.
-meetings-said = Each decision stands with the first meeting that took, ratified or noted it.
-log-nil = Nil return
-log-unconfirmed = The log of this meeting was not confirmed
-log-added = Added: { $said }
-log-no-meeting = Has not come to a meeting in this year
-
-## Head
-
-paper-meeting = { $kind }, { $day }
-paper-contents = Contents
-paper-also-here = This document is also available in English.
-paper-when = When:
-paper-where = Where:
-paper-from-until = { $from } to { $until }
-paper-proof = Drawn up from the record of { $body }, { $moment }.
-paper-guest = a guest
-paper-alternate = { A($alternate) }
-
-## In short
-
-paper-short-carried = Agreed:
-paper-short-waiting = Agreed, not yet final:
-paper-short-lost = Not agreed:
-paper-short-undecided = Not decided:
-paper-short-ratified = Ratified:
-paper-short-refused = Not ratified:
-paper-short-deferred = Put off to the next meeting:
-paper-short-actions = To do:
-paper-short-actions-count = { $count ->
-    [one] one action
-   *[other] { $count } actions
-}, listed under Actions
-paper-short-none = Nothing was decided.
-paper-short-declined = { $title }, which the signatory has declined to sign
-paper-short-item = { $title } (item { $number })
-paper-more = { $count ->
-    [one] and one more
-   *[other] and { $count } more
-}
-
-## Minutes
-
-declared-at-item = On “{ $item }”: { $declared }
-unanswered = Were there, and did not say whether they had anything to declare: { $seats }
-view-minuted = { CAP($who) } ({ $seat }) was away, and wanted this to be said on { $item }:
-nothing-declared = Nothing to declare: { $seats }
-minutes-looked-at = Looked at: { $said }
-item-was = It was { $state }.
-item-became-deferred = Put off to the next meeting.
-item-became-referred = Referred.
-minutes-item-approved = Approved.
-minutes-item-not-approved = Not approved at this meeting.
-minutes-since = Since then: { $said }
-minutes-decided-on = The wording:
-minutes-disputed = Disputed since: members say that what was recorded is not so. Nothing may be carried out until that is settled. { $way }
-answer-waits-short = The meeting’s answer waits for a ruling on a declared conflict.
-answer-fell-short = The meeting’s answer did not stand once a declared conflict had been ruled on.
-paper-status-none = First draft: not sent to the members yet
-paper-status-draft = Draft 1, sent to the members on { $day }
-paper-status-corrected = Draft { $number } of { $day }, with { $count ->
-        [one] a correction
-       *[other] { $count } corrections
-    } to draft 1: see “Corrections”
-paper-status-approved = Approved on { $day }
-paper-status-note = Drawn up when the meeting closed
-paper-until-approved = Members can ask for corrections until the next meeting approves these minutes.
-paper-note-only = This is a note of what was decided. The minutes follow.
-paper-quorum = Quorum:
-paper-no-items = There was nothing on the agenda.
-paper-result = { $result }:
-paper-reference = Reference: { $ref }.
-paper-actions-about = Actions agreed at this meeting, and those of earlier meetings that were still open
-paper-actions-none = No actions were agreed, and none is open.
-paper-action-number = No.
-paper-action-what = Action
-paper-action-who = Who
-paper-action-due = By
-paper-action-how = Status
-paper-action-done = Done
-paper-action-late = Late
-paper-action-open = Open
-paper-money-about = Decisions about money that came to this meeting
-paper-money-none = No decisions about money.
-paper-money-ref = Reference
-paper-money-what = Decision
-paper-money-sum = Amount
-paper-money-how = Result
-paper-money-unnamed = not named
-paper-money-alone = Decided urgently, by one person
-paper-money-added = Added when the meeting was closed:
-paper-next-none = No date has been set yet.
-paper-approved-on = These minutes were approved on { $day }.
-paper-sign-meeting = Approved as a true record by the meeting of:
-paper-sign-chair = Signed at that meeting by:
-paper-stood-down = This meeting was cancelled. The reason:
-paper-vote-open = The vote is still open
-paper-ratified = Ratified
-
-## Notice
-
-decision-notice-title = Notice of decision
-decision-notice-foot = { $body }, notice of decision { $ref }
-decision-notice-reference = Reference:
-decision-notice-kind = Class:
-decision-notice-taken = Taken:
-decision-notice-confidential = Confidential:
-decision-notice-amount = Amount:
-decision-notice-disputed = This decision is disputed.
-decision-notice-decision = What was decided on
-decision-notice-why = Why it ended so
-decision-notice-votes = The votes
-    .about = How many voted which way
-    .names = Who voted how
-decision-notice-interests = Interests
-    .about = Interests declared on this decision, and the rulings
-decision-notice-next = Since then, and next
-decision-notice-for = For
-decision-notice-against = Against
-decision-notice-abstained = Abstained
-decision-notice-silent = No answer
-decision-notice-recused = May not vote
-decision-notice-who = Who
-decision-notice-seat = Seat
-decision-notice-vote = Vote
-decision-notice-interest = Interest
-decision-notice-ruling = Ruling
-decision-notice-by-alternate = { $choice }, by the { $alternate }
-decision-notice-by-proxy = { $choice }, by proxy
-decision-notice-signatory = an authorised signatory
-
-## Present
-
-paper-there-about = Members, in the order of the terms of reference, and whether each was there
-paper-there-how = At this meeting
-paper-was-present = Present
-paper-was-chair = Present, presiding
-paper-was-from = Present from item { $number }
-paper-was-left = Left at { $time }, after item { $number }
-paper-was-left-first = Left at { $time }, during the first item
-paper-was-apologies = Apologies
-paper-was-absent = Not present, no apologies
-paper-was-acting = Not present. { CAP($alternate) }: { $who }
-paper-was-vacant = Nobody holds this seat
-paper-vacant = –
-paper-attending = Also there, without a vote:
-paper-attending-item = { $who } (for item { $number })
-
-## Registers
-
-ended-vetoed = Vetoed
-registers-title = Registers
-decisions-said = Newest first, with those that are still open or were withdrawn. { $days }.
-interests-said-members = Everybody who holds a seat, whether or not they have declared anything. As it stood on { $day }.
-interests-said-outside = Rulings on interests that members declared. As it stood on { $day }.
-interests-said-public = Everybody who holds a seat, with what they declared until six months after it ended. As it stood on { $day }.
-interest-not-yet = No declaration yet
-ruling-at-meeting = Meeting of { $day }
-attendance-said = Meetings since each member took the seat, and votes between meetings. { $days }.
-acting-said = Newest first. { $days }.
-acts-as-alternate = { CAP($alternate) }
-acts-as-proxy = Proxy
-acts-at-meeting = Meeting of { $day }
-acts-between = { $first } to { $last }
-acts-until = Until { $last }
-acts-always = Until it is ended
-offer-offered = Not answered yet
-offer-accepted = Accepted
-offer-declined = Declined
-offer-ended = Ended
-not-a-member = Not a member
-to-ratify-said = The longest overdue first. As it stood on { $day }.
-due-late = Overdue
-due-ahead = To come
-due-unknown = No meeting called yet
-terms-said = The hash tells whether a file of terms is the one that was agreed.
-ended-carried = Carried
-ended-lost = Not carried
-ended-inquorate = No quorum
-ended-tied = Tied
-ended-no-consensus = Not agreed by all
-ended-referred = Referred
-ended-disputed = In dispute
-ended-deferred = Deferred
-ended-not-ratified = Not ratified
-ended-undetermined = Not decided yet
-
-## Report
-
-report-paper-title = Report to { $to }
-report-paper-draft = Draft: not sent yet
-report-paper-sent = Sent on { $day }
-report-paper-sent-by = Sent on { $day } by { $who }
-report-paper-asked = What you are asked to do
-report-paper-asks-approve = Please approve: { $title }
-report-paper-asks-note = Please note: { $title }
-report-paper-asks-nothing = For information: { $title }
-report-paper-asks-later = This is said when the report is sent.
-report-paper-attention = What needs your attention
-report-paper-no-attention = Nothing was raised.
-report-paper-decided = Decided since the last report
-    .about = Decisions since the last report, in their order
-report-paper-no-decisions = Nothing was decided.
-report-paper-result = { $result }. { $status }
-report-paper-money = Money and concerns
-    .about = Budgets: what was decided and what is left
-report-paper-no-budgets = No budget has been entered.
-report-paper-no-concern = No concern about money or progress was raised.
-report-paper-held = Meetings
-report-paper-no-meetings = No meeting was held.
-report-paper-held-on = { $day }: { $there } took part, { $met ->
-    [yes] with a quorum
-    [no] without a quorum
-   *[unknown] quorum not known
-}
-report-paper-next = Next meeting:
-
-## Site
-
-paper-there-member = Member
-paper-there-seat = Seat
-site-decisions = Decisions of { $year }
-site-decisions-about = Decisions, newest first; each leads to its notice
-site-nothing = Nothing has been decided yet.
-site-more = More
-site-meetings = Minutes
-site-no-minutes = No minutes have been approved and released yet.
-site-interests = Declared interests
-site-money = Budgets and decisions about money
-site-about = About this body
-site-members = Members
-site-members-about = Each seat, and who holds it
-site-terms = Terms of reference
-site-terms-hash = Every decision is checked against the terms of reference. The hash of those in force begins with { $hash }.
-site-access = Accessibility
-site-access-said = These pages are meant to meet WCAG 2.2 AA. They work without scripts, by keyboard and with a screen reader. If something does not work for you, please tell the body’s secretariat.
-site-foot = { $body }: published from its record
+file-earlier = before-quorate
+file-agenda = agenda
+file-pack = agenda-and-papers
+file-minutes = minutes
+file-note = note-of-decisions
+file-evidence = evidence
+file-log = financial-log
+file-registers = registers
+file-decisions = register-of-decisions
+file-interests = register-of-interests
+file-attendance = attendance
+file-acting = deputies-and-proxies
+file-to-ratify = to-be-ratified
+file-terms = terms-of-reference
+file-notice = notice-of-decision
+file-report = report
+file-draft = draft-{ $number }

@@ -6,23 +6,22 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
-from bot.text import Words, linked, own, own_lines, person
+from bot.text import Words, linked, own, own_lines, person, strong
 from bot.views.components.blocks import (
+    Block,
     Message,
     actions,
     bullets,
     button,
-    header,
     message,
-    note,
     paragraph,
+    primary,
     rich,
-    top_text,
+    section,
 )
 from bot.views.components.message_data import text_of
-from bot.views.meetings.declarations import asked_to_declare
 from bot.views.meetings.items import item_now, item_stands, item_title, with_guests
-from bot.views.meetings.meeting import before, heading, named
+from bot.views.meetings.meeting import heading, list_preparations, render_buttons, render_message
 from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.recalled import recalled
 from bot.views.meetings.who_is_there import who
@@ -35,23 +34,27 @@ Data = Mapping[str, object]
 WORDS = 900
 MAX_LATE_ITEMS = 10
 """Late items in one message."""
+_DECLARING = ("item.conflict", "meeting.nothing-to-declare")
 
 
 def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To the channel: the agenda as it was set, with its papers."""
-    lead = words.say("agenda-set", **named(brief, words))
-    lead = " ".join([lead, *papers_lines(brief, words)])
-    items = [one for one in brief.items if one.item.state not in ("proposed", "not-taken")]
-    shown = [agenda_line(one, brief, words) for one in items]
-    blocks = [
-        header(heading(brief, words)),
-        rich(paragraph(lead)),
-        rich(bullets(shown, numbered=True)),
-        *recalled(brief, words),
-        *asked_to_declare(brief, words),
-        *before(brief, words),
+    """Render the agreed agenda with its papers. A member who has not yet replied is asked about interests."""
+    headline = words.say("agenda-complete" if brief.sitting.agenda_agreed_at else "agenda-label")
+    lead = render_message(brief, words, headline, papers_lines(brief, words))
+    items = [
+        agenda_line(item, brief, words) for item in brief.items if item.item.state not in ("proposed", "not-taken")
     ]
-    return message([lead, *shown], blocks, rest=words.say("cut-agenda"))
+    status, buttons = list_preparations(brief, words)
+    if brief.reader is not None and brief.around.mine and brief.sitting.state in ("called", "sitting"):
+        status = f"{status} {words.say('agenda-ask-interests')}".strip()
+        buttons.sort(key=lambda choice: choice["action_id"] not in _DECLARING)
+    marks = recalled(brief, words)
+    buttons += [choice for row in marks[1:] for choice in row["elements"]]
+    blocks = [*lead.blocks, rich(bullets(items, numbered=True)), *marks[:1]]
+    blocks += [rich(paragraph(status))] if status else []
+    blocks += [render_buttons("meeting", buttons)] if buttons else []
+    subject = words.say("colon", label=headline, said=heading(brief, words))
+    return message([subject, *papers_lines(brief, words), *items], blocks, rest=words.say("cut-agenda"))
 
 
 def agenda_line(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
@@ -80,57 +83,66 @@ def details(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
 
 
 def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
-    """To those who set the agenda: their agreement is needed, or the item came late."""
-    late = next((one for one in brief.items if one.item.id == text_of(data, "item")), None)
+    """Ask one of the people who set the agenda to agree it, or to agree a late item."""
+    late = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)
     if late is None and (first := text_of(data, "after")):
-        return _asked_since(brief, first, words)
-    cited = words.cited(brief.terms.meetings.agenda.clause)
-    lines = [
-        words.say("agenda-asked", cited=cited, **named(brief, words)) if late is None else _came(late, brief, words)
-    ]
+        return _ask_about_late_items(brief, first, words)
+    title, facts = (item_title(late, words), [_suggested_by(late, words)]) if late else ("", [])
     if late is not None and late.item.state != "proposed":
-        return note([*lines, item_now(late.item, brief, words)])
+        facts.append(item_now(late.item, brief, words))
+        return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
     if brief.reader is not None and not brief.reader.sets_agenda:
-        return note([*lines, words.say("agenda-agreed-by-you")])
-    row = [
-        button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id),
-        button("agenda.show", words.say("button-agenda"), brief.meeting.id),
-    ]
-    if late is not None:
-        row.append(button("agenda.leave-out", words.say("button-leave-out"), late.item.id))
-    return note(lines, actions("agenda", *row))
+        return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
+    buttons = [*_agenda_buttons(brief, words), *([_leave_out_button(late, words)] if late else [])]
+    headline = words.say("headline-late-items", count=1) if late else words.say("headline-agree-agenda")
+    return render_message(brief, words, headline, facts, buttons, title=title)
 
 
-def _came(late: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    """Who has brought a late item, and what that asks of those who set the agenda."""
-    facts = {"item": item_title(late, words), "who": person(late.item.proposed_by), **named(brief, words)}
-    return words.say("agenda-asked-late", cited=words.cited(brief.terms.meetings.agenda.clause), **facts)
+def _suggested_by(late: ItemBrief, words: Words) -> str:
+    return words.say("item-suggested-by", who=person(late.item.proposed_by))
 
 
-def _asked_since(brief: MeetingBrief, first: str, words: Words) -> Message:
-    """The late items that came after one, in a single message: each with its own answer, then one for them all."""
-    place = next((one.item.place for one in brief.items if one.item.id == first), 0)
-    came = [one for one in brief.items if one.item.late and one.item.place > place]
-    waiting = [one for one in came if one.item.state == "proposed"]
-    if not waiting:
-        states = [item_now(one.item, brief, words) for one in came]
-        return note(
-            [f"{item_title(one, words)}. {now}" for one, now in zip(came[:MAX_LATE_ITEMS], states, strict=False)]
-        )
-    said = [_came(one, brief, words) for one in waiting[:MAX_LATE_ITEMS]]
-    blocks = []
-    for one, line in zip(waiting, said, strict=False):
-        leave_out = button("agenda.leave-out", words.say("button-leave-out"), one.item.id)
-        blocks += [rich(paragraph(line)), actions(f"agenda-{one.item.id}", leave_out)]
-    rest = [rich(paragraph(words.say("cut-agenda")))] if len(waiting) > MAX_LATE_ITEMS else []
+def _agenda_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
     agree = button("agenda.agree", words.say("button-agree-agenda"), brief.meeting.id)
-    show = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
-    return Message(top_text(said), [*blocks, *rest, actions("agenda", agree, show)])
+    return [primary(agree), button("agenda.show", words.say("button-agenda"), brief.meeting.id)]
+
+
+def _leave_out_button(late: ItemBrief, words: Words) -> Block:
+    label = words.say("button-leave-out")
+    return button(
+        "agenda.leave-out", label, late.item.id, words.say("colon", label=label, said=item_title(late, words))
+    )
+
+
+def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Message:
+    """Ask in one message about all the late items after `first`. Each can be left out, or all agreed at once."""
+    place = next((item.item.place for item in brief.items if item.item.id == first), 0)
+    late = [item for item in brief.items if item.item.late and item.item.place > place]
+    waiting = [item for item in late if item.item.state == "proposed"]
+    if not waiting:
+        outcomes = [
+            words.say("colon", label=item_title(item, words), said=item_now(item.item, brief, words))
+            for item in late[:MAX_LATE_ITEMS]
+        ]
+        return render_message(brief, words, words.say("headline-late-settled"), outcomes)
+    headline, shown = words.say("headline-late-items", count=len(waiting)), waiting[:MAX_LATE_ITEMS]
+    blocks = render_message(brief, words, headline).blocks
+    blocks += [
+        section(strong(item_title(item, words)), _suggested_by(item, words), accessory=_leave_out_button(item, words))
+        for item in shown
+    ]
+    blocks += [rich(paragraph(words.say("cut-agenda")))] if len(waiting) > MAX_LATE_ITEMS else []
+    text = [
+        words.say("colon", label=headline, said=heading(brief, words)),
+        *(item_title(item, words) for item in shown),
+    ]
+    return message(text, [*blocks, actions("agenda", *_agenda_buttons(brief, words))])
 
 
 def item_left_out(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To whoever brought an item: it is not on this agenda."""
-    one = next((one for one in brief.items if one.item.id == text_of(data, "item")), None)
-    if one is None:
+    """Tell the person who suggested an item that it was left out."""
+    item = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)
+    if item is None:
         return None
-    return note([words.say("item-left-out", item=item_title(one, words), **named(brief, words))])
+    lines = [words.say("item-suggest-later")]
+    return render_message(brief, words, words.say("headline-left-out"), lines, title=item_title(item, words))

@@ -8,13 +8,13 @@ from bot.rules.conduct.meetings import may_take_chair
 from bot.services.meetings.attendance import guest_key
 from bot.text import Words, body_words, own, person, title_of
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, button, context, note, paragraph, rich, spaced
+from bot.views.components.blocks import Block, Message, actions, button, context, paragraph, primary, rich, spaced
 from bot.views.components.fields import NAME, carrier
 from bot.views.components.form import Field
 from bot.views.components.message_data import Data, text_of
 from bot.views.components.pages import page
 from bot.views.meetings.declarations import silent_line
-from bot.views.meetings.meeting import heading, which
+from bot.views.meetings.meeting import heading, render_message, which
 from bot.views.meetings.who_is_there import presence
 
 if TYPE_CHECKING:
@@ -32,12 +32,12 @@ def room(brief: MeetingBrief, words: Words) -> list[Block]:
     lines = [*presence(brief, words, seats=False), silent_line(brief, words)]
     return [
         rich(*(paragraph(line) for line in spaced([line for line in lines if line]))),
-        context(words.say("run-as-of", time=words.time(brief.now, brief.meeting.zone))),
+        context(words.say("run-as-of", time=words.clock(brief.now, brief.meeting.zone))),
         actions(
             "room",
             *_everybody(brief, words),
             button("meeting.attendance", words.say("button-attendance"), brief.meeting.id),
-            button("meeting.acting", words.say("button-acting"), brief.meeting.id),
+            button("meeting.acting", words.say("button-acting", **body_words(brief.terms)), brief.meeting.id),
             button("meeting.preside", words.say("button-preside"), brief.meeting.id),
             *invite(brief, words),
             button("meeting.run", words.say("button-look-again"), brief.meeting.id),
@@ -87,14 +87,13 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
 def acting(call: NamedMeeting, words: Words) -> Block:
     """Who is there for which member."""
     terms = call.brief.terms
-    own_words, rule = body_words(terms), terms.alternates
-    cited = words.cited(rule.clause) if rule is not None else ""
+    own_words = body_words(terms)
     seats = [one for one in _members(call, words) if one[0] in terms.seat_ids]
     fields = [
         form.chosen(Field(name="seat", label=words.say("acting-seat")), seats),
-        form.somebody(Field(name="person", label=words.say("acting-person", **own_words))),
+        form.somebody(form.question("person", "acting-person", words, own=own_words)),
     ]
-    intro = rich(paragraph(words.say("acting-intro", cited=cited, **own_words)))
+    intro = rich(paragraph(words.say("acting-intro", **own_words)))
     return form.sheet(
         "meeting.acting", "acting", [which(call.brief, words), intro, *fields], words, about=call.brief.meeting.id
     )
@@ -155,20 +154,13 @@ def _deputies(call: NamedMeeting, words: Words) -> list[tuple[str, str]]:
 
 
 def chair_handed(brief: MeetingBrief, data: Data, words: Words) -> Message:
-    """To whoever presides from now on, with the way to the page from which they do; and to whoever did before."""
-    presides = text_of(data, "presides")
-    facts = {"who": person(text_of(data, "by")), "meeting": heading(brief, words)}
-    if brief.reader is None or brief.reader.person != presides:
-        return note(
-            [
-                words.say(
-                    "chair-handed-on-item" if data.get("for_item") else "chair-handed-on",
-                    presides=person(presides),
-                    **facts,
-                )
-            ]
-        )
-    run = button("meeting.run", words.say("button-run"), brief.meeting.id)
-    held = brief.sitting.state == "sitting"
-    key = "chair-handed-you-item" if data.get("for_item") else "chair-handed-you"
-    return note([words.say(key, **facts)], *([actions("run", run)] if held else []))
+    """Tell the person who now chairs the meeting, and the person who chaired it before."""
+    new_chair, scope = text_of(data, "presides"), "-item" if data.get("for_item") else ""
+    recorder = words.say("chair-handed-by", who=person(text_of(data, "by")))
+    if brief.reader is None or brief.reader.person != new_chair:
+        lines = [words.say(f"chair-handed-on{scope}", who=person(new_chair)), recorder]
+        return render_message(brief, words, words.say("headline-chair-handed"), lines)
+    run = primary(button("meeting.run", words.say("button-run"), brief.meeting.id))
+    buttons = [run] if brief.sitting.state == "sitting" else []
+    lines = [recorder, words.say("chair-handed-votes")]
+    return render_message(brief, words, words.say(f"chair-handed-you{scope}"), lines, buttons)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import Words, kind_of_meeting, own, stress
-from bot.views.components.blocks import Block, Message, actions, button, header, message, paragraph, rich
+from bot.text import Words, kind_of_meeting, own, strong
+from bot.views.components.blocks import Block, Message, actions, button, header, message, paragraph, rich, section
 
 if TYPE_CHECKING:
     from bot.rules.calendar.rhythm import Proposal
@@ -13,57 +13,54 @@ if TYPE_CHECKING:
 
 
 def dates(brief: DatesBrief, words: Words) -> Message:
-    """The rhythm of the terms, and for each day its notice and why it is not the usual one."""
+    """Render the suggested dates, each with the reason if it is unusual or late, below the rules that they follow."""
     if brief.refusal is not None:
-        said = words.reason(brief.refusal, brief.terms)
-        return message([said], [rich(paragraph(said))])
-    intro = " ".join(_intro(brief, words))
-    title = words.say("dates-title", kind=kind_of_meeting(brief.terms, brief.kind, words))
-    lines, blocks = [intro], [header(title), rich(paragraph(intro))]
-    for at, one in enumerate(brief.proposals):
-        said = " ".join(_said(brief, one, words))
-        blocks += [
-            rich(paragraph(f"{stress(words.day(one.on))}{words.say('dates-after')}{said}")),
-            _choose(brief, one, at, words),
-        ]
-        lines.append(f"{words.day(one.on)}{words.say('dates-after')}{said}")
+        refusal = words.reason(brief.refusal, brief.terms)
+        return message([refusal], [rich(paragraph(refusal))])
+    title, body = (
+        words.say("dates-title", kind=kind_of_meeting(brief.terms, brief.kind, words)),
+        own(brief.body.name, 100),
+    )
+    rules = _list_rules(brief, words)
+    lines, blocks = [title, body, *rules], [header(title), section(strong(body), *rules)]
+    for index, proposal in enumerate(brief.proposals):
+        day, remarks = words.due(proposal.on), _list_remarks(brief, proposal, words)
+        row = section(strong(day), *remarks, accessory=_choose_button(brief, proposal, words))
+        blocks.append({**row, "block_id": f"dates.{index}"})
+        lines += [day, *remarks]
     if not brief.proposals:
-        none = words.say("dates-none")
+        lines.append(words.say("dates-none"))
         blocks += [
-            rich(paragraph(none)),
+            section(lines[-1]),
             actions("dates", button("meeting.call", words.say("button-call"), brief.body.id)),
         ]
-        lines.append(none)
-    return message(lines, blocks, rest=words.say("cut-list"))
+    return message(lines, blocks, rest=words.say("cut-agenda"))
 
 
-def _intro(brief: DatesBrief, words: Words) -> list[str]:
-    said = [words.say("dates-of", body=own(brief.body.name, 100))]
+def _list_rules(brief: DatesBrief, words: Words) -> list[str]:
     if brief.rhythm is None:
-        said.append(words.say("dates-no-rhythm"))
+        lines = [words.say("dates-no-rhythm")]
     else:
-        cited = words.cited(brief.rhythm.clause)
-        said.append(words.say("dates-rhythm", count=brief.rhythm.every_months, cited=cited))
+        lines = [words.say("dates-rhythm", count=brief.rhythm.every_months, cited=words.cited(brief.rhythm.clause))]
     if brief.usual:
-        said.append(words.say("dates-usual" if brief.usual_read else "dates-usual-unread", day=own(brief.usual, 100)))
+        lines.append(words.say("dates-usual" if brief.usual_read else "dates-usual-unread", day=own(brief.usual, 100)))
     if brief.last is not None:
-        said.append(words.say("dates-last", day=words.day(brief.last)))
+        lines.append(words.say("dates-last", day=words.past(brief.last)))
     if brief.latest is not None:
-        said.append(words.say("dates-latest", day=words.day(brief.latest)))
-    return said
+        lines.append(words.say("dates-latest", day=words.due(brief.latest)))
+    return lines
 
 
-def _said(brief: DatesBrief, one: Proposal, words: Words) -> list[str]:
-    """The notice; why it is not the usual day; that the gap is longer than the terms allow."""
-    said = [words.finding(one.notice, brief.terms)]
-    if one.moved:
-        said.append(words.say(f"dates-moved-{one.moved}", day=words.day(one.usual)))
-    if one.late and one.latest is not None:
-        said.append(words.say("dates-late", day=words.day(one.latest)))
-    return said
+def _list_remarks(brief: DatesBrief, proposal: Proposal, words: Words) -> list[str]:
+    lines = [words.finding(proposal.notice, brief.terms)] if proposal.notice.met is not True else []
+    if proposal.moved:
+        lines.append(words.say(f"dates-moved-{proposal.moved}", day=words.due(proposal.usual)))
+    if proposal.late and proposal.latest is not None:
+        lines.append(words.say("dates-late", day=words.due(proposal.latest)))
+    return lines
 
 
-def _choose(brief: DatesBrief, one: Proposal, at: int, words: Words) -> Block:
-    value = f"{brief.body.id} {brief.kind} {one.on.isoformat()} {brief.time}".strip()
-    label = words.say("button-date-choose", day=words.day(one.on))
-    return actions(f"dates.{at}", button("dates.choose", label, value))
+def _choose_button(brief: DatesBrief, proposal: Proposal, words: Words) -> Block:
+    value = f"{brief.body.id} {brief.kind} {proposal.on.isoformat()} {brief.time}".strip()
+    label = words.say("button-choose-meeting")
+    return button("dates.choose", label, value, words.say("colon", label=label, said=words.due(proposal.on)))

@@ -20,7 +20,6 @@ from bot.views.meetings.items import declared_on, item_title
 from bot.views.meetings.meeting import which
 from bot.views.meetings.motions import supporters_asked
 from bot.views.meetings.partners_away import partners_away
-from bot.views.meetings.recalled import missing_lines
 
 if TYPE_CHECKING:
     from bot.rules.schema.slots import ConsensusForm
@@ -59,7 +58,6 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
         ),
         *bank_holiday(typed.get("date", ""), brief.terms, words),
         *_notice(brief, words),
-        *(context(line) for line in missing_lines(brief.reports, brief.terms, words)),
         form.clock_time(time, entered=typed.get("time", "")),
         *clock_change(brief.clock, brief.terms, words, typed),
         how_long(typed.get("lasts", ""), words),
@@ -89,7 +87,7 @@ def _notice(brief: CallingBrief, words: Words) -> list[Block]:
         said.append(words.finding(brief.notice, brief.terms))
         said += [] if brief.notice.met is False else [words.say("call-given")]
     elif brief.earliest is not None:
-        said.append(words.say("call-earliest", day=words.day(brief.earliest)))
+        said.append(words.say("call-earliest", day=words.due(brief.earliest)))
     elif brief.kind and brief.notice is None:
         said.append(words.say("call-no-notice"))
     return [context(" ".join(said))] if said else []
@@ -97,9 +95,8 @@ def _notice(brief: CallingBrief, words: Words) -> list[Block]:
 
 def stand_down(brief: MeetingBrief, words: Words) -> Block:
     """Why the meeting is not to be held; everybody reads it."""
-    rule = brief.terms.meetings.stand_down
     seats = [holder_of(brief.terms, seat, words.naming(brief.held)) for seat in brief.stand_down_waits]
-    intro = words.say("stand-down-intro", seats=words.listing(seats), cited=words.cited(rule.clause))
+    intro = words.say("stand-down-intro", seats=words.listing(seats))
     fields = [form.typed(question("reason", "stand-down-reason", words), lines=True, most=500)]
     return _form(brief, "meeting.stand-down", "stand-down", intro, fields, words)
 
@@ -142,17 +139,16 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
     fields.append(form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE))
     fields.append(funding.project(words, {}))
     fields += consulted.asked(terms, words)
-    if (sought := terms.consensus or _in_some_class(terms)) is not None:
+    if (terms.consensus or _in_some_class(terms)) is not None:
         choices = [
             (name, words.say(f"consensus-{name}"), words.say(f"consensus-{name}.gloss")) for name in ("agreed", "vote")
         ]
-        label = words.say("consensus-asked", cited=words.cited(sought.clause))
+        label = words.say("consensus-asked")
         fields.append(form.picked(Field(name="consensus", label=label, optional=terms.consensus is None), choices))
     fields.append(form.typed(question("looked_at", "put-looked-at", words, optional=True), most=500))
     fields += asked_how(brief, words)
-    intro = words.say("put-intro", item=item_title(one, words))
-    for line in (dispute_line(one, terms, words), declared_on(one, brief, words), recused_line(one, brief, words)):
-        intro = words.say("pair", first=intro, second=line) if line else intro
+    warnings = (dispute_line(one, terms, words), declared_on(one, brief, words), recused_line(one, brief, words))
+    intro = "\n".join(filter(None, (item_title(one, words), *warnings)))
     blocks = [*before_putting(one, terms, words), *fields]
     return _form(brief, "meeting.put", "put", intro, blocks, words, about=one.item.id)
 

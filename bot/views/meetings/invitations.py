@@ -14,17 +14,13 @@ from bot.views.components.blocks import (
     actions,
     button,
     context,
-    markup,
-    message,
-    note,
     paragraph,
     rich,
-    spaced,
 )
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.meetings.items import item_now, item_title
-from bot.views.meetings.meeting import WORDS, coming, named, token, when, where, which
+from bot.views.meetings.meeting import WORDS, coming, render_message, state_of, where, which
 
 if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
@@ -37,16 +33,11 @@ WHOLE, NAME = "whole", 90
 """Stands for the whole meeting where an item is chosen."""
 
 
-def _clause(brief: MeetingBrief) -> str:
-    """On which an invitation stands."""
-    return (brief.terms.invitation or brief.terms.attendance).clause
-
-
 def inviting(brief: MeetingBrief, words: Words, done: str = "") -> Block:
     """Whom, and for which of the items that are still to be taken; below, who is. `done`: what was just recorded."""
     ahead = [one for one in brief.items if one.item.state.value in AHEAD]
     choices = [(WHOLE, words.say("invite-whole")), *((one.item.id, item_title(one, words)) for one in ahead)]
-    intro = words.say("invite-intro", cited=words.cited(_clause(brief)))
+    intro = words.say("invite-intro")
     return form.sheet(
         "meeting.invite",
         "invite",
@@ -55,7 +46,7 @@ def inviting(brief: MeetingBrief, words: Words, done: str = "") -> Block:
             which(brief, words),
             rich(paragraph(intro)),
             form.chosen(Field(name="item", label=words.say("invite-item")), choices, entered=_first(brief, ahead)),
-            form.somebody(Field(name="person", label=words.say("invite-person"), optional=True)),
+            form.somebody(question("person", "invite-person", words, optional=True)),
             form.typed(question("name", "invite-name", words, optional=True), most=NAME),
             *([_access(words)] if ahead else []),
             *_invited_now(brief, words),
@@ -83,19 +74,23 @@ def _invited_now(brief: MeetingBrief, words: Words) -> list[Block]:
 
 
 def ended(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To whoever was invited: the invitation was taken back."""
-    one = next((one for one in brief.items if one.item.id == text_of(data, "item")), None)
-    if one is None:
+    """Tell a guest that their invitation was withdrawn."""
+    item = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)
+    if item is None:
         return None
-    facts = {"body": own(brief.body.name, 100), "item": item_title(one, words), "moment": when(brief, words)}
-    return note([words.say("invitation-ended", who=person(text_of(data, "by"), words.say("somebody")), **facts)])
+    lines = [words.say("invitation-withdrawn-by", who=_sender(data, words))]
+    return render_message(brief, words, words.say("invitation-over"), lines, title=item_title(item, words))
+
+
+def _sender(data: Data, words: Words) -> str:
+    return person(text_of(data, "by"), words.say("somebody"))
 
 
 def by_hand(brief: MeetingBrief, data: Data, words: Words) -> Message:
-    """To whoever invited a guest: Slack does not let Quorate add or remove them, so somebody must do it by hand."""
-    way = "out" if text_of(data, "doing") == "out" else "in"
-    facts = {"who": person(text_of(data, "guest")), "why": own(text_of(data, "why"), 60)}
-    return note([words.say(f"guest-by-hand-{way}", **named(brief, words), **facts)])
+    """Ask the person who invited a guest to add or remove them, because Slack would not let Quorate do it."""
+    key = "guest-by-hand-out" if text_of(data, "doing") == "out" else "guest-by-hand-in"
+    failure = words.say(f"{key}.failed", who=person(text_of(data, "guest")), why=own(text_of(data, "why"), 60))
+    return render_message(brief, words, words.say(key), [failure, words.say(f"{key}.next")])
 
 
 def _first(brief: MeetingBrief, ahead: list[ItemBrief]) -> str:
@@ -104,39 +99,36 @@ def _first(brief: MeetingBrief, ahead: list[ItemBrief]) -> str:
 
 
 def invited_to_all(brief: MeetingBrief, data: Data, words: Words) -> Message:
-    """To whoever is invited to the whole meeting: when, where, and that they have no vote."""
-    who = person(text_of(data, "by"), words.say("somebody"))
-    lead = words.say("invited-to-all", who=who, body=own(brief.body.name, 100), moment=when(brief, words))
+    """Invite a guest to the whole meeting."""
+    headline, inviter = words.say("headline-invited"), words.say("invited-by", who=_sender(data, words))
     if brief.sitting.state in ("closed", "stood-down"):
-        return note([lead, words.say(f"meeting-state-{brief.sitting.state}")])
-    row = (button("agenda.show", words.say("button-agenda"), brief.meeting.id), *coming(brief, words)[1])
-    no_vote = words.say("invited-to-all-no-vote", cited=words.cited(_clause(brief)))
-    return note([lead, *where(brief, words), no_vote], actions("meeting", *row))
+        return render_message(brief, words, headline, [inviter, state_of(brief, words)])
+    lines = [inviter, *where(brief, words), words.say("invited-no-vote")]
+    return render_message(brief, words, headline, lines, _guest_buttons(brief, words))
+
+
+def _guest_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
+    return [button("agenda.show", words.say("button-agenda"), brief.meeting.id), *coming(brief, words)[1]]
 
 
 def invited(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To whoever is invited: when, where, for which item with its papers, and that they have no vote."""
-    one = next((one for one in brief.items if one.item.id == text_of(data, "item")), None)
-    if one is None:
+    """Invite a guest to one item, with its papers. Once the invitation has lapsed, say why instead."""
+    item = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)
+    if item is None:
         return None
-    facts = {"body": own(brief.body.name, 100), "item": item_title(one, words)}
-    lead = words.say("invited-lead", who=person(text_of(data, "by"), words.say("somebody")), **facts)
+    headline, title = words.say("headline-invited-item"), item_title(item, words)
+    lines = [words.say("invited-by", who=_sender(data, words))]
     if brief.sitting.state == "stood-down":
-        return note([lead, words.say("meeting-state-stood-down")])
-    if one.item.state.value not in AHEAD:
-        return note([lead, item_now(one.item, brief, words)])
-    papers = (
-        words.say("item-papers", papers=linked(own_lines(one.item.papers, PAPERS_LIMIT))) if one.item.papers else ""
-    )
-    about = own(one.item.words, WORDS) if one.item.words else ""
-    if brief.reader is not None and brief.reader.person not in one.invited:
-        return note([lead, words.say("invitation-over")])
+        return render_message(brief, words, words.say("headline-cancelled"), title=title)
+    if item.item.state.value not in AHEAD:
+        return render_message(brief, words, headline, [*lines, item_now(item.item, brief, words)], title=title)
+    if brief.reader is not None and brief.reader.person not in item.invited:
+        return render_message(brief, words, words.say("invitation-over"), title=title)
     if brief.sitting.state == "closed":
-        return note([lead, words.say("item-became-not-taken")])
-    no_vote = words.say("invited-no-vote", cited=words.cited(_clause(brief)))
-    lines = [line for line in (lead, *where(brief, words), about, papers, no_vote) if line]
-    row = (button("agenda.show", words.say("button-agenda"), brief.meeting.id), *coming(brief, words)[1])
-    moment = markup(words.say("notice-when", token=token(brief, words)))
-    said = [lead, when(brief, words), *lines[1:]]
-    rest = rich(*(paragraph(line) for line in spaced(lines[1:])))
-    return message(said, [rich(paragraph(lead)), moment, rest, actions("meeting", *row)])
+        return render_message(brief, words, headline, [*lines, words.say("item-became-not-taken")], title=title)
+    lines += where(brief, words)
+    if item.item.papers:
+        lines.append(words.say("item-papers", papers=linked(own_lines(item.item.papers, PAPERS_LIMIT))))
+    lines.append(words.say("invited-no-vote"))
+    summary = own(item.item.words, WORDS)
+    return render_message(brief, words, headline, lines, _guest_buttons(brief, words), title=title, quoted=summary)

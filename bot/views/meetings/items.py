@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.text import Words, holder_of, own, stress
 from bot.views.components.earlier import marked
@@ -28,14 +29,13 @@ def item_title(one: ItemBrief, words: Words) -> str:
         return words.say("item-declarations")
     if kind == "minutes":
         held = one.minutes_of
-        said = words.say("item-minutes", date=words.date(held.held_at, held.zone) if held else "")
+        day = words.plain_day(held.held_at.astimezone(ZoneInfo(held.zone)).date()) if held else ""
+        said = words.say("item-minutes", date=day.replace("\N{NO-BREAK SPACE}", " "))
         return marked(said, held and held.earlier, words)
     if kind == "noting" and one.about is not None:
-        named = words.say("named", ref=one.about.ref, title=own(one.about.title, TITLE))
-        return words.say("item-noting", decision=named)
+        return words.say("item-noting", title=own(one.about.title, TITLE), ref=one.about.ref)
     if kind == "ratification" and one.about is not None:
-        named = words.say("named", ref=one.about.ref, title=own(one.about.title, TITLE))
-        return words.say("item-ratification", decision=named)
+        return words.say("item-to-ratify", title=own(one.about.title, TITLE), ref=one.about.ref)
     return words.called(own(one.item.title, TITLE))
 
 

@@ -1,8 +1,8 @@
-"""A meeting as it is shown: its notice, and the panel while it is held."""
+"""The meeting notice, the live panel, and the layout that all messages about a meeting share."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PLACE_LIMIT
@@ -18,9 +18,8 @@ from bot.views.components.blocks import (
     by_own_clock,
     fitted,
     header,
-    markup,
+    menu,
     message,
-    note,
     paragraph,
     quote,
     rich,
@@ -38,11 +37,12 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 WORDS, NAME = 900, 100
+MAX_BUTTONS = 3
 
 
 def when(brief: MeetingBrief, words: Words) -> str:
-    """The meeting's moment: Thursday 3 December 2026 at 14:00 GMT."""
-    return words.moment(brief.meeting.held_at, brief.meeting.zone)
+    """Format the meeting's start for a screen: Thu 3 Dec, 2pm."""
+    return words.deadline(brief.meeting.held_at, brief.meeting.zone)
 
 
 def token(brief: MeetingBrief, words: Words) -> str:
@@ -51,9 +51,40 @@ def token(brief: MeetingBrief, words: Words) -> str:
 
 
 def heading(brief: MeetingBrief, words: Words) -> str:
-    """Which meeting it is: whose, and of which day."""
-    day = words.date(brief.meeting.held_at, brief.meeting.zone)
-    return words.say("meeting-heading", body=own(brief.body.name, NAME), date=day)
+    """Name the meeting by its committee and date. The time is left out once the meeting is over."""
+    is_over = brief.sitting.state == "closed"
+    date = words.past(brief.meeting.held_at, brief.meeting.zone) if is_over else when(brief, words)
+    return words.say("meeting-name", body=own(brief.body.name, NAME), date=date)
+
+
+def render_message(
+    brief: MeetingBrief,
+    words: Words,
+    headline: str,
+    lines: Sequence[str] = (),
+    buttons: Sequence[Block] = (),
+    *,
+    title: str = "",
+    quoted: str = "",
+) -> Message:
+    """Render a message about a meeting: the task or outcome, a title, the meeting, then one fact per line."""
+    subject, *facts = filter(None, (title, heading(brief, words), *lines))
+    blocks = [header(headline), render_facts(subject, facts)]
+    blocks += [rich(quote(quoted))] if quoted else []
+    blocks += [render_buttons("meeting", buttons)] if buttons else []
+    text = [words.say("colon", label=headline, said=subject), *facts, quoted]
+    return message(text, blocks, rest=words.say("cut-agenda"))
+
+
+def render_facts(title: str, facts: Sequence[str]) -> Block:
+    """Render a bold title with one fact per line below it. Unlike a section, this keeps links working."""
+    first, *rest = spaced([title, *filter(None, facts)])
+    return rich(paragraph(first, bold=True), *map(paragraph, rest))
+
+
+def render_buttons(block_id: str, buttons: Sequence[Block]) -> Block:
+    """Render the first three buttons and a menu of the rest. A button that asks for confirmation must come early."""
+    return actions(block_id, *buttons[:MAX_BUTTONS], menu(*buttons[MAX_BUTTONS:]))
 
 
 def which(brief: MeetingBrief, words: Words) -> Block:
@@ -68,7 +99,7 @@ def named(brief: MeetingBrief, words: Words) -> dict[str, str]:
 
 def dated(brief: MeetingBrief, words: Words) -> dict[str, str]:
     """The same with the day alone, once the hour does not matter any more."""
-    return {"body": own(brief.body.name, NAME), "date": words.date(brief.meeting.held_at, brief.meeting.zone)}
+    return {"body": own(brief.body.name, NAME), "date": words.past(brief.meeting.held_at, brief.meeting.zone)}
 
 
 def where(brief: MeetingBrief, words: Words) -> list[str]:
@@ -86,7 +117,7 @@ def sent_until(brief: MeetingBrief, words: Words) -> list[str]:
     if brief.named_until is None or brief.sitting.state != "called":
         return []
     key = "sent-until" if brief.now <= brief.named_until else "sent-too-late"
-    until = words.moment(brief.named_until, brief.meeting.zone)
+    until = words.deadline(brief.named_until, brief.meeting.zone)
     return [words.say(key, moment=until, **body_words(brief.terms))]
 
 
@@ -101,71 +132,82 @@ def kind_of(brief: MeetingBrief, words: Words) -> str:
 
 
 def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To the channel, whole; in person: what it is, when, where, on what, and whether one comes."""
-    title = words.say("notice-title", kind=kind_of(brief, words), body=own(brief.body.name, NAME))
-    lead = words.say("colon", label=title, said=when(brief, words))
+    """Render the notice of a meeting, which also invites agenda items while the agenda is open."""
     if brief.sitting.state == "stood-down":
-        return note([lead, words.say("meeting-state-stood-down")])
-    mine = brief.reader is not None
-    held = where(brief, words)
-    matters = own_lines(brief.sitting.matters, 1500) if brief.sitting.matters else ""
-    given = words.finding(brief.notice, brief.terms) if brief.notice is not None and not mine else ""
-    by = words.say("notice-by", who=who(brief, brief.sitting.called_by)) if brief.sitting.called_by and not mine else ""
-    moved = next(reversed(brief.around.moved), None)
-    was = words.say("meeting-moved-from", was=words.moment(moved.was, brief.meeting.zone)) if moved else ""
-    about = [line for line in (was, *held, by, *sent_until(brief, words)) if line]
-    blocks = [header(title), markup(words.say("notice-when", token=token(brief, words)))]
-    if about:
-        blocks.append(rich(*(paragraph(line) for line in spaced(about))))
-    if matters:
-        blocks.append(rich(paragraph(words.say("notice-matters"), bold=True), quote(matters)))
-    if given:
-        blocks.append(rich(paragraph(given)))
-    blocks += before(brief, words)
-    return message([lead, *about, words.say("notice-matters") if matters else "", matters, given], blocks)
+        return render_message(brief, words, words.say("headline-cancelled"))
+    headline = words.say("notice-headline", kind=kind_of(brief, words), moment=when(brief, words))
+    body, zone = own(brief.body.name, NAME), brief.meeting.zone
+    facts = [words.say("meeting-moved-from", was=words.due(move.was, zone)) for move in brief.around.moved[-1:]]
+    facts += [*where(brief, words), *sent_until(brief, words)]
+    facts += [words.say("notice-invites-items")] if _invites_items(brief) else []
+    blocks = [header(headline), render_facts(body, facts)]
+    text = [words.say("colon", label=headline, said=body), *facts]
+    if brief.sitting.matters:
+        label, matters = words.say("notice-matters"), own_lines(brief.sitting.matters, 1500)
+        blocks.append(rich(paragraph(label, bold=True), quote(matters)))
+        text += [label, matters]
+    caller = brief.sitting.called_by if brief.reader is None else ""
+    footer = words.say("notice-by", who=who(brief, caller)) if caller in brief.names else ""
+    return message(text, [*blocks, *before(brief, words)], footer=footer)
 
 
 def before(brief: MeetingBrief, words: Words) -> list[Block]:
-    """What one can do before a meeting: say whether one comes, and in the channel more; once it is over, that it is."""
-    state = brief.sitting.state.value
+    """Render the reader's reply and the buttons below a notice or agenda, or say that the meeting is over."""
+    status, buttons = list_preparations(brief, words)
+    return [*([rich(paragraph(status))] if status else []), *([render_buttons("meeting", buttons)] if buttons else [])]
+
+
+def list_preparations(brief: MeetingBrief, words: Words) -> tuple[str, list[Block]]:
+    """Return a status line and what the reader can do before the meeting, most important first."""
+    meeting, state = brief.meeting.id, brief.sitting.state
     if state in ("closed", "stood-down"):
-        minutes = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
-        said = rich(paragraph(words.say(f"meeting-state-{state}")))
-        return [said, actions("meeting", minutes)] if state == "closed" else [said]
-    told, row = coming(brief, words)
-    row.append(button("agenda.show", words.say("button-agenda"), brief.meeting.id))
-    if brief.reader is None or _asks_for_items(brief):
-        row.append(button("agenda.add", words.say("button-add-item"), brief.meeting.id))
-    if brief.reader is None:
-        row += declaring(brief, words)
-    return [*([rich(paragraph(told))] if told else []), actions("meeting", *row)]
+        minutes = [button("minutes.show", words.say("button-minutes"), meeting)] if state == "closed" else []
+        return words.say(f"meeting-state-{state}"), minutes
+    status, replies = coming(brief, words)
+    declarations = declaring(brief, words) if _is_for_members(brief) else []
+    agenda = [button("agenda.show", words.say("button-agenda"), meeting)]
+    if brief.reader is None or brief.reader.adds:
+        agenda.insert(0 if _invites_items(brief) else 1, button("agenda.add", words.say("button-add-item"), meeting))
+    groups = (replies, declarations, agenda)
+    return status, [*(group[0] for group in groups if group), *(rest for group in groups[::-1] for rest in group[1:])]
 
 
-def _asks_for_items(brief: MeetingBrief) -> bool:
-    """Whether the terms have each member asked for items, and the agenda is still open."""
-    return brief.sitting.agenda_agreed_at is None and any(duty.name == "items-asked" for duty in brief.terms.duties)
+def _is_for_members(brief: MeetingBrief) -> bool:
+    return brief.reader is None or bool(brief.reader.seats)
+
+
+def _invites_items(brief: MeetingBrief) -> bool:
+    is_open = brief.sitting.state == "called" and brief.sitting.agenda_agreed_at is None
+    return is_open and (brief.reader is None or brief.reader.adds)
 
 
 def coming(brief: MeetingBrief, words: Words) -> tuple[str, list[Block]]:
-    """What the reader has said of whether they come, and the buttons that say it or take it back."""
-    sorry = button("meeting.apologies", words.say("button-apologies"), brief.meeting.id)
+    """Return the reader's reply to the notice, if any, and the buttons that give or change it."""
+    meeting, away = brief.meeting.id, away_button(brief, words)
     if brief.sitting.state != "called":
-        return "", [button("meeting.here", words.say("button-here"), brief.meeting.id), sorry]
-    mine = brief.reader.person if brief.reader is not None else ""
-    match next((one.state.value for one in brief.presences if mine and one.person == mine), ""):
+        return "", [button("meeting.here", words.say("button-here"), meeting), away]
+    reader = brief.reader.person if brief.reader is not None else ""
+    match next((presence.state.value for presence in brief.presences if reader and presence.person == reader), ""):
         case "apologies":
-            said = words.say("you-said-apologies")
-            return said, [button("meeting.come", words.say("button-come"), brief.meeting.id)]
+            return words.say("you-said-apologies"), [button("meeting.come", words.say("button-will-come"), meeting)]
         case "expected":
-            return words.say("you-said-expected"), [sorry]
+            return words.say("you-said-expected"), [away]
         case _:
-            return "", [button("meeting.come", words.say("button-will-come"), brief.meeting.id), sorry]
+            return "", [away, button("meeting.come", words.say("button-will-come"), meeting)]
+
+
+def away_button(brief: MeetingBrief, words: Words) -> Block:
+    """Return "I'm away" for members. Guests and officers have no cover to arrange, so they only send apologies."""
+    if _is_for_members(brief):
+        return button("away.open", words.say("button-away"), f"meeting:{brief.meeting.id}")
+    return button("meeting.apologies", words.say("button-apologies"), brief.meeting.id)
 
 
 def declaring(brief: MeetingBrief, words: Words) -> list[Block]:
-    """To declare something on an item; or by one tap, while somebody has not answered, that there is nothing."""
-    conflict = button("item.conflict", words.say("button-item-conflict"), brief.meeting.id)
-    return [nothing_to_declare(brief, words), conflict] if brief.around.silent else [conflict]
+    """Return "Declare an interest", and "Nothing to declare" until the reader (in a channel, everyone) replies."""
+    declare = button("item.conflict", words.say("button-declare-interest"), brief.meeting.id)
+    is_awaited = brief.around.silent if brief.reader is None else brief.around.mine
+    return [declare, nothing_to_declare(brief, words)] if is_awaited else [declare]
 
 
 def nothing_to_declare(brief: MeetingBrief, words: Words) -> Block:
@@ -209,12 +251,13 @@ def vote_line(brief: MeetingBrief, put: PutBrief, words: Words) -> str:
 
 
 def _during(brief: MeetingBrief, words: Words) -> Block:
-    return actions(
-        "meeting",
-        button("meeting.here", words.say("button-here"), brief.meeting.id),
-        button("meeting.leave", words.say("button-leave"), brief.meeting.id),
-        button("meeting.run", words.say("button-agenda"), brief.meeting.id),
+    meeting = brief.meeting.id
+    buttons = [
+        button("meeting.here", words.say("button-here"), meeting),
+        button("meeting.run", words.say("button-agenda"), meeting),
         *declaring(brief, words),
-        button("agenda.add", words.say("button-add-item"), brief.meeting.id),
-        button("meeting.apologies", words.say("button-apologies"), brief.meeting.id),
-    )
+        button("meeting.leave", words.say("button-leave"), meeting),
+        away_button(brief, words),
+        button("agenda.add", words.say("button-add-item"), meeting),
+    ]
+    return render_buttons("meeting", buttons)

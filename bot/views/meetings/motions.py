@@ -30,8 +30,7 @@ def supporters_asked(brief: MeetingBrief, words: Words) -> list[Block]:
     there = {one.person for one in latest.values() if one.state in ("present", "acting")}
     people = sorted(((one, _name(brief, one, words)) for one in there), key=lambda one: one[1])
 
-    cited = words.cited(", ".join(dict.fromkeys(one.clause for one in rules if one and one.clause)))
-    hint = words.say("motion-hint" if all(rules) else "motion-hint-some", cited=cited)
+    hint = words.say("motion-hint" if all(rules) else "motion-hint-some")
     first = Field(name="proposed_by", label=words.say("motion-proposer"), hint=hint, optional=not all(rules))
     alone = any(one is None or enough_ask(brief.terms, one, (seat,)).met for one in rules for seat in [*latest][:TRIED])
     others = Field(name="seconded_by", label=words.say("motion-seconders"), optional=alone)

@@ -11,20 +11,15 @@ from bot.views.components import form, pages
 from bot.views.components.blocks import (
     Block,
     Message,
-    actions,
     button,
     context,
-    header,
-    message,
     paragraph,
-    quote,
     rich,
-    spaced,
 )
 from bot.views.components.clock_fields import bank_holiday, clock_change
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
-from bot.views.meetings.meeting import before, kind_of, when, where
+from bot.views.meetings.meeting import list_preparations, render_message, state_of, where
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -40,11 +35,10 @@ def moving(brief: MovingBrief, words: Words, entered: Mapping[str, str] | None =
     if brief.refusal is not None:
         return pages.refusal(brief.refusal, brief.terms, words)
     typed = entered or {}
-    held = brief.meeting.held_at
-    day = words.date(held, brief.meeting.zone)
+    day = words.deadline(brief.meeting.held_at, brief.meeting.zone)
     blocks = [
-        rich(paragraph(words.say("meeting-heading", body=own(brief.body.name, 100), date=day), bold=True)),
-        rich(paragraph(words.say("move-meeting-intro"))),
+        rich(paragraph(words.say("meeting-name", body=own(brief.body.name, 100), date=day), bold=True)),
+        rich(paragraph(words.say("meeting-moved-kept"))),
         form.day(
             Field(name="date", label=words.say("call-date"), action="move.date"),
             entered=typed.get("date", ""),
@@ -78,27 +72,24 @@ def _notice(brief: MovingBrief, words: Words) -> list[Block]:
         given = "" if brief.notice.met is False else words.say("call-given")
         return [context(f"{words.finding(brief.notice, brief.terms)} {given}".strip())]
     if brief.earliest is not None:
-        return [context(words.say("call-earliest", day=words.day(brief.earliest)))]
+        return [context(words.say("call-earliest", day=words.due(brief.earliest)))]
     return [context(words.say("call-no-notice"))]
 
 
 def moved(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To the channel, to every member and guest: from when to when, why, and that what was agreed goes with it."""
-    one = next((m for m in brief.around.moved if m.id == text_of(data, "moving")), None)
-    if one is None:
+    """Tell the channel, the members and the guests that the meeting has a new date, and why."""
+    move = next((move for move in brief.around.moved if move.id == text_of(data, "moving")), None)
+    if move is None:
         return None
-    title = words.say("notice-title", kind=kind_of(brief, words), body=own(brief.body.name, 100))
-    then, was = (words.moment(at, brief.meeting.zone) for at in (one.held, one.was))
-    lead = words.say("meeting-moved", moment=then, was=was, who=who(brief, one.moved_by))
-    reason = own_lines(one.reason, REASON)
-    blocks: list[Block] = [header(title), rich(paragraph(lead), quote(reason))]
-    if brief.sitting.state != "called" or brief.meeting.held_at != one.held:
-        again = words.say("meeting-moved-again", moment=when(brief, words))
-        now = again if brief.sitting.state == "called" else words.say(f"meeting-state-{brief.sitting.state}")
-        blocks.append(rich(paragraph(now)))
-        blocks.append(actions("meeting", button("agenda.show", words.say("button-agenda"), brief.meeting.id)))
-        return message([title, lead, reason, now], blocks)
-    given = words.finding(brief.notice, brief.terms) if brief.notice is not None and brief.reader is None else ""
-    told = [line for line in (*where(brief, words), words.say("meeting-moved-kept"), given) if line]
-    blocks.append(rich(*(paragraph(line) for line in spaced(told))))
-    return message([title, lead, reason, *told], [*blocks, *before(brief, words)])
+    was = words.deadline(move.was, brief.meeting.zone)
+    lines = [words.say("meeting-moved-by", was=was, who=who(brief, move.moved_by))]
+    buttons = [button("agenda.show", words.say("button-agenda"), brief.meeting.id)]
+    if brief.sitting.state != "called":
+        lines.append(state_of(brief, words))
+    elif brief.meeting.held_at != move.held:
+        lines.append(words.say("meeting-moved-again"))
+    else:
+        reply, buttons = list_preparations(brief, words)
+        lines += [*where(brief, words), words.say("meeting-moved-kept"), reply]
+    reason = own_lines(move.reason, REASON)
+    return render_message(brief, words, words.say("headline-moved"), lines, buttons, quoted=reason)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.record.dispute_stage import END, NOTICE
-from bot.text import Words, holder_of, own
+from bot.text import Words, holder_of, strong
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
     Block,
@@ -21,6 +21,7 @@ from bot.views.components.blocks import (
     paragraph,
     plain,
     rich,
+    section,
     spaced,
     top_text,
 )
@@ -35,7 +36,17 @@ from bot.views.meetings.before_vote import dispute_line, recused_line
 from bot.views.meetings.buttons import minutes_button
 from bot.views.meetings.confidences import mark
 from bot.views.meetings.items import declared_on, describe_chair, item_line, item_title
-from bot.views.meetings.meeting import coming, heading, kind_of, nothing_to_declare, state_of, vote_line, when, where
+from bot.views.meetings.meeting import (
+    away_button,
+    coming,
+    heading,
+    kind_of,
+    nothing_to_declare,
+    render_buttons,
+    state_of,
+    vote_line,
+    where,
+)
 from bot.views.meetings.papers import papers_buttons, papers_lines
 from bot.views.meetings.recalled import missing_lines, recalled
 from bot.views.meetings.who_is_there import presence, quorum_line
@@ -59,7 +70,7 @@ def run(brief: MeetingBrief, words: Words, said: str = "") -> Block:
         return _page("meeting.run", words.say("title-run"), blocks, brief, words)
     lines = [quorum_line(brief, brief.quorum, words)]
     if brief.now < brief.meeting.held_at:
-        lines.insert(0, words.say("run-early", time=words.time(brief.meeting.held_at, brief.meeting.zone)))
+        lines.insert(0, words.say("run-early", time=words.clock(brief.meeting.held_at, brief.meeting.zone)))
     lines += missing_lines(brief.around.reports, brief.terms, words)
     blocks += [header(heading(brief, words)), rich(*(paragraph(line) for line in spaced(lines)))]
     if not brief.quorum.met:
@@ -93,7 +104,7 @@ def _not_held(brief: MeetingBrief, words: Words) -> list[Block]:
     """Before its day, or after it was closed."""
     blocks = [header(heading(brief, words)), rich(paragraph(state_of(brief, words)))]
     if brief.begins_at is not None:
-        said = words.say("meeting-begins", moment=words.moment(brief.begins_at, brief.meeting.zone))
+        said = words.say("meeting-begins", moment=words.deadline(brief.begins_at, brief.meeting.zone))
         agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
         blocks += [rich(paragraph(said)), actions("ahead", agenda)]
     elif brief.sitting.state == "called":
@@ -160,13 +171,11 @@ def _how_far(brief: MeetingBrief, words: Words) -> str:
 def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     """The agenda of one meeting, with what the reader can do about it; `said`: what was recorded just now."""
     words = words.naming(brief.held)
-    hour = words.time(brief.meeting.held_at, brief.meeting.zone)
-    lead = words.say("agenda-of", kind=kind_of(brief, words), time=hour)
     shown = [agenda_line(one, brief, words) for one in brief.items if one.item.state != "not-taken"]
-    state = " ".join([_how_far(brief, words), *papers_lines(brief, words)])
     blocks = [context(said)] if said else []
     runs = brief.reader is not None and brief.reader.may_run and brief.sitting.state == "called"
-    lines = [lead, *where(brief, words), state, *(presence(brief, words, seats=False) if runs else [])]
+    lines = [kind_of(brief, words), *where(brief, words), _how_far(brief, words), *papers_lines(brief, words)]
+    lines += presence(brief, words, seats=False) if runs else []
     blocks += [header(heading(brief, words)), rich(*(paragraph(line) for line in spaced(lines)))]
     blocks.append(rich(bullets(shown, numbered=True)) if shown else rich(paragraph(words.say("agenda-empty"))))
     blocks += recalled(brief, words)
@@ -183,56 +192,57 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     if brief.around.may_move:
         row.append(button("meeting.move", words.say("button-move-meeting"), brief.meeting.id))
     if reader is not None and reader.seats and brief.sitting.state == "called":
-        row.append(button("meeting.share-view", words.say("button-share-view"), brief.meeting.id))
+        row.append(away_button(brief, words))
     if reader is not None and reader.stands_down and brief.sitting.state == "called":
         row.append(button("meeting.stand-down", words.say("button-stand-down"), brief.meeting.id))
     if reader is not None and reader.may_run and _can_run(brief):
         row.append(button("meeting.run", words.say("button-run"), brief.meeting.id))
     row.append(file_button("agenda", brief.meeting.id, words))
     blocks.append(actions("agenda", *row))
+    blocks += [context(words.finding(brief.notice, brief.terms))] if brief.notice is not None else []
     return _page("page.agenda", words.say("title-agenda"), blocks, brief, words)
 
 
 def meetings(briefs: tuple[MeetingBrief, ...], words: Words, calls: str = "", *, asks: str = "") -> Message:
-    """The answer to /quorate meeting: the meetings with their buttons.
+    """Render the list of meetings.
 
-    `calls`: the body in which the reader may call one; `asks`: in which members can have one called.
+    `calls` is the body in which the reader may call a meeting, and `asks` the one in which they may request one.
     """
-    blocks: list[Block] = [header(words.say("meetings-label"))]
-    said: list[str] = []
-    if not briefs:
-        said.append(words.say("meetings-none"))
-        blocks.append(rich(paragraph(said[0])))
-    for at, brief in enumerate(briefs[:MAX_MEETINGS]):
-        facts = {"body": own(brief.body.name, 100), "kind": kind_of(brief, words), "moment": when(brief, words)}
-        line = words.say("meetings-line", state=state_of(brief, words), **facts)
-        said.append(line)
-        row = [button("agenda.show", words.say("button-agenda"), brief.meeting.id)]
-        if brief.sitting.state == "closed":
-            row.append(button("minutes.show", words.say("button-minutes"), brief.meeting.id))
-        elif brief.reader is not None and brief.reader.may_run and _can_run(brief):
-            row.append(button("meeting.run", words.say("button-run"), brief.meeting.id))
-        if brief.around.may_move:
-            row.append(button("meeting.move", words.say("button-move-meeting"), brief.meeting.id))
-        if brief.sitting.state == "called" and not brief.missed:
-            row += coming(brief, words)[1]
-        blocks += [
-            rich(paragraph(line)),
-            actions(f"meeting.{at}", *each_about(row, f"{facts['moment']}, {facts['body']}", words)),
-        ]
+    text = [] if briefs else [words.say("meetings-none")]
+    blocks = [header(words.say("meetings-label")), *map(section, text)]
+    for index, brief in enumerate(briefs[:MAX_MEETINGS]):
+        title = heading(brief, words)
+        is_ahead = brief.sitting.state == "called" and not brief.missed
+        facts = [kind_of(brief, words), "" if is_ahead else state_of(brief, words)]
+        text += [title, *facts]
+        buttons = each_about(_list_meeting_buttons(brief, words, is_ahead=is_ahead), title, words)
+        blocks += [section(strong(title), *facts), render_buttons(f"meeting.{index}", buttons)]
     if calls:
         blocks.append(actions("call", button("meeting.call", words.say("button-call"), calls)))
     elif asks:
         blocks.append(actions("ask", button("petition.ask", words.say("button-petition-ask"), asks)))
-    return Message(top_text(said), blocks)
+    return Message(top_text(text), blocks)
+
+
+def _list_meeting_buttons(brief: MeetingBrief, words: Words, *, is_ahead: bool) -> list[Block]:
+    meeting = brief.meeting.id
+    buttons = [button("agenda.show", words.say("button-agenda"), meeting)]
+    if brief.sitting.state == "closed":
+        buttons.append(button("minutes.show", words.say("button-minutes"), meeting))
+    elif brief.reader is not None and brief.reader.may_run and _can_run(brief):
+        buttons.append(button("meeting.run", words.say("button-run"), meeting))
+    if brief.around.may_move:
+        buttons.append(button("meeting.move", words.say("button-move-meeting"), meeting))
+    return [*buttons, *(coming(brief, words)[1] if is_ahead else [])]
 
 
 def meant(briefs: tuple[MeetingBrief, ...], action: str, words: Words) -> Message:
-    """Several meetings could be meant: a button for each, which does what was typed."""
-    rows = [
-        actions(f"meant.{at}", button(action, heading(brief, words), brief.meeting.id))
-        for at, brief in enumerate(briefs[:MAX_MEETINGS])
-    ]
+    """Ask which meeting a command refers to. Each row's button carries out the command."""
+    label, rows = words.say("button-choose-meeting"), []
+    for index, brief in enumerate(briefs[:MAX_MEETINGS]):
+        title = heading(brief, words)
+        choose = button(action, label, brief.meeting.id, words.say("colon", label=label, said=title))
+        rows.append({**section(title, accessory=choose), "block_id": f"meant.{index}"})
     return note([words.say("which-meeting")], *rows)
 
 
@@ -255,7 +265,7 @@ def current_item(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Bloc
     elif kind == "matter" and one.item.state == "accepted" and one.unnamed is None and not has_handed_over:
         row.append(button("meeting.put", words.say("button-put"), one.item.id))
     if kind == "noting" and one.about is not None:
-        row.append(button("decision.explain", words.say("button-explain"), one.about.id))
+        row.append(button("decision.explain", words.say("button-how-decided"), one.about.id))
     may_record = not one.needs_hand_over and not has_handed_over
     if kind == "ratification" and one.about is not None and one.ratification is None and may_record:
         if one.dispute is None or one.dispute.stands:
@@ -307,7 +317,7 @@ def waiting(brief: MeetingBrief, words: Words) -> list[Block]:
     if not late:
         return []
     seats = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits]
-    facts = {"items": words.listing([item_title(one, words) for one in late[:MAX_LATE_ITEMS]]), "count": len(late)}
+    facts = {"items": words.listing([item_title(one, words) for one in late[:MAX_LATE_ITEMS]])}
     said = words.say("late-waiting", people=words.listing(seats), **facts) if seats else words.say("late-now", **facts)
     blocks = [rich(paragraph(said))]
     reader = brief.reader

@@ -37,7 +37,7 @@ def mark_line(one: Marked, zone: str, words: Words, *, whom: str = "") -> str:
     whom = (whom or person(one.person)) if one.person else own(one.whom, NAME)
     if whom:
         said = words.say("matter-for", matter=said, whom=whom)
-    return words.say("matter-since", matter=said, date=words.date(one.at, zone))
+    return words.say("matter-since", matter=said, date=words.past(one.at, zone))
 
 
 def missing_lines(reports: Iterable[MissingReport], terms: Terms, words: Words) -> list[str]:
@@ -51,4 +51,4 @@ def _report(one: MissingReport, terms: Terms, words: Words) -> str:
     cited = words.cited(one.clause)
     if one.since is None:
         return words.say("report-never", report=report, cited=cited)
-    return words.say("report-missing", report=report, day=words.day(one.since), cited=cited)
+    return words.say("report-missing", report=report, day=words.past(one.since), cited=cited)

@@ -1,4 +1,4 @@
-"""What one is asked about standing a meeting down, and told once it is."""
+"""Messages about cancelling a meeting."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own
-from bot.views.components.blocks import Message, actions, button, note
-from bot.views.meetings.meeting import named
+from bot.views.components.blocks import Message, button
+from bot.views.meetings.meeting import render_message
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
@@ -16,18 +16,16 @@ Data = Mapping[str, object]
 
 
 def stood_down(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To everybody: the meeting is not held, and why."""
-    reason = words.say("stood-down-why", reason=own(brief.sitting.reason, 500))
-    return note([words.say("stood-down", **named(brief, words)), reason])
+    """Tell everyone that the meeting is cancelled, and why."""
+    return render_message(brief, words, words.say("headline-cancelled"), quoted=own(brief.sitting.reason, 500))
 
 
-def stand_down_asked(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To whoever must agree as well: why it is to be stood down, and one button."""
-    cited = words.cited(brief.terms.meetings.stand_down.clause)
-    asked = words.say("stand-down-asked", cited=cited, **named(brief, words))
-    reason = words.say("stood-down-why", reason=own(brief.sitting.reason, 500))
+def stand_down_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Ask someone to agree to a cancellation. Once it is settled, show the outcome instead."""
+    if brief.sitting.state == "stood-down":
+        return stood_down(brief, data, words)
     if brief.sitting.state != "called":
-        done = "meeting-state-stood-down" if brief.sitting.state == "stood-down" else "meeting-is-held"
-        return note([asked, reason, words.say(done)])
-    yes = button("meeting.agree-stand-down", words.say("button-agree-stand-down"), brief.meeting.id)
-    return note([asked, reason], actions("stand-down", yes))
+        return render_message(brief, words, words.say("headline-not-cancelled"))
+    agree = button("meeting.agree-stand-down", words.say("button-agree-stand-down"), brief.meeting.id)
+    reason = own(brief.sitting.reason, 500)
+    return render_message(brief, words, words.say("headline-agree-cancel"), (), [agree], quoted=reason)

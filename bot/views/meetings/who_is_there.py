@@ -37,7 +37,7 @@ def presence(brief: MeetingBrief, words: Words, *, seats: bool = True) -> list[s
         known = (one for one in there if one.state == state and (one.seat or state != "expected"))
         names = [_named(brief, one, words, seats=seats) for one in known]
         if names:
-            said.append(words.say(f"meeting-{state}", names=words.listing(names), **body_words(brief.terms)))
+            said.append(words.say(f"attendance-list-{state}", names=words.listing(names), **body_words(brief.terms)))
     guests = [who(brief, one.person) for one in there if one.state == "expected" and not one.seat]
     if guests:
         key = "meeting-guests-missing" if brief.sitting.state == "closed" else "meeting-guests-expected"
@@ -63,7 +63,7 @@ def _named(brief: MeetingBrief, one: Presence, words: Words, *, seats: bool) -> 
     said = _in_seat(brief, one.seat, one.person, words) if shown else who(brief, one.person)
     if one.state != "left":
         return said
-    return words.say("left-at", who=said, time=words.time(one.at, brief.meeting.zone))
+    return words.say("left-at", who=said, time=words.clock(one.at, brief.meeting.zone))
 
 
 def _in_seat(brief: MeetingBrief, seat: str, ident: str, words: Words) -> str:

@@ -12,17 +12,18 @@ from bot.views.components.blocks import (
     TEXT_IN_MESSAGE,
     Block,
     Message,
-    actions,
     button,
     fitted,
     header,
     note,
     paragraph,
     rich,
+    section,
     top_text,
 )
 from bot.views.components.earlier import marked
 from bot.views.components.message_data import text_of
+from bot.views.meetings.meeting import render_message
 
 if TYPE_CHECKING:
     from bot.services.minutes.actions import ActionLine
@@ -37,7 +38,7 @@ def point(action: ActionPoint, words: Words) -> str:
     facts = {"words": own(action.words, ACTION), "who": person(action.owner)}
     said = words.say("action-line", **facts)
     if action.due:
-        said = words.say("action-line-due", day=words.day(date.fromisoformat(action.due)), **facts)
+        said = words.say("action-line-due", day=words.due(date.fromisoformat(action.due)), **facts)
     said = marked(said, action.earlier, words)
     if action.position:
         said = words.say("pair", first=said, second=words.say("action-kept"))
@@ -45,18 +46,18 @@ def point(action: ActionPoint, words: Words) -> str:
 
 
 def action_given(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To whoever is to do it: what, by when, and one button for when it is done."""
-    found = next((one for one in brief.actions if one.id == text_of(data, "action")), None)
-    if found is None:
+    """Tell someone about an action that a meeting gave them."""
+    action = next((action for action in brief.actions if action.id == text_of(data, "action")), None)
+    if action is None:
         return None
-    lead = words.say(
-        "action-given", body=own(brief.body.name, 100), date=words.date(brief.meeting.held_at, brief.meeting.zone)
-    )
-    if found.done_at is not None:
-        return note([lead, point(found, words)])
-    return note(
-        [lead, point(found, words)], actions("action", button("action.done", words.say("button-done"), found.id))
-    )
+    title, lines = own(action.words, ACTION), [words.say("action-kept")] if action.position else []
+    if action.done_at is not None:
+        return render_message(brief, words, words.say("headline-action-done"), lines, title=title)
+    headline = words.say("headline-action")
+    if action.due:
+        headline = words.say("headline-action-due", day=words.due(date.fromisoformat(action.due)))
+    done = button("action.done", words.say("button-done"), action.id)
+    return render_message(brief, words, headline, lines, [done], title=title)
 
 
 def action_list(lines: tuple[ActionLine, ...], words: Words) -> Message:
@@ -69,9 +70,10 @@ def action_list(lines: tuple[ActionLine, ...], words: Words) -> Message:
         told = point(line.action, words)
         told = words.say("pair", first=words.say("action-late"), second=told) if line.late else told
         said.append(told)
-        blocks.append(rich(paragraph(told)))
-        if line.mine:
-            blocks.append(actions(f"action.{at}", button("action.done", words.say("button-done"), line.action.id)))
+        label = words.say("button-done")
+        spoken = words.say("colon", label=label, said=own(line.action.words, ACTION))
+        done = button("action.done", label, line.action.id, spoken) if line.mine else None
+        blocks.append({**section(told, accessory=done), "block_id": f"action.{at}"})
     if len(lines) > MAX_ACTIONS:
         said.append(words.say("actions-more", count=len(lines) - MAX_ACTIONS))
         blocks.append(rich(paragraph(said[-1])))

@@ -20,10 +20,9 @@ def copying_lines(brief: MeetingBrief, words: Words) -> list[str]:
     if about is None:
         return []
     office = office_called(about.office, words)
-    cited = words.cited(about.clause)
     if about.due is None:
-        return [words.say("copies-once-approved", office=office, cited=cited)]
-    said = [words.say("copies-due", office=office, day=words.day(about.due), cited=cited)]
+        return [words.say("copies-once-approved", office=office)]
+    said = [words.say("copies-due", office=office, day=words.due(about.due))]
     if about.late:
         said.append(words.say("copies-late"))
     if not about.recipients:
@@ -32,7 +31,7 @@ def copying_lines(brief: MeetingBrief, words: Words) -> list[str]:
         if one.copied_at is None or one.way is None:
             said.append(words.say("copy-going" if one.going else "copy-missing", who=named(one)))
             continue
-        day = words.date(one.copied_at, brief.meeting.zone)
+        day = words.past(one.copied_at, brief.meeting.zone)
         said.append(words.say("copy-sent", who=named(one), day=day, way=words.say(f"copy-way-{one.way}")))
     return said
 

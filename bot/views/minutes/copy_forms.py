@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 from bot.services.minutes.copies import SEND
 from bot.text import Words, clean, own
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, bullets, button, context, note, paragraph, rich
+from bot.views.components.blocks import Block, Message, bullets, button, context, paragraph, rich
 from bot.views.components.form import Field
-from bot.views.meetings.meeting import dated, which
+from bot.views.meetings.meeting import render_message, which
 from bot.views.minutes.copies import copying_lines
 from bot.views.minutes.drafted import minutes_blocks
 from storage.facts import MinutesState
@@ -98,6 +98,6 @@ def _plainly(one: Recipient, about: NamedMeeting) -> str:
 
 
 def released(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To the channel: the approved minutes are there for all members."""
-    lead = words.say("minutes-released", **dated(brief, words))
-    return note([lead], actions("minutes", button("minutes.show", words.say("button-minutes"), brief.meeting.id)))
+    """Tell the channel that all members can read the approved minutes."""
+    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    return render_message(brief, words, words.say("headline-minutes-released"), (), [show])

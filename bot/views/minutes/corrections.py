@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.text import own, own_lines, person
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
+from bot.views.components.blocks import Block, Message, button, paragraph, primary, quote, rich
 from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
-from bot.views.meetings.meeting import dated, which
+from bot.views.meetings.meeting import render_message, which
 from bot.views.minutes.notes import note_fields
 from bot.views.papers.corrected import answer_to, became, redraft
 
@@ -29,37 +29,33 @@ def _asked(brief: MeetingBrief, ident: str) -> Correction | None:
 
 
 def correction(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To the secretariat: what a member says is not accurate, and the way to answer."""
-    found = _asked(brief, text_of(data, "correction"))
-    if found is None:
+    """Tell the secretary that a member has asked for a correction, with a button until it is answered."""
+    request = _asked(brief, text_of(data, "correction"))
+    if request is None:
         return None
-    lead, said = (
-        words.say("correction-lead", who=person(found.person), **dated(brief, words)),
-        own_lines(found.words, NOTE),
-    )
-    answer = answer_to(brief, found.id)
-    ends = [] if answer is None else [became(answer, words)]
-    row = [button("minutes.show", words.say("button-minutes"), brief.meeting.id)]
-    runs = brief.reader is None or brief.reader.may_run
-    if answer is None and brief.sitting.minutes != "approved" and runs:
-        row.insert(
-            0, button("correction.answer", words.say("button-answer-correction"), f"{brief.meeting.id} {found.id}")
-        )
-    shown = [rich(paragraph(lead), quote(said), *(paragraph(one) for one in ends)), actions("minutes", *row)]
-    return message([lead, said, *ends], shown)
+    answer = answer_to(brief, request.id)
+    lines = [words.say("correction-said", who=person(request.person)), became(answer, words) if answer else ""]
+    buttons = [button("minutes.show", words.say("button-minutes"), brief.meeting.id)]
+    if answer is None and brief.sitting.minutes != "approved" and (brief.reader is None or brief.reader.may_run):
+        value = f"{brief.meeting.id} {request.id}"
+        buttons.insert(0, primary(button("correction.answer", words.say("button-answer-correction"), value)))
+    headline = words.say("headline-correction")
+    return render_message(brief, words, headline, lines, buttons, quoted=own_lines(request.words, NOTE))
 
 
 def answered(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To the member who asked for it: what became of it."""
-    found = _asked(brief, text_of(data, "correction"))
-    answer = None if found is None else answer_to(brief, found.id)
-    if found is None or answer is None:
+    """Tell a member whether their correction was accepted."""
+    request = _asked(brief, text_of(data, "correction"))
+    answer = None if request is None else answer_to(brief, request.id)
+    if request is None or answer is None:
         return None
-    lead = words.say(
-        "correction-answered", who=person(answer.person), **dated(brief, words), words=own(found.words, 300)
-    )
-    row = actions("minutes", button("minutes.show", words.say("button-minutes"), brief.meeting.id))
-    return note([lead, became(answer, words)], row)
+    headline = words.say("headline-correction-accepted" if answer.taken else "headline-correction-declined")
+    lines = [
+        words.say("correction-yours", words=own(request.words, 300)),
+        words.say("correction-answered", who=person(answer.person)),
+    ]
+    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    return render_message(brief, words, headline, lines, [show], quoted=own_lines(answer.words, NOTE))
 
 
 def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
@@ -69,8 +65,8 @@ def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         return None
     number, changed = found
     show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
-    row = actions("minutes", show, file_button("minutes", brief.meeting.id, words))
-    return note([words.say("draft-again", number=number, **dated(brief, words)), changed], row)
+    buttons = [show, file_button("minutes", brief.meeting.id, words)]
+    return render_message(brief, words, words.say("draft-again", number=number), [changed], buttons)
 
 
 def answering(brief: MeetingBrief, words: Words, *, asked: str) -> Block:

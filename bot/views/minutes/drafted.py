@@ -15,8 +15,8 @@ from bot.views.components.blocks import (
     bounded,
     button,
     context,
-    note,
     paragraph,
+    primary,
     rich,
     top_text,
 )
@@ -25,7 +25,7 @@ from bot.views.components.form import modal
 from bot.views.components.from_paper import block_of, blocks_of, lines_of
 from bot.views.components.pages import page
 from bot.views.meetings.buttons import minutes_button
-from bot.views.meetings.meeting import dated
+from bot.views.meetings.meeting import heading, render_message
 from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
 from bot.views.minutes.notes import untranslated
 from bot.views.papers import minutes as papers
@@ -47,9 +47,9 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     """The page with the minutes, and what the reader can do about them; `said`: what was recorded just now."""
     reader, state = brief.reader, brief.sitting.minutes.value
     if Shown.MINUTES not in brief.shown:
-        return page(words, "minutes", [words.say("minutes-of-members", **dated(brief, words))])
+        return page(words, "minutes", [heading(brief, words), words.say("minutes-of-members")])
     if brief.meeting.earlier or (state == "none" and Shown.NOTES not in brief.shown):
-        return page(words, "minutes", _instead(brief, words))
+        return page(words, "minutes", [heading(brief, words), *_instead(brief, words)])
     blocks = [*([context(said)] if said else []), *minutes_blocks(brief, words)]
     row: list[Block] = []
     closed = brief.sitting.state == "closed"
@@ -65,7 +65,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     if reader is not None and reader.may_run and state == "approved" and brief.sitting.released_at is None:
         row.append(button("minutes.release", words.say("button-release-minutes"), brief.meeting.id))
     if brief.sitting.released_at is not None:
-        day = words.date(brief.sitting.released_at, brief.meeting.zone)
+        day = words.past(brief.sitting.released_at, brief.meeting.zone)
         blocks.append(rich(paragraph(words.say("minutes-released-on", day=day))))
     blocks += copying_blocks(brief, words)
     if row:
@@ -79,55 +79,54 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
 def _instead(brief: MeetingBrief, words: Words) -> list[str]:
     """That they are still being written; of minutes from before the body had Quorate, where they can be read."""
     if not brief.meeting.earlier:
-        return [words.say("minutes-being-written", **dated(brief, words))]
+        return [words.say("minutes-being-written")]
     where = linked(own(brief.sitting.place, WHERE))
-    said = words.say("minutes-before", body=own(brief.body.name, 100))
+    said = words.say("minutes-before")
     return [said, words.say("minutes-before-where", where=where)] if where else [said]
 
 
 def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To whoever closed the meeting and the secretariat: the minutes are drafted, and can be sent."""
-    state = brief.sitting.minutes.value
-    lead = words.say("minutes-ready", **dated(brief, words))
+    """Ask the secretary, and the person who closed the meeting, to check and send the draft minutes."""
+    meeting, state = brief.meeting.id, brief.sitting.minutes.value
     if brief.reader is not None and not brief.reader.may_run:
-        return note([lead, words.say("minutes-others")])
-    row = [button("minutes.show", words.say("button-minutes"), brief.meeting.id)]
+        return render_message(brief, words, words.say("title-minutes"), [words.say("minutes-others")])
+    lines, buttons = [], [button("minutes.show", words.say("button-minutes"), meeting)]
     if state == "none":
-        row.append(minutes_button("notes", brief.meeting.id, words))
-        row.append(minutes_button("send", brief.meeting.id, words))
-    row.append(file_button("minutes", brief.meeting.id, words))
-    about = brief.around.copying
-    if about is not None and about.missing:
-        row.append(copy_button(brief, words))
-    check, noted = brief.around.check, ""
-    if check is not None:
-        noted = words.say("check-noted" if check.noted else "check-ask", check=check.words)
-        row += [] if check.noted else [button("minutes.witness", words.say("button-witness"), brief.meeting.id)]
-    missing = untranslated(brief, words) if state == "none" else []
-    lines = [lead, words.say(f"minutes-{state}"), *missing, *copying_lines(brief, words), noted]
-    return note(lines, actions("minutes", *row))
+        lines += untranslated(brief, words)
+        buttons += [minutes_button("notes", meeting, words), primary(minutes_button("send", meeting, words))]
+    if brief.around.copying is not None and brief.around.copying.missing:
+        lines += copying_lines(brief, words)[:1]
+        buttons.append(copy_button(brief, words))
+    if (check := brief.around.check) is not None:
+        lines.append(words.say("check-noted" if check.noted else "check-ask", check=check.words))
+        buttons += [] if check.noted else [button("minutes.witness", words.say("button-witness"), meeting)]
+    buttons.append(file_button("minutes", meeting, words))
+    return render_message(brief, words, words.say(f"headline-minutes-{state}"), lines, buttons)
 
 
-def draft(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To each member: please check the draft."""
-    lead = words.say("minutes-please", **dated(brief, words))
-    row = [button("minutes.show", words.say("button-minutes"), brief.meeting.id)]
-    if brief.sitting.minutes != "approved":
-        row.append(button("minutes.correct", words.say("button-correct"), brief.meeting.id))
-    row.append(file_button("minutes", brief.meeting.id, words))
-    return note([lead, words.say(f"minutes-{brief.sitting.minutes}")], actions("minutes", *row))
+def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Ask a member to check the draft minutes. Once they are approved, say so instead."""
+    if brief.sitting.minutes == "approved":
+        return approved(brief, data, words)
+    buttons = [
+        primary(button("minutes.show", words.say("button-minutes"), brief.meeting.id)),
+        button("minutes.correct", words.say("button-correct"), brief.meeting.id),
+        file_button("minutes", brief.meeting.id, words),
+    ]
+    return render_message(brief, words, words.say("headline-check-minutes"), [words.say("minutes-please")], buttons)
 
 
 def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To the channel: the minutes are approved, and open to all members."""
-    lead = words.say("minutes-approved-lead", **dated(brief, words))
-    return note([lead], actions("minutes", button("minutes.show", words.say("button-minutes"), brief.meeting.id)))
+    """Announce that the minutes are approved."""
+    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    buttons = [show, file_button("minutes", brief.meeting.id, words)]
+    return render_message(brief, words, words.say("headline-minutes-approved"), (), buttons)
 
 
 def over(brief: MeetingBrief, _data: Data, words: Words) -> Message:
-    """To the channel: what the meeting came to, in a few lines; the note of it is a tap away."""
-    lead, short = words.say("meeting-over", **dated(brief, words)), in_short(brief, words)
-    files = file_button("note", brief.meeting.id, words)
-    shown = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
-    blocks = [rich(paragraph(lead)), block_of(short), actions("minutes", files, shown)]
-    return Message(top_text([lead, *lines_of(short)]), blocks)
+    """Give the channel a summary of the meeting, with the note of decisions to download."""
+    headline, summary = words.say("headline-summary"), in_short(brief, words)
+    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    row = actions("minutes", file_button("note", brief.meeting.id, words), show)
+    text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary)]
+    return Message(top_text(text), [*render_message(brief, words, headline).blocks, block_of(summary), row])

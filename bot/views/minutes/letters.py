@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Heading, Paper, Para
 from bot.text import own, words
-from bot.views.components.blocks import Message, actions, bullets, paragraph, rich, top_text
-from bot.views.meetings.meeting import dated
+from bot.views.components.blocks import Message
+from bot.views.meetings.meeting import render_message
 from bot.views.minutes.copies import copy_button, named, office_called
 from bot.views.papers.runs import NAME, runs
 
@@ -83,9 +83,8 @@ def refused(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> Me
     ]
     if not lines:
         return None
-    lead, then = words.say("copies-refused", **dated(brief, words)), words.say("copies-refused-next")
-    blocks = [rich(paragraph(lead), bullets(lines), paragraph(then)), actions("copies", copy_button(brief, words))]
-    return Message(top_text([lead, *lines]), blocks)
+    lines.append(words.say("copies-refused-next"))
+    return render_message(brief, words, words.say("headline-not-emailed"), lines, [copy_button(brief, words)])
 
 
 def _why(why: str, said: str, words: Words) -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
-from zoneinfo import ZoneInfo
 
 from bot.services.common.files import Tongue
 from bot.services.read_models.documents import OF_REGISTERS, Document
@@ -71,9 +70,7 @@ def _name(offer: Offer, words: Words, *, several: bool) -> str:
     """Its day tells two meetings apart, its reference two decisions; its body, where somebody belongs to several."""
     said = words.say(f"document-{offer.document}")
     if offer.held_at is not None:
-        said = words.say(
-            "file-of-day", what=said, day=words.short_day(offer.held_at.astimezone(ZoneInfo(offer.zone)).date())
-        )
+        said = words.say("file-of-day", what=said, day=words.past(offer.held_at, offer.zone))
     if offer.ref:
         said = words.say("file-of-decision", what=said, ref=offer.ref)
     return words.say("file-of-body", body=own(offer.body.name, NAME), what=said) if several else said

@@ -70,7 +70,7 @@ def elsewhere(_brief: object, data: Mapping[str, object], words: Words) -> Messa
 def barred(_brief: object, data: Mapping[str, object], words: Words) -> Message:
     """To the secretariat, once: that Slack takes no files, what people get instead, and who can change it."""
     mend = "files-barred-scope" if text_of(data, "why") == SCOPE else "files-barred-settings"
-    return note([words.say("files-barred"), words.say(mend)])
+    return note([words.say("files-unavailable"), words.say(mend)])
 
 
 def _link(name: str, address: str) -> Block:
