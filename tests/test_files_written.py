@@ -225,7 +225,7 @@ def test_a_correction_that_is_accepted_makes_the_next_draft_whose_head_says_so(c
         seen.append((file.name, " ".join(one.text for one in docx.Document(str(file)).paragraphs[:6])))
     (first, one), (second, two) = seen
     assert (first, second) == ("cluster-2026-12-03-minutes-draft-1.docx", "cluster-2026-12-03-minutes-draft-2.docx")
-    assert "Draft 1, sent to the members on Friday 4 December 2026" in one
+    assert "Draft 1, sent to members on Friday 4 December 2026" in one
     assert "Draft 2 of Friday 4 December 2026, with a correction to draft 1" in two
     assert [one["version"] for one in _issued(closed)] == [1, 2]
 
@@ -233,7 +233,10 @@ def test_a_correction_that_is_accepted_makes_the_next_draft_whose_head_says_so(c
 def test_a_document_ends_with_the_words_by_which_it_is_held_against_the_record(closed, tmp_path, capsys):
     assert _run(capsys, "minutes", "--body", "cluster", "--database", closed, "--out", str(tmp_path / "out"))[0] == 0
     text = "\n".join(one.text for one in docx.Document(tmp_path / "out" / "cluster-2026-12-03-minutes.docx").paragraphs)
-    assert re.search(r"Drawn up from the record of Cwm Taf North Cluster at entry \d+ \([a-z]+(-[a-z]+){3}\)\.", text)
+    assert re.search(
+        r"Produced from the record of Cwm Taf North Cluster at entry \d+\. Verification code: [a-z]+(-[a-z]+){3}\.",
+        text,
+    )
 
 
 def test_an_auditor_learns_whether_a_file_went_out_so(closed, tmp_path, capsys):

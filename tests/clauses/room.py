@@ -80,6 +80,15 @@ class Room:
         """The newest direct message to them that says so."""
         return shown(await self.workspace.told(f"U0{who}", words))
 
+    async def confirmation(self, who: str, words: str) -> str:
+        """Wait for the private message that follows a form once it has closed."""
+
+        def find() -> dict[str, Any] | None:
+            messages = (message for place in self.places(who) for message in self.slack.messages(place, f"U0{who}"))
+            return next((message for message in messages if words in message["text"]), None)
+
+        return shown(await self.workspace.until(find, f"{words!r} for {who}"))
+
     def heard(self, who: str) -> str:
         """Everything that they were told alone."""
         return "\n".join(shown(message) for message in self.slack.dms(f"U0{who}"))

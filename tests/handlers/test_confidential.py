@@ -77,8 +77,8 @@ async def called(room):
     await room.taps("LEAD", "item.rule.withdraw", on="My sister")
     await room.types("LEAD", "/quorate agenda")
     await room.taps("LEAD", "agenda.agree")
-    await room.taps("DEVELOPMENTMANAGER", "agenda.agree", on="needs your agreement")
-    await room.said("has been set")
+    await room.taps("DEVELOPMENTMANAGER", "agenda.agree", on="Agree the agenda")
+    await room.said("Agenda agreed")
     await room.types("SECRETARY", "/quorate agenda")
     await room.taps("SECRETARY", "agenda.papers-out")
     await room.leaves()
@@ -103,11 +103,11 @@ async def held(room):
 
 async def test_nobody_but_the_members_reads_a_confidential_item_before_the_meeting(room):
     await called(room)
-    assert f"https://example.org/{ZEBRA}" in await room.told("NURSING", "has been set")
+    assert f"https://example.org/{ZEBRA}" in await room.told("NURSING", "Agenda agreed")
     assert ZEBRA in await room.types("NURSING", "/quorate agenda")
     await room.leaves()
     assert await leaks(room) == {}
-    agenda = await room.said("has been set")
+    agenda = await room.said("Agenda agreed")
     assert "A confidential matter (confidential: It names members of staff)" in agenda
 
 
@@ -130,8 +130,8 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     await room.sends("LEAD", outcome="done", note=f"{ZEBRA} was talked about.")
     await room.taps("LEAD", "meeting.close")
     await room.sends("LEAD", confirmed="yes", log=f"{ZEBRA}: all told")
-    await room.taps("SECRETARY", "minutes.send", on="have been drafted")
-    await room.taps("NURSING", "minutes.show", on="Please check the draft minutes")
+    await room.taps("SECRETARY", "minutes.send", on="Check and send the draft minutes")
+    await room.taps("NURSING", "minutes.show", on="Check the draft minutes")
     assert f"{ZEBRA} was talked about." in room.window("NURSING")
     await room.taps("NURSING", "minutes.correct")
     await room.sends("NURSING", words=f"{ZEBRA} was not.")
@@ -144,7 +144,7 @@ async def test_who_marks_it_by_mistake_takes_it_back_and_everybody_reads_it(room
     await room.types("GP", "/quorate agenda")
     await room.taps("GP", "agenda.confidential")
     assert "is not confidential" in await room.sends("GP", item=room.choice("GP", ZEBRA), reason="")
-    assert "has been set" in await room.said(f"{ZEBRA} posts")
+    assert "Agenda agreed" in await room.said(f"{ZEBRA} posts")
     await room.leaves()
     await room.types("GP", "/quorate agenda")
     await room.taps("GP", "agenda.confidential")

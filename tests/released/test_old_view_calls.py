@@ -58,7 +58,7 @@ def test_a_line_of_the_financial_log():
         view("closing:about_money", replace(put, decision=replace(put.decision, amount_pence=p))) for p in (None, 500)
     ]
     assert "Flu clinics" in lines[0]
-    assert lines[0].endswith("Amount: not named.")
+    assert lines[0].endswith("Amount: not stated.")
     assert "Amount: £5" in lines[1]
 
 
@@ -74,7 +74,7 @@ def test_absent_members_are_named_once_the_meeting_is_over():
 def test_a_private_message_has_fewer_buttons_before_a_meeting(reader):
     brief = replace(meeting_briefs.called(), reader=reader)
     in_channel, private = (set(list_actions(view("meetings:before", brief, mine=mine))) for mine in (False, True))
-    assert private >= {"meeting.apologies", "agenda.show"}
+    assert private >= {"away.open", "agenda.show"}
     assert in_channel - private >= {"agenda.add", "item.conflict"}
 
 

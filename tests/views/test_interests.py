@@ -70,7 +70,7 @@ def test_the_register_says_what_each_declared_that_there_is_nothing_or_that_nobo
 def test_ones_own_come_first_with_what_can_be_done_about_each():
     view = interests.register(i.register(), SAY)
     assert _labels(view["blocks"]) == [
-        "Change this declaration", "This interest has ended", "Declare an interest", "As a file",
+        "Change this declaration", "This interest has ended", "Declare an interest", "Download",
     ]  # fmt: skip
     spoken = [one["accessibility_label"] for one in buttons(view["blocks"])[:2]]
     assert spoken == ["Change the declaration: Rhydfelin Dental Ltd", "This has ended: Rhydfelin Dental Ltd"]
@@ -79,13 +79,13 @@ def test_ones_own_come_first_with_what_can_be_done_about_each():
 
 def test_with_no_interest_one_tap_says_that_there_is_nothing():
     view = interests.register(dataclasses.replace(i.register(), reader="U0GP"), SAY)
-    assert _labels(view["blocks"]) == ["Declare an interest", "I have nothing to register", "As a file"]
+    assert _labels(view["blocks"]) == ["Declare an interest", "I have nothing to register", "Download"]
     assert "submit" not in view
 
 
 def test_once_it_is_said_that_there_is_nothing_the_button_for_it_is_gone():
     view = interests.register(dataclasses.replace(i.register(), reader="U0AHP"), SAY)
-    assert _labels(view["blocks"]) == ["Declare an interest", "As a file"]
+    assert _labels(view["blocks"]) == ["Declare an interest", "Download"]
 
 
 def test_whoever_presides_sees_who_is_silent():

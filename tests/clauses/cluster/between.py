@@ -78,7 +78,7 @@ async def minutes_are_approved_at_the_next_meeting(room):
 @clause("5.1")
 async def remote_decisions_are_ratified(room):
     """What was decided outside a meeting stands on the next agenda by itself, and is ratified there by a quorum."""
-    assert "To ratify: “Flu posters”" in await room.types("LEAD", "/quorate run")
+    assert "For ratification: Flu posters" in await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "ratification.ratified")
     assert "Recorded as ratified" in await room.sends("LEAD")
     await room.said("Flu posters")
@@ -87,7 +87,7 @@ async def remote_decisions_are_ratified(room):
 @clause("3.2.8")
 async def urgent_decisions_are_noted_at_the_next_meeting(room):
     """What the Lead decided alone stands on the next agenda, to be noted."""
-    assert "decided alone since the last meeting: “Boiler repair”" in await room.types("LEAD", "/quorate agenda")
+    assert "Chair’s action, for noting: Boiler repair" in await room.types("LEAD", "/quorate agenda")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.close")
     await room.sends("LEAD", confirmed="yes")

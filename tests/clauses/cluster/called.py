@@ -22,7 +22,7 @@ async def a_week_of_notice(room):
     assert "notice" in await room.wrong("LEAD", date=room.day(7).isoformat(), **facts)
     assert "earliest day" in room.window("LEAD")
     await room.sends("LEAD", date=room.day(8).isoformat(), **facts)
-    assert "Winter pressures" in await room.said("Additional meeting of Rhydfelin Cluster")
+    assert "Winter pressures" in await room.said("Additional meeting on ")
 
 
 @clause("3.1.2")
@@ -37,7 +37,8 @@ async def guests_are_invited_for_an_item(room):
 @clause("3.2.2")
 async def who_sends_apologies_is_asked_for_a_deputy_or_views(room):
     """One tap sends apologies. The member is asked at once for a deputy, a proxy or their views, and reminded of it."""
-    await room.taps("NURSING", "meeting.apologies", on="Additional meeting")
+    await room.taps("NURSING", "away.open", on="Additional meeting")
+    await room.sends("NURSING", cover="none")
     assert "send somebody, give a proxy or share your views" in await room.types("NURSING", "/quorate duties")
 
 
@@ -46,8 +47,8 @@ async def the_agenda_is_set_by_two(room):
     """The Cluster Development Manager and the Lead both agree to the agenda before it is set."""
     await room.types("LEAD", "/quorate agenda")
     await room.taps("LEAD", "agenda.agree")
-    await room.taps("DEVELOPMENTMANAGER", "agenda.agree", on="needs your agreement")
-    assert "Flu clinics" in await room.said("has been set")
+    await room.taps("DEVELOPMENTMANAGER", "agenda.agree", on="Agree the agenda")
+    assert "Flu clinics" in await room.said("Agenda agreed")
 
 
 @clause("5.5")
@@ -60,7 +61,7 @@ async def papers_are_added_and_go_out_with_the_agenda(room):
     await room.leaves("SECRETARY")
     await room.types("SECRETARY", "/quorate agenda")
     await room.taps("SECRETARY", "agenda.papers-out")
-    assert "has been set" in await room.said("https://files.example/rota")
+    assert "Agenda agreed" in await room.said("https://files.example/rota")
 
 
 @clause("3.2.7")

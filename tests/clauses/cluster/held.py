@@ -50,16 +50,16 @@ async def without_a_quorum_it_goes_on_and_decides_nothing(room):
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.begin")
     shown = await there(room, "LEAD", "GP", "PHARMACY")
-    assert "no quorum: 3 members here, 6 needed" in shown
-    assert "it cannot decide anything (clause 5.2)" in shown
+    assert "Not quorate: 3 present, 6 needed" in shown
+    assert "You can discuss items but not decide them (clause 5.2)" in shown
 
 
 @clause("3.1.1")
 async def half_of_the_members_and_the_lead_decide(room):
     """Half of the members must be there, and the Lead or a deputy among them. The page counts them as people come."""
-    assert "5 members here, 6 needed" in await there(room, *SIX[:5])
-    assert "There is a quorum: 6 members here, 6 needed" in await there(room, *SIX)
-    assert "There is a quorum: 7 members here, 6 needed" in await there(room, *SIX, "MEDICINES")
+    assert "5 present, 6 needed" in await there(room, *SIX[:5])
+    assert "Quorate: 6 present, 6 needed" in await there(room, *SIX)
+    assert "Quorate: 7 present, 6 needed" in await there(room, *SIX, "MEDICINES")
 
 
 @clause("3.2.4")
@@ -142,8 +142,8 @@ async def the_financial_log_is_confirmed_at_the_close(room):
 @clause("5.6")
 async def draft_minutes_reach_every_member(room):
     """Minutes are drafted from the record. The secretariat sends them by one tap, and members can correct them."""
-    await room.taps("SECRETARY", "minutes.send", on="have been drafted")
-    await room.taps("NURSING", "minutes.show", on="Please check the draft minutes")
+    await room.taps("SECRETARY", "minutes.send", on="Check and send the draft minutes")
+    await room.taps("NURSING", "minutes.show", on="Check the draft minutes")
     assert "Spirometers" in room.window("NURSING")
     await room.taps("NURSING", "minutes.correct")
     await room.sends("NURSING", words="I sent apologies.")

@@ -23,7 +23,7 @@ async def guests_come_to_a_whole_meeting(room):
     """Guests are invited to a whole meeting, people outside this Slack by name. The minutes say who came."""
     await room.types("LEAD", "/quorate invite")
     await room.sends("LEAD", item="whole", person="U0ALTERNATE2")
-    assert "You do not vote" in await room.told("ALTERNATE2", "invites you to the whole meeting")
+    assert "but not vote" in await room.told("ALTERNATE2", "You’re invited to a meeting")
     await room.types("LEAD", "/quorate invite")
     await room.sends("LEAD", item="whole", name="Ann Lee, Age Cymru")
 
@@ -39,12 +39,12 @@ async def the_lead_or_a_deputy_who_is_a_member(room):
     ann = room.choice("GP", "Ann Lee")
     members = ["gp", "pharmacy", "optometry", "ahp", "medicines"]
     shown = await room.sends("GP", present=[*members, ann])
-    assert "5 members here, 6 needed" in shown
+    assert "5 present, 6 needed" in shown
     await room.taps("GP", "meeting.attendance")
     shown = await room.sends("GP", present=[*members, "nursing", ann])
-    assert "There is a quorum: 6 members here, 6 needed" in shown
-    assert "in place of the Lead" in shown
-    assert "In attendance, without a vote: Ann Lee, Age Cymru" in shown
+    assert "Quorate: 6 present, 6 needed" in shown
+    assert ", for the Lead" in shown
+    assert "In attendance: Ann Lee, Age Cymru" in shown
 
 
 @clause("2.2")

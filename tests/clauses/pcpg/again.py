@@ -21,13 +21,11 @@ async def minutes_are_approved_at_the_next_meeting(room):
     there = ("Boateng", "Ashdown", "Parry", "Castell", "Llewellyn", "Samuel", "Mostyn", "Eady")
     await room.sends(CHAIR, present=[room.choice(CHAIR, name) for name in there])
     await room.taps(CHAIR, "meeting.settle")
-    assert "Now: Minutes of the meeting of Thursday 17 December 2026" in await room.sends(CHAIR, outcome="done")
+    assert "Now: Minutes of the meeting on 17 December 2026" in await room.sends(CHAIR, outcome="done")
     await room.taps(CHAIR, "minutes.approve")
     await room.types("SECRETARY", "/quorate duties")
     await room.taps("SECRETARY", "minutes.release", on="Release the approved minutes")
-    await room.said(
-        "The approved minutes of Rhydfelin Pan Cluster Planning Group, Thursday 17 December 2026, are released"
-    )
+    await room.said("Approved minutes released: Rhydfelin Pan Cluster Planning Group meeting, 17 Dec")
 
 
 @clause("7")
@@ -35,7 +33,8 @@ async def approved_minutes_go_to_the_regional_partnership_board(room):
     """Approved minutes are shared with the Regional Partnership Board through its Integrated Executive Group. The secretariat gets the text to send, and records that it went."""
     assert "Integrated Executive Group" in await room.types("SECRETARY", "/quorate copies")
     office = [room.choice("SECRETARY", "Integrated Executive Group")]
-    assert "who has the minutes" in await room.sends("SECRETARY", recipients=office)
+    await room.sends("SECRETARY", recipients=office)
+    await room.confirmation("SECRETARY", "Copies recorded as sent")
 
 
 @clause("4")
@@ -49,7 +48,7 @@ async def the_chair_rules_on_an_interest(room):
     page = await room.types(CHAIR, "/quorate run")
     if "Now: Volunteer drivers" not in page:
         page = await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Volunteer drivers"))
-    assert "No part in this item, because of a conflict: Dewi Samuel" in page
+    assert "Not voting on this item because of an interest: Dewi Samuel" in page
     await room.taps(CHAIR, "meeting.put")
     await room.sends(CHAIR, title="Drivers", text="That the drivers are paid by the mile.", consensus="vote")
     await room.taps(DRIVERS, "vote.for", on="the drivers are paid by the mile")

@@ -37,17 +37,19 @@ async def items_come_two_weeks_before(room):
     await room.wakes_on(date(2026, 12, 2))
     due = "Send your items for the agenda of the meeting on Thursday 17 December 2026 – by Thursday 3 December 2026 (clause 5)"
     await room.told("SENIORAHP", due)
-    assert "It is on the agenda" in await _brings(room, "SENIORNURSE", "Winter beds")
+    await _brings(room, "SENIORNURSE", "Winter beds")
+    await room.confirmation("SENIORNURSE", "Item added to the agenda")
     await room.wakes_on(date(2026, 12, 4))
-    assert "It came late" in await _brings(room, "CVCCHIEFOFFICER", "Volunteer drivers")
+    await _brings(room, "CVCCHIEFOFFICER", "Volunteer drivers")
+    await room.confirmation("CVCCHIEFOFFICER", "Late item sent for agreement")
     for who in (CHAIR, VICE):
-        assert "only if you agree (clause 5)" in await room.told(who, "“Volunteer drivers” for the meeting")
+        await room.told(who, "Late item needs your agreement: Volunteer drivers")
 
 
 async def _brings(room, who, title):
     await room.types(who, "/quorate agenda")
     await room.taps(who, "agenda.add")
-    return await room.sends(who, title=title)
+    await room.sends(who, title=title)
 
 
 @clause("5")
@@ -63,11 +65,11 @@ async def chair_and_vice_chair_set_the_agenda(room):
     """The agenda is set once Chair and Vice Chair have both agreed to it. The channel then sees it."""
     await room.types(CHAIR, "/quorate agenda")
     await room.taps(CHAIR, "agenda.agree")
-    assert "still needs the agreement of: Gwenllian Parry" in await room.types("SENIORAHP", "/quorate agenda")
-    await room.taps(VICE, "agenda.agree", on="needs your agreement")
-    agenda = await room.said("has been set")
+    assert "awaiting agreement from Gwenllian Parry" in await room.types("SENIORAHP", "/quorate agenda")
+    await room.taps(VICE, "agenda.agree", on="Late item needs your agreement")
+    agenda = await room.said("Agenda agreed")
     assert "Winter beds" in agenda
-    assert "Volunteer drivers. It came late" in agenda
+    assert "Volunteer drivers. Late item from" in agenda
 
 
 @clause("4")

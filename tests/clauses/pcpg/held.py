@@ -18,14 +18,14 @@ async def seven_members_make_the_quorum(room):
     await room.taps(CHAIR, "meeting.attendance")
     there = ["Dr Kwame Boateng", "Robert Ashdown", "Gwenllian Parry", "Simon Castell", "Carys Llewellyn", "Dewi Samuel"]
     seats = [room.choice(CHAIR, name) for name in (*there, "Housing Representative")]
-    assert "6 members here, 7 needed" in await room.sends(CHAIR, present=seats)
+    assert "6 present, 7 needed" in await room.sends(CHAIR, present=seats)
     await room.taps(CHAIR, "meeting.settle")
     await room.sends(CHAIR, outcome="done")
     await room.taps(CHAIR, "meeting.put")
     beds = {"title": "Ten beds", "text": "That ten more beds open in January.", "consensus": "agreed"}
     assert "no quorum, so nothing could be decided (clause 6)" in await room.sends(CHAIR, **beds)
     await room.types("TEAMLEADER", "/quorate here")
-    assert "There is a quorum: 7 members here, 7 needed" in await _page(room)
+    assert "Quorate: 7 present, 7 needed" in await _page(room)
 
 
 async def _page(room):

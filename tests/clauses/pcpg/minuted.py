@@ -19,7 +19,7 @@ async def minutes_and_actions_are_one_record(room):
     await room.sends(CHAIR)
     minutes = await room.types("SECRETARY", "/quorate minutes")
     for noted in (
-        "Presiding: @U0DIRECTOROFPUBLICHEALTH",
+        "In the chair: @U0DIRECTOROFPUBLICHEALTH",
         "Carried: Night nurses.",
         "Reference: pcpg-2026-2.",
         "Find the ten beds – @U0LEAD – 20\u00a0Jan\u00a02027",
@@ -33,7 +33,7 @@ async def the_draft_goes_to_every_member(room):
     assert "by Thursday 24 December 2026 (clause 5)" in await room.types("SECRETARY", "/quorate duties")
     await room.types("SECRETARY", "/quorate minutes")
     await room.taps("SECRETARY", "minutes.send")
-    await room.taps("SENIORAHP", "minutes.correct", on="Please check the draft minutes")
+    await room.taps("SENIORAHP", "minutes.correct", on="Check the draft minutes")
     await room.sends("SENIORAHP", words="It was twelve beds")
     await room.told("SECRETARY", "It was twelve beds")
 
@@ -50,10 +50,10 @@ async def each_meeting_is_reported(room):
 async def dates_are_proposed_every_two_months(room):
     """The next dates are proposed two months apart, on the weekday that the group has chosen. One tap fills in the call."""
     dates = await room.types(CHAIR, "/quorate dates")
-    assert "The terms want a meeting every 2 months (clause 5). Usual day: Thursday." in dates
-    await room.taps(CHAIR, "dates.choose", on="Thursday 18 February 2027")
+    assert "The committee must meet every 2 months (clause 5).\nUsual day: Thursday" in dates
+    await room.taps(CHAIR, "dates.choose", on="Thu 18 Feb")
     await room.sends(CHAIR, time="10:00", place="County Hall")
-    await room.said("Ordinary meeting of Rhydfelin Pan Cluster Planning Group: Thursday 18 February 2027")
+    await room.said("Ordinary meeting on Thu 18 Feb, 10am: Rhydfelin Pan Cluster Planning Group")
 
 
 @clause("5")
@@ -64,7 +64,7 @@ async def urgent_matters_have_a_meeting_of_their_own(room):
     await room.types(VICE, "/quorate meeting new")
     await room.taps(VICE, "call.kind", "additional")
     await room.sends(VICE, date="2026-12-31", time="09:00", place="Online", matters="Flood at the day centre")
-    assert "> Flood at the day centre" in await room.said("Additional meeting of Rhydfelin Pan Cluster Planning Group")
+    assert "> Flood at the day centre" in await room.said("Additional meeting on ")
 
 
 @clause("5")
@@ -74,4 +74,4 @@ async def a_meeting_is_stood_down_by_two(room):
     await room.taps(VICE, "meeting.stand-down")
     await room.sends(VICE, reason="The water is gone")
     await room.taps(CHAIR, "meeting.agree-stand-down", on="The water is gone")
-    assert "has been called off" in await room.told("SENIORAHP", "Reason: The water is gone")
+    assert "The water is gone" in await room.told("SENIORAHP", "Meeting cancelled")

@@ -40,5 +40,5 @@ async def a_position_sent_beforehand_can_be_kept_to(room):
     await room.taps(CHAIR, "meeting.action")
     assert "We pay up to half." in room.window(CHAIR)
     await room.sends(CHAIR, words="Pay half of the overspend", owner=f"U0{COUNCIL}", keeps="yes")
-    assert "As the absent partner wrote beforehand" in await room.told(COUNCIL, "Pay half of the overspend")
+    assert "In line with the absent partner’s written position" in await room.told(COUNCIL, "Pay half of the overspend")
     await closed(room)

@@ -17,7 +17,7 @@ async def a_voting_member_calls_an_extraordinary_meeting(room):
     assert "3 clear days are needed" in short
     assert "(clause 4.6)" in short
     await room.sends(CCG, date=room.day(4).isoformat(), **facts)
-    assert "Extraordinary meeting of Partnership Management Group" in await room.said("> Day care costs")
+    assert "Extraordinary meeting on " in await room.said("> Day care costs")
 
 
 @clause("1.1")
@@ -26,7 +26,7 @@ async def the_chair_invites_others_for_an_item(room):
     assert "Only those who preside" in await room.types("SECRETARY", "/quorate invite")
     await room.types(COUNCIL, "/quorate invite")
     await room.sends(COUNCIL, item=room.choice(COUNCIL, "Day care costs"), person="U0FINANCE", access="no")
-    assert "You may speak to this item (clause 1.1)" in await room.told("FINANCE", "Day care costs")
+    assert "You can speak, but not vote" in await room.told("FINANCE", "Day care costs")
 
 
 @clause("4.2")
@@ -37,7 +37,7 @@ async def each_partner_needs_a_vote_there(room):
     await room.taps(CHAIR, "meeting.begin")
     await room.types(COUNCIL, "/quorate here")
     page = await room.types(CHAIR, "/quorate run")
-    assert "1 partner here, 2 needed" in page
+    assert "1 partner present, 2 needed" in page
     assert "one has not: Clinical Commissioning Group (clause 4.2)" in page
     await room.taps(CHAIR, "meeting.settle")
     await room.sends(CHAIR, outcome="done")
@@ -58,7 +58,7 @@ async def a_notified_deputy_counts(room):
     await room.types(CHAIR, "/quorate run")
     await room.taps(CHAIR, "meeting.acting")
     seat = room.choice(CHAIR, "CCG Chief Finance Officer")
-    assert "There is a quorum: 2 partners here" in await room.sends(CHAIR, seat=seat, person=f"U0{DEPUTY}")
+    assert "Quorate: 2 partners present" in await room.sends(CHAIR, seat=seat, person=f"U0{DEPUTY}")
     await _puts(room, "Day care")
     await room.told(DEPUTY, "You are at the meeting for")
 
@@ -128,4 +128,4 @@ async def minutes_are_copied_to_the_authorised_officers(room):
     officers = [room.choice("SECRETARY", name) for name in ("Director of Finance", "Director of Corporate Resources")]
     await room.sends("SECRETARY", recipients=officers, way="email")
     await room.leaves("SECRETARY")
-    assert "(finance@council.example): sent on" in await room.types("SECRETARY", "/quorate minutes")
+    assert "(finance@council.example): sent " in await room.types("SECRETARY", "/quorate minutes")

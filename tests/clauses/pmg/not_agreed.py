@@ -52,7 +52,7 @@ async def what_is_not_agreed_goes_to_the_next_meeting(room):
     await begun(room, room.at(30, 10))
     assert "next meeting" in await voted(room, "Falls pilot")
     await room.taps(CHAIR, "meeting.settle")
-    assert "goes on the next agenda by itself (clause 4.3)" in room.window(CHAIR)
+    assert "moves to the next meeting (clause 4.3)" in room.window(CHAIR)
     await room.sends(CHAIR, note="The CCG wants to see the costs.")
     await closed(room)
 
@@ -71,7 +71,7 @@ async def the_second_time_it_follows_the_dispute_procedure(room):
     await answer(room, CCG, "Yes")
     await room.types(CHAIR, "/quorate run")
     await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Falls pilot"))
-    assert "It can be voted on again once that has ended" in room.window(CHAIR)
+    assert "No further vote until the dispute procedure ends" in room.window(CHAIR)
     await room.taps(CHAIR, "duty.done")
     await room.sends(CHAIR, note="Letter to both Authorised Officers")
     await closed(room)

@@ -68,9 +68,10 @@ async def priorities_are_published_each_year(room):
 @clause("4.1")
 async def the_group_meets_every_two_months(room):
     """Dates are proposed two months apart. One tap fills in the call."""
-    assert "The terms want a meeting every 2 months (clause 4.1)" in await room.types(CHAIR, "/quorate dates")
-    await room.taps(CHAIR, "dates.choose", on="The terms want a meeting every 2 months")
-    assert "Notice is on its way" in await room.sends(CHAIR, time="09:30")
+    assert "The committee must meet every 2 months (clause 4.1)" in await room.types(CHAIR, "/quorate dates")
+    await room.taps(CHAIR, "dates.choose", on="The committee must meet every 2 months")
+    await room.sends(CHAIR, time="09:30")
+    await room.confirmation(CHAIR, "Meeting called.")
 
 
 @clause("8.1.2")

@@ -45,7 +45,7 @@ async def test_a_guest_is_invited_to_a_meeting_that_has_no_agenda_yet_and_told(e
     assert (await guest(either, meeting, person=VISITOR)).person == VISITOR
     assert [one["to"] for one in await either.parcels("invited-to-all")] == [VISITOR]
     assert "attendee" in await roles(either, meeting, VISITOR)
-    assert "Guests who are expected" in await said(either, meeting)
+    assert "Guests expected" in await said(either, meeting)
 
 
 async def test_a_guest_for_one_item_is_no_guest_of_the_whole_meeting(world):
@@ -76,7 +76,7 @@ async def test_the_minutes_say_which_guests_came_and_which_did_not(either):
         ANN: PresenceState.ATTENDING,
         OTHER_VISITOR: PresenceState.EXPECTED,
     }
-    assert "Invited, and not there" in told
+    assert "Invited but absent" in told
 
 
 async def test_somebody_from_elsewhere_who_is_named_during_the_meeting_has_come(world):

@@ -73,11 +73,11 @@ async def test_whoever_was_there_and_did_not_vote_is_told_apart_from_whoever_was
 async def test_a_vote_that_cannot_be_carried_by_those_there_is_told_before_it_is_put_and_while_it_is_open(world):
     meeting = await gathered(world)
     assert [line for line in await form(world, meeting) if "can vote here" in line] == [
-        f"- {name}: 7 can vote here, and 9 must vote for it. Unless somebody else comes, no vote can carry it."
+        f"- {name}: needs 9 in favour, but only 7 present can vote."
         for name in ("Financial", "Agreed in the plan (IMTP)")
     ]
     decision = (await put(world, meeting, **MONEY)).decision
-    told = "Only 7 can vote here, and 9 must vote for it"
+    told = "Needs 9 in favour, but only 7 present can vote"
     assert told in panel(await look(world, meeting), {}, SAY).text
     for seat in ("third-sector", "medicines"):
         await here(world, meeting, seat)
@@ -111,8 +111,8 @@ async def test_an_item_that_was_decided_is_done_when_the_meeting_closes_and_not_
     states = {item.title: item.state for item in await matters(world, meeting)}
     assert states == {"Winter pressures": ItemState.DONE, "Flu clinics": ItemState.ACCEPTED}
     said = await minuted(world, meeting)
-    assert "Not taken at this meeting." not in under(said, "Winter pressures")
-    assert "Not taken at this meeting." in under(said, "Flu clinics")
+    assert "Not reached at this meeting." not in under(said, "Winter pressures")
+    assert "Not reached at this meeting." in under(said, "Flu clinics")
     assert [one.title for one in await matters(world, await following(world))] == ["Flu clinics"]
 
 
@@ -123,7 +123,7 @@ async def test_a_matter_that_was_put_without_a_quorum_was_taken_and_goes_on_the_
         await here(world, meeting, seat, PresenceState.LEFT)
     assert (await close(world, decision)).result == "inquorate"
     await end(world, meeting)
-    assert "Put off to the next meeting." in under(await minuted(world, meeting), "Winter pressures")
+    assert "Deferred to the next meeting." in under(await minuted(world, meeting), "Winter pressures")
     assert len(await matters(world, await following(world))) == 2
 
 
@@ -131,7 +131,7 @@ async def test_whoever_closes_a_meeting_says_what_became_of_the_item_in_hand(wor
     meeting = await gathered(world)
     item = (await matters(world, meeting))[0]
     await world.do(take_item, TakeItem, LEAD, item=item.id)
-    asked = "“Winter pressures” is not finished. How did it end?"
+    asked = "Outcome of the current item: Winter pressures"
     assert asked in read(closing(await look(world, meeting), SAY)["blocks"])
     await end(world, meeting, taken=True)
     assert (await matters(world, meeting))[0].state is ItemState.DONE
@@ -151,7 +151,7 @@ async def test_minutes_quote_what_was_decided_with_its_sum_the_votes_and_who_was
     assert "For 7, against 1, abstained 0. 9 of 12 were needed." in result
     assert "Amount: £2,400." in result
     assert "> Buy a dressings fridge for £2,400." in item
-    absent = " ".join(line for line in said if line.endswith(" – Not present, no apologies"))
+    absent = " ".join(line for line in said if line.endswith(" – Absent"))
     assert PEOPLE["senior-manager"] in absent
     assert PEOPLE["development-manager"] in absent
     assert PEOPLE["mental-health"] not in absent

@@ -36,8 +36,8 @@ async def test_a_decision_keeps_its_own_quorum_though_some_have_left_since(world
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, taken=True)
     said = shown(minutes(await look(world, meeting, LEAD), SAY))
     assert "7 took part" in said
-    assert "There was no quorum at the end: 4 members there, 6 needed." in said
-    assert "cannot decide anything" not in said
+    assert "The meeting was not quorate when it closed (4 present, 6 required)." in said
+    assert "but not decide them" not in said
     assert said.count("Left at 1") == 3, "when each of them left"
 
 
@@ -59,4 +59,4 @@ async def test_the_information_that_was_looked_at_stands_with_the_decision(world
     meeting = await gathered(world)
     await put(world, meeting, looked_at="  Flu cases by practice, October  ")
     brief = await look(world, meeting, LEAD)
-    assert "Looked at: Flu cases by practice, October" in shown(minutes(brief, SAY))
+    assert "Evidence considered: Flu cases by practice, October" in shown(minutes(brief, SAY))

@@ -75,8 +75,8 @@ async def test_before_the_draft_goes_out_it_says_what_is_not_in_welsh_and_lets_i
     meeting, item = await over(world)
     await amend(world, meeting, item, there="")
     brief = await look(world, meeting, SECRETARY)
-    assert untranslated(brief, words("en")) == ["1 note is not in Welsh yet. You can send the draft all the same."]
-    assert "1 note is not in Welsh yet" in await page(world, meeting, "en")
+    assert untranslated(brief, words("en")) == ["1 note isn’t in Welsh yet. You can still send the draft."]
+    assert "1 note isn’t in Welsh yet" in await page(world, meeting, "en")
     await amend(world, meeting, item)
     assert untranslated(await look(world, meeting, SECRETARY), words("en")) == []
     assert (await world.do(send_minutes, SendMinutes, SECRETARY, meeting=meeting)).people == 12

@@ -25,7 +25,7 @@ async def test_after_a_meeting_the_chair_and_the_secretary_are_asked_to_write_do
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     taken = await latest(world)
     before = await asked(world, meeting, SECRETARY)
-    assert f"your own copy: {taken.words}." in " ".join(read(before.blocks))
+    assert f"with the signed minutes: {taken.words}" in " ".join(read(before.blocks))
     assert "minutes.witness" in [one["action_id"] for one in buttons(before.blocks)]
 
     told = [await world.do(witness_record, WitnessRecord, SECRETARY, meeting=meeting) for _ in range(2)]
@@ -35,7 +35,7 @@ async def test_after_a_meeting_the_chair_and_the_secretary_are_asked_to_write_do
         (SECRETARY, {"size": taken.size, "root": taken.root, "words": taken.words})
     ]
     after = await asked(world, meeting, SECRETARY)
-    assert f"You wrote down {taken.words}." in " ".join(read(after.blocks))
+    assert f"You’ve kept the verification code: {taken.words}" in " ".join(read(after.blocks))
     assert "minutes.witness" not in [one["action_id"] for one in buttons(after.blocks)]
     assert "minutes.witness" in [one["action_id"] for one in buttons((await asked(world, meeting, LEAD)).blocks)]
     refused(await world.do(witness_record, WitnessRecord, PEOPLE["gp"], meeting=meeting), "not-running-it")

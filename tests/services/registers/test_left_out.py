@@ -87,7 +87,7 @@ async def test_whoever_a_ruling_keeps_from_a_matter_has_neither_its_title_nor_it
     assert (clinic["total"], posts["total"], posts.get("amount")) == (12_500_00, 12_500_00, None)
     (budget,) = rows(await tree(world, "log", ATTENDING["finance"]), "budgets")
     assert (budget["decided"], budget["left"]) == (12_500_00, 7_500_00)
-    assert "One confidential decision" in (await tree(world, "log", ATTENDING["finance"])).sheets[0].said
+    assert "exclude 1 confidential decision" in (await tree(world, "log", ATTENDING["finance"])).sheets[0].said
     assert "confidential decision" not in (await tree(world, "log")).sheets[0].said
     assert made["posts"]
 

@@ -38,7 +38,7 @@ MATTERS = (
     Step(who=LEAD, types="/quorate risks", keeps=True, shows=("no risk or matter for attention is open",)),
     Step(who=LEAD, at=OPEN, taps="matter.mark", fills=RISK, shows=("Each agenda shows it",)),
     Step(who=LEAD, at="pcpg", types="/quorate agenda", shows=("Agenda",)),
-    Step(who=LEAD, types="/quorate agenda", keeps=True, shows=("To come back to", "Flood at the hub")),
+    Step(who=LEAD, types="/quorate agenda", keeps=True, shows=("Still open", "Flood at the hub")),
     Step(who=LEAD, at=OPEN, taps="matters.show", keeps=True, shows=("Flood at the hub",)),
     Step(who=LEAD, at=OPEN, taps="matter.close", fills={"note": "It is dry."}, shows=("Agendas no longer show it",)),
     Step(who=LEAD, types="/quorate groups", keeps=True, shows=("no sub-groups",)),

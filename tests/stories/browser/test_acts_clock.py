@@ -31,9 +31,9 @@ def before_meetings(day: str, later: str) -> tuple[Step, ...]:
         Step(who=GP, on=("Only visible to you", "calendar"), taps="feed.make", shows=("http",)),
         Step(who=GP, types="/quorate calendar", sees=("Only visible to you",)),
         Step(who=GP, on=("Only visible to you", "calendar"), taps="feed.stop", sees=("no longer works",)),
-        Step(who=LEAD, types="/quorate reschedule", fills=moved, shows=("Moved.",)),
+        Step(who=LEAD, types="/quorate reschedule", fills=moved, sees=("Meeting moved.",)),
         Step(who=LEAD, types="/quorate meeting", sees=("Ordinary meeting",)),
-        Step(who=LEAD, on=("Ordinary meeting",), taps="meeting.move", fills=again, shows=("Moved.",)),
+        Step(who=LEAD, on=("Ordinary meeting",), taps="meeting.move", fills=again, sees=("Meeting moved.",)),
         Step(who=GP, types="/quorate nothing", sees=("nothing to declare for this meeting",)),
         Step(who=OPTICIAN, types="/quorate agenda", keeps=True, shows=("Agenda",)),
         Step(who=OPTICIAN, at=OPEN, taps="meeting.nothing-to-declare", shows=("nothing to declare",)),
@@ -49,11 +49,11 @@ def at_the_partners() -> tuple[Step, ...]:
     there, copied = {"present": ("Frances Oakley",)}, {"recipients": ("Director of Finance",)}
     return (
         Step(who=PARTNER, **where, types="/quorate run", keeps=True, shows=("has not begun",)),
-        Step(who=PARTNER, at=OPEN, taps="meeting.begin", keeps=True, shows=("has begun",)),
+        Step(who=PARTNER, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
         Step(who=PARTNER, at=OPEN, taps="meeting.attendance", fills=there, keeps=True, shows=("Saved",)),
-        Step(who=PARTNER, at=OPEN, taps="meeting.close", sends=True, shows=("drafted from what was noted",)),
-        Step(who=SECRETARY, **where, types="/quorate minutes", keeps=True, shows=("first draft",)),
-        Step(who=SECRETARY, at=OPEN, taps="minutes.copy", fills=copied, shows=("who has the minutes",)),
+        Step(who=PARTNER, at=OPEN, taps="meeting.close", sends=True, shows=("Meeting closed.",)),
+        Step(who=SECRETARY, **where, types="/quorate minutes", keeps=True, shows=("First draft",)),
+        Step(who=SECRETARY, at=OPEN, taps="minutes.copy", fills=copied, shows=("Copies recorded as sent",)),
         Step(who=SECRETARY, **where, types="/quorate copies", shows=("Director of Finance",)),
         Step(who=SECRETARY, **where, types="/quorate duties", sees=("For you to do",)),
         Step(

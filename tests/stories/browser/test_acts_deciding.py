@@ -227,7 +227,7 @@ def among_partners(day: str) -> tuple[Step, ...]:
     card = ("The fund", "must vote for it")  # its year is that of the meeting
     return (
         Step(who=chair, **where, types="/quorate run", keeps=True, shows=("has not begun",)),
-        Step(who=chair, at=OPEN, taps="meeting.begin", keeps=True, shows=("has begun",)),
+        Step(who=chair, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
         Step(who=chair, at=OPEN, taps="meeting.attendance", fills=here, keeps=True, shows=("Saved",)),
         Step(who=chair, at=OPEN, taps="agenda.add", fills={"title": "The fund"}, keeps=True, shows=("fund",)),
         Step(who=chair, at=OPEN, taps="meeting.take", picks="The fund", keeps=True, shows=("Now: The fund",)),

@@ -13,7 +13,7 @@ LEAD, DEPUTY, GP, SECRETARY = "Carys Llewellyn", "Bethan Rowlands", "Dr Rhodri P
 OPTICIAN, STAND_IN = "Siân Maddocks", "Dr Ffion Morris"
 MATTERS = "Winter pressures\nFlu clinics"
 PAPER = {"item": "Flu clinics", "title": "Rota", "link": "https://files.example/rota"}
-NOTICE = ("Additional meeting of Rhydfelin Cluster", "Winter pressures")
+NOTICE = ("Additional meeting on ", "Winter pressures")
 THERE = (GP, "Anita Desai", "Huw Bevan", OPTICIAN, "Margaret Osei", "Tomos Vaughan", "Nia Cadwaladr")
 
 
@@ -36,38 +36,54 @@ def before_it(day: str) -> tuple[Step, ...]:
             sees=("accepted",),
         ),
         Step(who=LEAD, types="/quorate meeting", sees=("Ordinary meeting",)),
-        Step(who=LEAD, on=("Ordinary meeting",), taps="meeting.call", fills=call, shows=("Notice is on its way",)),
+        Step(who=LEAD, on=("Ordinary meeting",), taps="meeting.call", fills=call, sees=("Meeting called.",)),
         Step(who=LEAD, types="/quorate agenda", shows=("Declarations of interest",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="agenda.agree", shows=("have been asked",)),
-        Step(who=DEPUTY, at=MESSAGES, on=("needs your agreement",), taps="agenda.show", shows=("Flu clinics",)),
-        Step(who=DEPUTY, at=MESSAGES, on=("needs your agreement",), taps="agenda.agree"),
-        Step(who=DEPUTY, sees=("has been set", "Flu clinics")),
-        Step(who=SECRETARY, types="/quorate agenda", shows=("No papers yet: Winter pressures",), keeps=True),
-        Step(who=SECRETARY, at=OPEN, taps="agenda.paper", fills=PAPER, shows=("is under the item",)),
+        Step(who=DEPUTY, at=MESSAGES, on=("Agree the agenda",), taps="agenda.show", shows=("Flu clinics",)),
+        Step(who=DEPUTY, at=MESSAGES, on=("Agree the agenda",), taps="agenda.agree"),
+        Step(who=DEPUTY, sees=("Agenda agreed", "Flu clinics")),
+        Step(who=SECRETARY, types="/quorate agenda", shows=("No paper yet: Winter pressures",), keeps=True),
+        Step(who=SECRETARY, at=OPEN, taps="agenda.paper", fills=PAPER, shows=("Paper added",)),
         Step(who=SECRETARY, types="/quorate agenda", shows=("https://files.example/rota",), keeps=True),
-        Step(who=SECRETARY, at=OPEN, taps="agenda.papers-out", sure=True, shows=("agenda and papers are out",)),
-        Step(who=GP, on=NOTICE, taps="agenda.add", fills={"title": "Parking"}, shows=("came late",)),
-        Step(who=LEAD, at=MESSAGES, on=("It came late", "Parking"), taps="agenda.leave-out"),
+        Step(who=SECRETARY, at=OPEN, taps="agenda.papers-out", sure=True, shows=("Agenda and papers sent",)),
+        Step(who=GP, on=NOTICE, taps="agenda.add", fills={"title": "Parking"}, sees=("Late item sent",)),
+        Step(who=LEAD, at=MESSAGES, on=("Late item needs your agreement", "Parking"), taps="agenda.leave-out"),
         Step(who=GP, at=MESSAGES, sees=("is not on the agenda", "Parking")),
         Step(who=LEAD, types="/quorate agenda", keeps=True, shows=("Flu clinics",)),
-        Step(who=LEAD, at=OPEN, taps="meeting.invite", fills={"item": "Flu", "person": "Callum Reid"}, shows=("told",)),
+        Step(
+            who=LEAD,
+            at=OPEN,
+            taps="meeting.invite",
+            fills={"item": "Flu", "person": "Callum Reid"},
+            shows=("Invitation sent",),
+        ),
         *(
-            Step(who=LEAD, at=at, types=types, taps=taps, fills=fills, keeps=shows != "as any other", shows=(shows,))
+            Step(
+                who=LEAD,
+                at=at,
+                types=types,
+                taps=taps,
+                fills=fills,
+                keeps=shows != "is not confidential",
+                shows=(shows,),
+            )
             for at, types, taps, fills, shows in (
                 ("cluster", "/quorate agenda", "", {}, "Winter pressures"),
                 (OPEN, "", "agenda.confidential", {"item": "Winter", "reason": "It names staff"}, "(confidential: It"),
-                (OPEN, "", "agenda.confidential", {"item": "Winter", "reason": ""}, "as any other"),
+                (OPEN, "", "agenda.confidential", {"item": "Winter", "reason": ""}, "is not confidential"),
             )
         ),
-        Step(who=LEAD, types="/quorate invite", fills={"item": "Flu", "person": "Jo Fenwick"}, shows=("told",)),
-        Step(who="Callum Reid", at=MESSAGES, sees=("You do not vote",)),
+        Step(
+            who=LEAD, types="/quorate invite", fills={"item": "Flu", "person": "Jo Fenwick"}, sees=("Invitation sent",)
+        ),
+        Step(who="Callum Reid", at=MESSAGES, sees=("but not vote",)),
         Step(who=LEAD, types="/quorate invite", shows=("Callum Reid",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="meeting.take-back"),
         Step(who="Huw Bevan", on=NOTICE, taps="item.conflict", fills=conflict, shows=("asked to rule",)),
         Step(who=LEAD, at=MESSAGES, on=("Flu clinics", "My practice would"), taps="item.rule.speak", sees=("ruled",)),
         Step(who="Huw Bevan", at=MESSAGES, sees=("speak", "Flu clinics")),
-        Step(who=GP, on=NOTICE, taps="meeting.come", sees=("you will be there",)),
-        Step(who=OPTICIAN, on=NOTICE, taps="meeting.apologies", sees=("apologies are noted",)),
+        Step(who=GP, on=NOTICE, taps="meeting.come", sees=("marked as attending",)),
+        Step(who=OPTICIAN, on=NOTICE, taps="away.open", fills={"cover": "No one"}, sees=("pologies",)),
     )
 
 
@@ -78,7 +94,7 @@ def at_it(after: str) -> tuple[Step, ...]:
         "title": "Flu clinics",
         "text": "That we hold flu clinics on Saturdays.",
         "class": "Ordinary",
-        "consensus": "Yes, and it goes to a vote",
+        "consensus": "Vote in Slack",
         "declared": "Everybody was asked at the start.",
     }
     abstains = {"seat": "Medicines", "reason": "Your shop sells the vaccine."}
@@ -86,8 +102,8 @@ def at_it(after: str) -> tuple[Step, ...]:
     votes = tuple(Step(who=name, on=("Flu clinics", "must vote for it"), taps="vote.for") for name in voters)
     return (
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not begun",)),
-        Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("has begun",), keeps=True),
-        Step(who=LEAD, at=OPEN, taps="meeting.attendance", fills=there, shows=("7 members here",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("Meeting started",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="meeting.attendance", fills=there, shows=("7 present",), keeps=True),
         Step(
             who=LEAD,
             at=OPEN,
@@ -98,25 +114,25 @@ def at_it(after: str) -> tuple[Step, ...]:
         Step(who=OPTICIAN, types="/quorate acting", sees=("Who acts for whom",)),
         Step(who=OPTICIAN, on=("Who acts for whom",), taps="return.ask"),
         Step(who=LEAD, at=MESSAGES, on=("is back at the meeting",), taps="return.agree"),
-        Step(who=OPTICIAN, types="/quorate here", sees=("You are noted as being here",)),
-        Step(who=LEAD, types="/quorate run", keeps=True, shows=("8 members here",)),
+        Step(who=OPTICIAN, types="/quorate here", sees=("You’re marked as present",)),
+        Step(who=LEAD, types="/quorate run", keeps=True, shows=("8 present",)),
         Step(
             who=LEAD,
             at=OPEN,
             taps="meeting.acting",
             fills={"seat": "Third Sector", "person": STAND_IN},
-            shows=("Not confirmed by the member",),
+            shows=("Not yet confirmed by the member",),
         ),
         Step(who="Eluned Prosser", at=MESSAGES, on=("came in your place",), taps="alternate.not-sent", sure=True),
         Step(who="Eluned Prosser", at=MESSAGES, sees=("You have said that you did not send them",)),
         Step(who=LEAD, sees=("did not send",)),
-        Step(who=LEAD, types="/quorate run", keeps=True, shows=("8 members here",)),
+        Step(who=LEAD, types="/quorate run", keeps=True, shows=("8 present",)),
         Step(
             who=LEAD,
             at=OPEN,
             taps="meeting.preside",
             fills={"seat": "General"},
-            shows=("sees who presides",),
+            shows=("shows who is in the chair",),
             keeps=True,
         ),
         Step(
@@ -124,7 +140,7 @@ def at_it(after: str) -> tuple[Step, ...]:
             at=OPEN,
             taps="meeting.preside",
             fills={"seat": "Cluster Lead"},
-            shows=("sees who presides",),
+            shows=("shows who is in the chair",),
             keeps=True,
         ),
         Step(who=LEAD, at=OPEN, taps="meeting.take", picks="Flu clinics", shows=("Now: Flu",), keeps=True),
@@ -133,9 +149,9 @@ def at_it(after: str) -> tuple[Step, ...]:
         Step(who=LEAD, at=MESSAGES, on=("You have asked", "to abstain"), taps="item.rule.take-part"),
         Step(who="Nia Cadwaladr", at=MESSAGES, sees=("You may vote on “Flu clinics” after all",)),
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("Now: Flu",)),
-        Step(who=LEAD, at=OPEN, taps="meeting.put", fills=put, shows=("The vote is open",)),
+        Step(who=LEAD, at=OPEN, taps="meeting.put", fills=put, shows=("Voting is open",)),
         *votes,
-        Step(who=LEAD, on=("Presiding: ",), taps="meeting.run", shows=("6 votes",), keeps=True),
+        Step(who=LEAD, on=("In the chair: ",), taps="meeting.run", shows=("6 votes",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="meeting.close-vote", sure=True, sends=True, shows=("Carried",), keeps=True),
         Step(
             who=LEAD,
@@ -145,37 +161,50 @@ def at_it(after: str) -> tuple[Step, ...]:
             shows=("has been told",),
             keeps=True,
         ),
-        Step(who=LEAD, at=OPEN, taps="meeting.settle", sends=True, shows=("Recorded for the minutes",), keeps=True),
+        Step(who=LEAD, at=OPEN, taps="meeting.settle", sends=True, shows=("Saved for the minutes",), keeps=True),
         Step(
             who=LEAD,
             at=OPEN,
             taps="meeting.close",
-            fills={"confirmed": "I have read it, and it is complete"},
-            shows=("drafted from what was noted",),
+            fills={"confirmed": "Yes, it’s complete"},
+            shows=("Meeting closed.",),
         ),
         Step(who="Tomos Vaughan", sees=("Minutes",)),
     )
 
 
 AFTER_IT = (
-    Step(who=SECRETARY, at=MESSAGES, on=("have been drafted",), taps="minutes.witness", sees=("You wrote down",)),
-    Step(who=SECRETARY, at=MESSAGES, on=("have been drafted",), taps="minutes.notes", sends=True, shows=("Saved.",)),
     Step(
         who=SECRETARY,
         at=MESSAGES,
-        on=("have been drafted",),
+        on=("Check and send the draft minutes",),
+        taps="minutes.witness",
+        sees=("You’ve kept the verification code",),
+    ),
+    Step(
+        who=SECRETARY,
+        at=MESSAGES,
+        on=("Check and send the draft minutes",),
+        taps="minutes.notes",
+        sends=True,
+        sees=("Notes saved.",),
+    ),
+    Step(
+        who=SECRETARY,
+        at=MESSAGES,
+        on=("Check and send the draft minutes",),
         taps="minutes.send",
         sure=True,
-        sees=("have been drafted",),
+        sees=("Draft minutes sent",),
     ),
-    Step(who=GP, at=MESSAGES, on=("Please check the draft minutes",), taps="minutes.show", shows=("Book the hall",)),
+    Step(who=GP, at=MESSAGES, on=("Check the draft minutes",), taps="minutes.show", shows=("Book the hall",)),
     Step(
         who=GP,
         at=MESSAGES,
-        on=("Please check the draft minutes",),
+        on=("Check the draft minutes",),
         taps="minutes.correct",
         fills={"words": "I came at half past two."},
-        shows=("secretariat",),
+        sees=("Correction sent",),
     ),
     Step(
         who=SECRETARY,
@@ -183,12 +212,12 @@ AFTER_IT = (
         on=("I came at half past two.",),
         taps="correction.answer",
         fills={"became": "Yes, correct them", "words": "Thank you."},
-        shows=("The member has been told",),
+        sees=("Reply sent",),
     ),
-    Step(who=GP, at=MESSAGES, sees=("has answered your correction", "Corrected. Thank you.")),
+    Step(who=GP, at=MESSAGES, sees=("Your correction was accepted", "Thank you.")),
     Step(who=GP, types="/quorate actions", sees=("Book the hall",)),
     Step(who=GP, on=("Book the hall",), taps="action.done"),
-    Step(who=GP, types="/quorate actions", sees=("No action is open.",)),
+    Step(who=GP, types="/quorate actions", sees=("There are no open actions.",)),
     Step(who=SECRETARY, types="/quorate minutes", shows=("Carried",)),
     Step(who=GP, at=HOME, taps="home.meetings", shows=("Additional meeting",)),
     Step(who="Dr Kwame Boateng", at="pcpg", types="/quorate agenda", keeps=True, shows=("agenda",)),
@@ -199,19 +228,19 @@ AFTER_IT = (
         fills={"reason": "Snow"},
         shows=("asked",),
     ),
-    Step(who="Gwenllian Parry", at=MESSAGES, on=("be called off", "Snow"), taps="meeting.agree-stand-down"),
-    Step(who="Helen Sweeting", at=MESSAGES, sees=("has been called off",)),
+    Step(who="Gwenllian Parry", at=MESSAGES, on=("agree to cancel", "Snow"), taps="meeting.agree-stand-down"),
+    Step(who="Helen Sweeting", at=MESSAGES, sees=("Meeting cancelled",)),
 )
 
 AT_THE_NEXT = (
     Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not begun",)),
-    Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("has begun",), keeps=True),
-    Step(who=LEAD, at=OPEN, taps="meeting.everybody", shows=("12 members here",), keeps=True),
-    Step(who=LEAD, at=OPEN, taps="meeting.nobody-declares", shows=("nobody who is here", "Now: Minutes"), keeps=True),
-    Step(who=LEAD, at=OPEN, taps="minutes.approve", sure=True, shows=("the minutes are approved",)),
-    Step(who=GP, sees=("The minutes of Rhydfelin Cluster", "have been approved")),
-    Step(who=SECRETARY, on=("have been approved",), taps="minutes.show", shows=("Approved on",), keeps=True),
-    Step(who=SECRETARY, at=OPEN, taps="minutes.release", shows=("get them in the channel",)),
+    Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("Meeting started",), keeps=True),
+    Step(who=LEAD, at=OPEN, taps="meeting.everybody", shows=("12 present",), keeps=True),
+    Step(who=LEAD, at=OPEN, taps="meeting.nobody-declares", shows=("no one present", "Now: Minutes"), keeps=True),
+    Step(who=LEAD, at=OPEN, taps="minutes.approve", sure=True, shows=("Minutes approved",)),
+    Step(who=GP, sees=("Minutes approved", "Rhydfelin Cluster meeting")),
+    Step(who=SECRETARY, on=("Minutes approved",), taps="minutes.show", shows=("Approved on",), keeps=True),
+    Step(who=SECRETARY, at=OPEN, taps="minutes.release", shows=("Minutes released",)),
 )
 
 

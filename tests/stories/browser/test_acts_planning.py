@@ -11,14 +11,14 @@ from tests.stories.acts import MESSAGES, OPEN, Step, play
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
-PUT = {"title": "One team", "text": "That we work as one team.", "consensus": "Yes, and all agree"}
+PUT = {"title": "One team", "text": "That we work as one team.", "consensus": "Agreed by consensus"}
 BEFORE = (
     Step(who=VICE, at="pcpg", types="/quorate agenda", keeps=True, shows=("Agenda",)),
     Step(who=VICE, at=OPEN, taps="agenda.add", fills={"title": "One team"}, shows=("One team",)),
 )
 MEETING = (
     Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("has not begun",)),
-    Step(who=CHAIR, at=OPEN, taps="meeting.begin", keeps=True, shows=("has begun",)),
+    Step(who=CHAIR, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
     Step(who=CHAIR, at=OPEN, taps="meeting.attendance", fills={"present": THERE}, keeps=True, shows=("present",)),
     Step(who=CHAIR, at=OPEN, taps="meeting.settle", sends=True, keeps=True, shows=("Now: One team",)),
     Step(who=CHAIR, at=OPEN, taps="meeting.put", fills=PUT, shows=("One team",)),
@@ -79,7 +79,7 @@ async def test_the_lead_says_whether_two_matters_are_the_same(demo, visit):
     asked = "Are these the same matter?"
     steps = (
         Step(who=LEAD, types="/quorate open", fills=vote, shows=("Opened.",)),
-        Step(who=LEAD, types="/quorate meeting new", fills=notice, shows=("Notice is on its way",)),
+        Step(who=LEAD, types="/quorate meeting new", fills=notice, sees=("Meeting called.",)),
         Step(who=LEAD, at=MESSAGES, on=(asked, "Second fridges"), taps="matter.same", sees=("it’s the same matter",)),
         Step(who=LEAD, at=MESSAGES, on=(asked, "repairs"), taps="matter.different", sees=("a different matter",)),
     )

@@ -17,7 +17,7 @@ CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
 PUT = {
     "text": "That we work as one team.",
-    "consensus": "Yes, and all agree",
+    "consensus": "Agreed by consensus",
     "proposed_by": PLANNER,
     "seconded_by": (PLANNER,),
 }
@@ -42,12 +42,12 @@ async def test_a_motion_is_proposed_and_seconded(demo, visit):
     )
     meeting = (
         Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("has not begun",)),
-        Step(**here, taps="meeting.begin", shows=("has begun",)),
+        Step(**here, taps="meeting.begin", shows=("Meeting started",)),
         Step(**here, taps="meeting.attendance", fills={"present": THERE}, shows=("present",)),
         Step(**here, taps="meeting.settle", sends=True, shows=("Now: One team",)),
         Step(**here, taps="meeting.put", fills=PUT, wrong=True, shows=("it has 1 of the 2 needed (clause 9)",)),
         Step(**here, fills={"proposed_by": VICE}, shows=("One team",)),
-        Step(who=CHAIR, at=OPEN, taps="meeting.close", sends=True, shows=("drafted from what was noted",)),
+        Step(who=CHAIR, at=OPEN, taps="meeting.close", sends=True, shows=("Meeting closed.",)),
         Step(who=CHAIR, at="pcpg", types="/quorate minutes", shows=(f"Proposed by {VICE}, seconded by {PLANNER}.",)),
     )
     await play(window, before)

@@ -28,6 +28,12 @@ def words(view):
     return str(view["blocks"])
 
 
+async def confirmed(workspace, user, outcome):
+    """Check that a form has closed, and wait for its outcome in the channel."""
+    assert not workspace.slack.view(user)
+    await workspace.until(lambda: any(outcome in m["text"] for m in workspace.slack.messages(CHANNEL, user)), outcome)
+
+
 async def called(workspace, ahead=10):
     """The Lead calls an additional meeting; its notice is in the channel."""
     await workspace.slack.command(LEAD, CHANNEL, "/quorate meeting new")
@@ -45,9 +51,8 @@ async def called(workspace, ahead=10):
     assert set(outcome.errors) == {"date"}
     outcome = await workspace.slack.submit(LEAD, {**values, "date": day(workspace, ahead)})
     assert outcome.errors == {}
-    assert "Notice is on its way" in words(workspace.slack.view(LEAD))
-    await workspace.slack.close(LEAD)
-    return await workspace.said("Additional meeting of Rhydfelin Cluster")
+    await confirmed(workspace, LEAD, "Meeting called.")
+    return await workspace.said("Additional meeting on ")
 
 
 async def run_page(workspace, user=LEAD):
@@ -62,7 +67,7 @@ async def begun(workspace):
     await workspace.move(seconds=int((datetime.fromisoformat(moment) - workspace.now).total_seconds()))
     await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
     await workspace.slack.press_view(LEAD, "meeting.begin")
-    await workspace.said("Presiding: ")
+    await workspace.said("In the chair: ")
     await fill_in(workspace, "meeting.attendance", {"present": ["lead", *THERE]})
 
 

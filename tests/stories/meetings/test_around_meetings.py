@@ -23,12 +23,12 @@ async def test_a_meeting_is_moved_and_members_answer_before_it(workspace):
     values = {"date": day(workspace, 12), "time": "15:00", "reason": "The hall is flooded"}
     outcome = await workspace.slack.submit(LEAD, values)
     assert outcome.errors == {}
-    moved = await workspace.told(GP, "Moved to")
+    moved = await workspace.told(GP, "Meeting moved: ")
     assert "The hall is flooded" in moved["text"]
     dm = workspace.slack.dm_channel(GP)
     await workspace.slack.press(GP, dm, moved["ts"], "meeting.come")
-    assert "you will be there" in workspace.slack.messages(dm, GP)[-1]["text"]
-    told = await workspace.said("Moved to")
+    assert "marked as attending" in workspace.slack.messages(dm, GP)[-1]["text"]
+    told = await workspace.said("Meeting moved: ")
     await workspace.slack.press(GP, CHANNEL, told["ts"], "meeting.nothing-to-declare")
     assert "you have nothing to declare" in workspace.slack.messages(CHANNEL, GP)[-1]["text"]
     await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate nothing")
@@ -52,7 +52,6 @@ async def test_a_guest_is_let_in_when_their_item_is_taken_and_out_after_it_thoug
     field = workspace.slack.view(LEAD)["blocks"][2]["element"]
     item = next(one["value"] for one in field["options"] if one["text"]["text"] == "Winter pressures")
     assert (await workspace.slack.submit(LEAD, {"item": item, "person": CHAIR, "access": "yes"})).errors == {}
-    await workspace.slack.close(LEAD)
     held = datetime.fromisoformat(f"{day(workspace, 10)}T14:00:00+00:00")
     await workspace.move(seconds=int((held - workspace.now).total_seconds()) - 60)
     assert CHAIR not in members(workspace)
@@ -66,7 +65,7 @@ async def test_a_guest_is_let_in_when_their_item_is_taken_and_out_after_it_thoug
     await fill_in(workspace, "meeting.settle", {"outcome": "done"})
     await workspace.until(lambda: CHAIR not in members(workspace), "the guest out of the channel")
     await workspace.slack.settled()
-    assert not [said for said in workspace.slack.dms(LEAD) if "Slack says" in said["text"]]
+    assert not [said for said in workspace.slack.dms(LEAD) if "Slack’s reason" in said["text"]]
 
 
 async def test_minutes_are_copied_to_those_outside_whom_the_terms_name(workspace):
@@ -78,12 +77,11 @@ async def test_minutes_are_copied_to_those_outside_whom_the_terms_name(workspace
     await workspace.advance(timedelta(days=9))
     await workspace.slack.command(SECRETARY, PMG, "/quorate copies")
     page = workspace.slack.view(SECRETARY)
-    assert "To be sent to the authorised officers by" in words(page)
-    assert "Late: the day has passed." in words(page)
+    assert "Copies due to the authorised officers by" in words(page)
+    assert "Overdue" in words(page)
     assert "rich_text_preformatted" in words(page)
     (field,) = [block["element"] for block in page["blocks"] if block.get("block_id") == "recipients"]
     recipients = [one["value"] for one in field["options"]]
     assert (await workspace.slack.submit(SECRETARY, {"way": "email", "recipients": recipients})).errors == {}
-    await workspace.slack.close(SECRETARY)
     await workspace.slack.command(SECRETARY, PMG, "/quorate minutes")
-    assert "Director of Finance (finance@council.example): sent on" in words(workspace.slack.view(SECRETARY))
+    assert "Director of Finance (finance@council.example): sent " in words(workspace.slack.view(SECRETARY))

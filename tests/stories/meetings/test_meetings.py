@@ -5,22 +5,34 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.terms.bank_holidays import bank_holidays
-from tests.stories.meetings.running import GP, LEAD, MANAGER, SECRETARY, begun, called, day, fill_in, words, workspace
+from tests.stories.meetings.running import (
+    GP,
+    LEAD,
+    MANAGER,
+    SECRETARY,
+    begun,
+    called,
+    confirmed,
+    day,
+    fill_in,
+    words,
+    workspace,
+)
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
 
 
-async def test_notice_reaches_everybody_and_apologies_are_one_tap(workspace):
+async def test_the_notice_reaches_everyone_and_opens_the_away_form(workspace):
     notice = await called(workspace)
     assert "Winter pressures" in notice["text"]
-    assert "7 clear days" in notice["text"]
-    await workspace.told(GP, "Additional meeting of Rhydfelin Cluster")
-    await workspace.slack.press(GP, CHANNEL, notice["ts"], "meeting.apologies")
-    assert "apologies are noted" in workspace.slack.messages(CHANNEL, GP)[-1]["text"]
+    assert "You’re invited to suggest agenda items." in notice["text"]
+    await workspace.told(GP, "Additional meeting on ")
+    await workspace.slack.press(GP, CHANNEL, notice["ts"], "away.open")
+    assert "Sends your apologies" in words(workspace.slack.view(GP))
     for verb in ("apologies", "coming", "nothing"):
         await workspace.slack.command("U0AHP", CHANNEL, f"/quorate {verb}")
-        assert "the meeting of Rhydfelin Cluster on " in workspace.slack.messages(CHANNEL, "U0AHP")[-1]["text"]
+        assert "Meeting: Rhydfelin Cluster, " in workspace.slack.messages(CHANNEL, "U0AHP")[-1]["text"]
     await workspace.slack.command("U0FINANCE", CHANNEL, "/quorate meeting")
     assert "Additional meeting" in workspace.slack.messages(CHANNEL, "U0FINANCE")[-1]["text"]
 
@@ -41,27 +53,27 @@ async def test_the_agenda_is_set_by_two_and_a_late_item_waits_for_them(workspace
     await workspace.slack.command(LEAD, CHANNEL, "/quorate agenda")
     assert "Declarations of interest" in words(workspace.slack.view(LEAD))
     await workspace.slack.press_view(LEAD, "agenda.agree")
-    asked = await workspace.told(MANAGER, "needs your agreement")
+    asked = await workspace.told(MANAGER, "Agree the agenda")
     await workspace.slack.press(MANAGER, workspace.slack.dm_channel(MANAGER), asked["ts"], "agenda.agree")
-    assert "Flu clinics" in (await workspace.said("has been set"))["text"]
+    assert "Flu clinics" in (await workspace.said("Agenda agreed"))["text"]
     await workspace.slack.command(GP, CHANNEL, "/quorate agenda")
     await workspace.slack.press_view(GP, "agenda.add")
     await workspace.slack.submit(GP, {"title": "Parking", "papers": "https://example.org/parking"})
-    assert "came late" in words(workspace.slack.view(GP))
-    await workspace.answer(LEAD, "It came late", "agenda.leave-out")
+    await confirmed(workspace, GP, "Late item sent for agreement")
+    await workspace.answer(LEAD, "Late item needs your agreement", "agenda.leave-out")
     await workspace.told(GP, "is not on the agenda")
 
 
 async def test_a_meeting_is_run_from_one_page_and_everybody_sees_the_panel(workspace):
     await begun(workspace)
-    assert "There is a quorum: 7 members here, 6 needed" in words(workspace.slack.view(LEAD))
+    assert "Quorate: 7 present, 6 needed" in words(workspace.slack.view(LEAD))
     await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Nothing to declare."})
     said = await fill_in(
         workspace,
         "meeting.put",
         {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "vote"},
     )
-    assert "The vote is open" in said
+    assert "Voting is open" in said
     card = await workspace.until(
         lambda: next((m for m in workspace.cards() if "Flu clinics" in m["text"]), None), "the card"
     )
@@ -78,7 +90,7 @@ async def test_a_meeting_is_run_from_one_page_and_everybody_sees_the_panel(works
     await workspace.slack.press_view(LEAD, "meeting.close")
     await workspace.slack.close(LEAD)
     said = await fill_in(workspace, "meeting.close", {"confirmed": "yes"})
-    assert "drafted from what was noted" in said
+    assert "Meeting closed." in said
     await nothing_more_to_do_before_it(workspace)
     await what_came_of_it(workspace)
     await minutes_and_actions(workspace)
@@ -89,7 +101,7 @@ async def nothing_more_to_do_before_it(workspace):
     for where in (CHANNEL, workspace.slack.dm_channel(GP)):
 
         def over(where=where):
-            notice = next(m for m in workspace.slack.messages(where, GP) if "Additional meeting of" in m["text"])
+            notice = next(m for m in workspace.slack.messages(where, GP) if "Additional meeting on" in m["text"])
             return workspace.slack.actions(notice) == ["minutes.show"]
 
         await workspace.until(over, f"the notice without its buttons in {where}")
@@ -97,7 +109,7 @@ async def nothing_more_to_do_before_it(workspace):
 
 async def what_came_of_it(workspace):
     """The channel reads it in short, without a file; the secretary has the minutes as Word and PDF, in one message."""
-    short = await workspace.said("is over. In short")
+    short = await workspace.said("Meeting summary")
     assert "Flu clinics" in str(short["blocks"])
     assert workspace.slack.actions(short) == ["file.ask", "minutes.show"]
 
@@ -111,40 +123,40 @@ async def what_came_of_it(workspace):
 
 async def minutes_and_actions(workspace):
     """The secretary sends the draft, a member corrects it, and the action shows when it is late."""
-    await workspace.answer(SECRETARY, "have been drafted", "minutes.send")
-    draft = await workspace.told(GP, "Please check the draft minutes")
+    await workspace.answer(SECRETARY, "Check and send the draft minutes", "minutes.send")
+    draft = await workspace.told(GP, "Check the draft minutes")
     await workspace.slack.press(GP, workspace.slack.dm_channel(GP), draft["ts"], "minutes.show")
     shown = words(workspace.slack.view(GP))
-    assert all(said in shown for said in ("Nothing to declare.", "Carried by all.", "Book the hall", "Not taken"))
+    assert all(said in shown for said in ("Nothing to declare.", "Carried by all.", "Book the hall", "Not reached"))
     await workspace.slack.press_view(GP, "minutes.correct")
     await workspace.slack.submit(GP, {"words": "I came at half past two."})
-    await workspace.told(SECRETARY, "something is wrong")
+    await workspace.told(SECRETARY, "Correction to the draft minutes")
     await workspace.advance(timedelta(days=4))
     await workspace.slack.command(GP, CHANNEL, "/quorate actions")
     listed = workspace.slack.messages(CHANNEL, GP)[-1]
-    assert listed["text"].startswith("Late: Book the hall")
+    assert listed["text"].startswith("⚠️ Overdue: Book the hall")
     await workspace.slack.press(GP, CHANNEL, listed["ts"], "action.done")
     await workspace.slack.command(GP, CHANNEL, "/quorate actions")
-    assert workspace.slack.messages(CHANNEL, GP)[-1]["text"] == "No action is open."
+    assert workspace.slack.messages(CHANNEL, GP)[-1]["text"] == "There are no open actions."
 
 
 async def test_the_page_says_as_of_when_it_stands_and_is_drawn_anew_by_a_tap(workspace):
     await begun(workspace)
     await workspace.slack.command("U0MEDICINES", CHANNEL, "/quorate here")
-    assert "7 members here" in words(workspace.slack.view(LEAD))
-    assert "As it was at 14:00" in words(workspace.slack.view(LEAD))
+    assert "7 present" in words(workspace.slack.view(LEAD))
+    assert "Updated 2pm" in words(workspace.slack.view(LEAD))
     await workspace.slack.press_view(LEAD, "meeting.run")
-    assert "8 members here" in words(workspace.slack.view(LEAD))
+    assert "8 present" in words(workspace.slack.view(LEAD))
 
 
 async def test_of_two_who_must_agree_the_second_stands_the_meeting_down(workspace):
     await workspace.slack.command("U0DIRECTOROFPUBLICHEALTH", "C0PCPG", "/quorate agenda")
     await workspace.slack.press_view("U0DIRECTOROFPUBLICHEALTH", "meeting.stand-down")
     await workspace.slack.submit("U0DIRECTOROFPUBLICHEALTH", {"reason": "Snow"})
-    asked = await workspace.told("U0COUNTYDIRECTOR", "be called off")
+    asked = await workspace.told("U0COUNTYDIRECTOR", "agree to cancel")
     dm = workspace.slack.dm_channel("U0COUNTYDIRECTOR")
     await workspace.slack.press("U0COUNTYDIRECTOR", dm, asked["ts"], "meeting.agree-stand-down")
-    await workspace.told("U0SENIORNURSE", "has been called off")
+    await workspace.told("U0SENIORNURSE", "Meeting cancelled")
 
 
 async def test_a_sum_put_to_a_meeting_as_an_ordinary_matter_is_asked_about_and_nothing_typed_is_lost(workspace):
@@ -171,7 +183,7 @@ async def test_after_a_ratification_the_page_is_there_again_and_does_not_ask_for
     for user in ("U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MENTALHEALTH", "U0MEDICINES", "U0THIRDSECTOR"):
         await workspace.tap(user, "vote.for")
     await begun(workspace)
-    await workspace.slack.press_view(LEAD, "meeting.take", option(workspace.slack.view(LEAD), "To ratify"))
+    await workspace.slack.press_view(LEAD, "meeting.take", option(workspace.slack.view(LEAD), "For ratification"))
     await workspace.until(lambda: "ratification.ratified" in str(workspace.slack.view(LEAD)), "the item")
     said = await fill_in(workspace, "ratification.ratified", {"declared": "asked"})
     assert "Recorded as ratified. The channel has been told." in said

@@ -2,7 +2,19 @@
 
 from __future__ import annotations
 
-from tests.stories.meetings.running import GP, GUEST, LEAD, MANAGER, THERE, begun, called, fill_in, words, workspace
+from tests.stories.meetings.running import (
+    GP,
+    GUEST,
+    LEAD,
+    MANAGER,
+    THERE,
+    begun,
+    called,
+    confirmed,
+    fill_in,
+    words,
+    workspace,
+)
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
@@ -15,31 +27,31 @@ async def test_only_what_was_changed_in_the_list_of_who_is_here_is_noted(workspa
     outcome = await workspace.slack.submit(
         LEAD, {"present": ["lead", *THERE[1:], "third-sector"], "apologies": ["third-sector"]}
     )
-    assert "In both lists: Eluned Prosser, Third Sector" in outcome.errors["apologies"]
+    assert "Present or Apologies for Eluned Prosser, Third Sector" in outcome.errors["apologies"]
     outcome = await workspace.slack.submit(LEAD, {"present": ["lead", *THERE[1:]], "apologies": ["third-sector"]})
     assert outcome.errors == {}
     said = words(workspace.slack.view(LEAD))
-    assert "7 members here" in said  # the Lead, five who stayed, and the one who came while the form was open
-    assert "Has left: " in said
+    assert "7 present" in said  # the Lead, five who stayed, and the one who came while the form was open
+    assert "Left: " in said
     assert "Apologies: " in said
 
 
 async def test_a_deputy_counts_and_somebody_else_presides(workspace):
     await begun(workspace)
     said = await fill_in(workspace, "meeting.acting", {"seat": "medicines", "person": "U0ALTERNATE1"})
-    assert "8 members here" in said
+    assert "8 present" in said
     options = [
         e["options"] for b in workspace.slack.view(LEAD)["blocks"] for e in b.get("elements", ()) if "options" in e
     ]
     await workspace.slack.press_view(LEAD, "meeting.take", options[0][-1]["value"])
     assert "Now: Flu clinics" in words(workspace.slack.view(LEAD))
     said = await fill_in(workspace, "meeting.preside", {"seat": "gp"})
-    assert "The channel sees who presides" in said
-    assert "Presiding: " in (await workspace.said("Present as deputy"))["text"]
+    assert "shows who is in the chair" in said
+    assert "In the chair: " in (await workspace.said("Present as deputy"))["text"]
     await workspace.slack.command("U0THIRDSECTOR", CHANNEL, "/quorate here")
-    assert workspace.slack.messages(CHANNEL, "U0THIRDSECTOR")[-1]["text"] == "You are noted as being here."
+    assert workspace.slack.messages(CHANNEL, "U0THIRDSECTOR")[-1]["text"] == "You’re marked as present."
     await workspace.slack.press("U0DENTAL", CHANNEL, (await workspace.said("Present as deputy"))["ts"], "meeting.leave")
-    await workspace.said("Has left")
+    await workspace.said("Left: ")
 
 
 async def test_a_guest_is_invited_for_one_item_and_has_no_vote(workspace):
@@ -51,8 +63,8 @@ async def test_a_guest_is_invited_for_one_item_and_has_no_vote(workspace):
     item = next(one["value"] for one in field["options"] if one["text"]["text"] == "Flu clinics")
     outcome = await workspace.slack.submit(LEAD, {"item": item, "person": GUEST})
     assert outcome.errors == {}
-    assert "The person has been told" in words(workspace.slack.view(LEAD))
-    asked = await workspace.told(GUEST, "You do not vote, and do not count towards the quorum")
+    await confirmed(workspace, LEAD, "Invitation sent.")
+    asked = await workspace.told(GUEST, "but not vote or count towards the quorum")
     await workspace.slack.press(GUEST, workspace.slack.dm_channel(GUEST), asked["ts"], "agenda.show")
     assert "Invited for this item" in words(workspace.slack.view(GUEST))
 
@@ -62,32 +74,30 @@ async def test_in_ones_messages_it_is_asked_which_bodys_meeting_is_meant(workspa
     dm = workspace.slack.dm_channel(LEAD)
     await workspace.slack.command(LEAD, dm, "/quorate agenda")
     asked = workspace.slack.messages(dm, LEAD)[-1]
-    assert asked["text"] == "Which meeting do you mean?"
-    offered = [block for block in asked["blocks"] if block["type"] == "actions"]
+    assert asked["text"] == "Which meeting?"
+    offered = [block for block in asked["blocks"] if "accessory" in block]
     assert len(offered) > 1
-    (cluster,) = [one for one in offered if "Rhydfelin Cluster, " in one["elements"][0]["text"]["text"]]
+    (cluster,) = [one for one in offered if "Rhydfelin Cluster meeting, " in one["text"]["text"]]
     await workspace.slack.press(LEAD, dm, asked["ts"], "agenda.show", block_id=cluster["block_id"])
-    assert "Rhydfelin Cluster, " in words(workspace.slack.view(LEAD))
+    assert "Rhydfelin Cluster meeting, " in words(workspace.slack.view(LEAD))
 
 
 async def test_the_chair_agrees_to_a_late_item_and_sends_the_minutes_from_the_page_of_the_meeting(workspace):
     await begun(workspace)
     await workspace.slack.command(LEAD, CHANNEL, "/quorate agenda")
     await workspace.slack.press_view(LEAD, "agenda.agree")
-    await workspace.answer(MANAGER, "needs your agreement", "agenda.agree")
-    await workspace.said("has been set")
+    await workspace.answer(MANAGER, "Agree the agenda", "agenda.agree")
+    await workspace.said("Agenda agreed")
     while workspace.slack.view(LEAD):
         await workspace.slack.close(LEAD)
     await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
     await workspace.slack.press_view(LEAD, "agenda.add")
     assert (await workspace.slack.submit(LEAD, {"title": "Parking"})).errors == {}
-    assert "Came late, and not on the agenda yet: Parking. It waits for the agreement of" in words(
-        workspace.slack.view(LEAD)
-    )
+    assert "Late, awaiting agreement from " in words(workspace.slack.view(LEAD))
     await workspace.slack.press_view(LEAD, "agenda.agree")
     await workspace.until(lambda: "have been asked" in words(workspace.slack.view(LEAD)), "the answer on the page")
-    assert "It waits for the agreement of: Bethan Rowlands" in words(workspace.slack.view(LEAD))
+    assert "Late, awaiting agreement from Bethan Rowlands: Parking" in words(workspace.slack.view(LEAD))
     await fill_in(workspace, "meeting.close", {"confirmed": "yes"})
     said = await fill_in(workspace, "minutes.notes", {})
-    assert "Saved." in said
+    assert "Notes saved." in said
     assert "minutes.send" in said

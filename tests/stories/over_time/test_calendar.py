@@ -93,7 +93,7 @@ async def test_a_meeting_that_is_stood_down_is_cancelled_in_peoples_own_calendar
 async def test_the_chair_is_proposed_dates_and_calls_one_of_them(workspace):
     await workspace.slack.command(PCPG_CHAIR, "C0PCPG", "/quorate dates")
     proposed = told(workspace, PCPG_CHAIR, "C0PCPG")
-    assert "The terms want a meeting every 2 months (clause 5)" in proposed["text"]
+    assert "The committee must meet every 2 months (clause 5)" in proposed["text"]
     await workspace.slack.press(PCPG_CHAIR, "C0PCPG", proposed["ts"], "dates.choose", block_id="dates.0")
     form = workspace.slack.view(PCPG_CHAIR)
     assert form["callback_id"] == "meeting.call"
@@ -106,7 +106,7 @@ async def test_the_chair_is_proposed_dates_and_calls_one_of_them(workspace):
     )
     outcome = await workspace.slack.submit(PCPG_CHAIR, {})
     assert outcome.errors == {}
-    await workspace.told("U0COUNTYDIRECTOR", "Ordinary meeting of Rhydfelin Pan Cluster Planning Group")
+    await workspace.told("U0COUNTYDIRECTOR", "Ordinary meeting on ")
     await workspace.slack.close(PCPG_CHAIR)
     await workspace.slack.command(PCPG_CHAIR, "C0PCPG", "/quorate dates")
     again = told(workspace, PCPG_CHAIR, "C0PCPG")

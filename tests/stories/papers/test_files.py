@@ -82,7 +82,7 @@ def _links(node):
 
 async def test_a_stranger_to_the_body_is_offered_nothing(demo):
     await demo.slack.command(NOBODY, "C0GENERAL", "/quorate file minutes")
-    assert "nothing here that you can have" in str(demo.slack.view(NOBODY)["blocks"])
+    assert "nothing for you to download" in str(demo.slack.view(NOBODY)["blocks"])
 
 
 async def test_the_notice_of_a_decision_is_had_by_its_reference_once_it_is_closed(demo):
@@ -93,7 +93,7 @@ async def test_the_notice_of_a_decision_is_had_by_its_reference_once_it_is_close
     await demo.advance(timedelta(days=14))
     for typed in (ref, f"notice {ref.upper()}"):
         await demo.slack.command(PHARMACY, "C0CLUSTER", f"/quorate file {typed}")
-        assert f"Notice of the decision, {ref}" in str(demo.slack.view(PHARMACY)["blocks"])
+        assert f"Notice of decision, {ref}" in str(demo.slack.view(PHARMACY)["blocks"])
         await demo.slack.close(PHARMACY)
     await demo.slack.command(PHARMACY, "C0CLUSTER", "/quorate file notice")
     await demo.slack.submit(PHARMACY, {})

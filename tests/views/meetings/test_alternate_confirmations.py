@@ -49,5 +49,5 @@ def test_the_channel_hears_what_the_member_said_and_the_result_that_follows(lang
 
 def test_panel_and_minutes_name_whom_no_member_has_confirmed():
     for blocks in (AT_MEETINGS["meeting-panel"](said(), {}, SAY).blocks, minutes_blocks(said(made=closed()), SAY)):
-        assert "Not confirmed by the member" in " ".join(read(blocks))
+        assert "Not yet confirmed by the member" in " ".join(read(blocks))
     assert "not confirmed" not in " ".join(read(minutes_blocks(said(True, closed()), SAY)))

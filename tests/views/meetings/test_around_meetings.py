@@ -92,28 +92,29 @@ def test_all_of_it_is_said_in_welsh_too():
 def test_everybody_reads_from_when_to_when_why_and_that_all_else_goes_with_it():
     told = AT_MEETINGS["meeting-moved"](with_around(called(), own="The hall is flooded"), DATA, SAY)
     said = " ".join(read(told.blocks))
-    assert (
-        "Moved to Thursday 3 December 2026 at 14:00 GMT, from Monday 30 November 2026 at 14:00 GMT, by @U0LEAD." in said
-    )
+    assert "Meeting moved Rhydfelin Cluster meeting, Thu 3 Dec 2026, 2pm" in said
+    assert "Previously Mon 30 Nov 2026, 2pm. Changed by @U0LEAD." in said
     assert "The hall is flooded" in said
-    assert "apologies, guests and declarations go with it" in said
+    assert "apologies, guests and declarations carry over" in said
     assert [one["action_id"] for one in buttons(told.blocks)] == [
-        "meeting.come",
-        "meeting.apologies",
-        "agenda.show",
+        "away.open",
+        "item.conflict",
         "agenda.add",
+        "agenda.show",
+        "meeting.nothing-to-declare",
+        "meeting.come",
     ]
     everybody = dataclasses.replace(with_around(called()), reader=None)
     told = AT_MEETINGS["meeting-moved"](everybody, DATA, SAY)
-    assert {"meeting.apologies", "meeting.nothing-to-declare"} <= {one["action_id"] for one in buttons(told.blocks)}
+    assert {"away.open", "meeting.nothing-to-declare"} <= {one["action_id"] for one in buttons(told.blocks)}
     notice = AT_MEETINGS["meeting-notice"](with_around(called()), DATA, SAY)
-    assert "Moved from Monday 30 November 2026" in notice.text
+    assert "Moved from Mon 30 Nov" in notice.text
 
 
 def test_the_form_for_another_day_says_the_sum_and_the_earliest_day():
     said = " ".join(read(moving.moving(move(), SAY)["blocks"]))
     assert "7 clear days are needed" in said
-    assert "The earliest day for it is" in " ".join(read(moving.moving(move(notice=None), SAY)["blocks"]))
+    assert "Earliest date" in " ".join(read(moving.moving(move(notice=None), SAY)["blocks"]))
     refused = moving.moving(move(refusal=NO), SAY)
     assert (refused["callback_id"], "submit" in refused) == ("page.refusal", False)
 
@@ -127,7 +128,7 @@ def test_only_those_who_may_call_a_meeting_see_the_button_that_moves_it(may):
 def test_a_guest_whose_invitation_was_taken_back_reads_it_and_finds_no_buttons():
     full = with_around(dataclasses.replace(called(), reader=reader(person="U0GP")))
     told = AT_MEETINGS["invited"](full, DATA, SAY)
-    assert "This invitation was taken back." in told.text
+    assert "Invitation withdrawn" in told.text
     assert buttons(told.blocks) == []
 
 
@@ -144,10 +145,10 @@ def test_whoever_runs_the_meeting_sees_who_is_silent_who_is_recused_and_what_abs
     assert "Have not said yet whether they have anything to declare (clause 3.2.7): @U0GP." in said
     done = dataclasses.replace(full, around=dataclasses.replace(full.around, undeclared=()))
     assert "anything to declare" not in " ".join(read(meeting_pages.run(done, SAY)["blocks"]))
-    assert "No part in this item, because of a conflict: General Practice Collaborative Lead" in said
-    assert "On this item: There is no quorum: 2 members here, 6 needed." in said
+    assert "Not voting on this item because of an interest: General Practice Collaborative Lead" in said
+    assert "For this item: Not quorate: 2 present, 6 needed." in said
     assert "Shared beforehand by @U0DENTAL (General Practice Collaborative Lead), on: the whole agenda" in said
-    assert "To note, decided alone since the last meeting" in said
+    assert "Chair’s action, for noting" in said
 
 
 def test_what_is_to_be_noted_can_be_read_and_finished_and_needs_no_vote():
@@ -160,7 +161,7 @@ def test_what_is_to_be_noted_can_be_read_and_finished_and_needs_no_vote():
 def test_the_form_that_puts_a_decision_says_who_is_recused_and_what_that_leaves_of_the_quorum():
     full = dataclasses.replace(with_around(brief()), items=items_with_recusal("Winter pressures"))
     said = " ".join(read(meeting_forms.put(full, full.items[0], SAY)["blocks"]))
-    assert "because of a conflict: General Practice Collaborative Lead. On this item: There is no quorum" in said
+    assert "because of an interest: General Practice Collaborative Lead. For this item: Not quorate" in said
 
 
 def test_a_member_who_has_answered_is_not_asked_again():
@@ -190,11 +191,8 @@ def test_who_took_apologies_back_is_expected_and_who_has_not_can_after_a_move():
         with_around(called()), reader=reader(person="U0AWAY"), presences=(apologies_of("U0AWAY"),)
     )
     moved = AT_MEETINGS["meeting-moved"](away, DATA, SAY)
-    assert [one["text"]["text"] for one in buttons(moved.blocks)] == [
-        "I can come after all",
-        "Show the agenda",
-        "Add an agenda item",
-    ]
+    assert [one["action_id"] for one in buttons(moved.blocks)][:3] == ["meeting.come", "item.conflict", "agenda.add"]
+    assert "You’ve sent your apologies." in read(moved.blocks)
 
 
 def test_where_nobody_is_named_for_the_chair_the_chair_and_the_others_read_it():
@@ -214,11 +212,11 @@ def test_where_nobody_is_named_for_the_chair_the_chair_and_the_others_read_it():
 def test_the_minutes_hold_who_had_nothing_to_declare_and_who_has_a_copy():
     said = read(minutes.minutes(with_around(closed()), SAY)["blocks"])
     assert "Nothing to declare: Community Pharmacy Collaborative Lead." in said
-    assert "- To be sent to the authorised officers by Thursday 10 December 2026 (clause 4.5)." in said
-    assert "- @U0AHP: sent on Thursday 3 December 2026, handed over" in said
+    assert "- Copies due to the authorised officers by Thu 10 Dec 2026" in said
+    assert "- @U0AHP: sent 3 Dec 2026, by hand" in said
     assert "- Winter pressures (Winter pressures): not sent yet" in said
     late = read(minutes.minutes(with_around(closed(), copying=copies(late=True)), SAY)["blocks"])
-    assert "- Late: the day has passed." in late
+    assert "- ⚠️ Overdue" in late
 
 
 def test_the_text_to_send_names_people_and_the_form_offers_those_without_a_copy():

@@ -16,6 +16,7 @@ from bot.views.components import home_pages
 from bot.views.meetings.dates import dates
 from tests.rules import bodies
 from tests.views import briefs as b
+from tests.views.meetings import meeting_briefs
 from tests.views.reading import buttons
 
 SAY = words()
@@ -36,18 +37,27 @@ def brief(*proposals, **changes):
     return dataclasses.replace(made, **changes)
 
 
-def test_each_day_says_its_notice_and_carries_what_the_form_is_filled_with():
+def test_each_date_follows_the_rules_and_its_button_fills_in_the_form():
     message = dates(brief(proposal()), SAY)
-    assert message.text.split("\n")[0] == (
-        "Suggested dates for Group. The terms want a meeting every 2 months (clause 5). Usual day: Thursday. Last known "
-        "meeting: Thursday 10 December 2026. The next meeting must be held by Sunday 28 February 2027."
-    )
-    assert message.text.split("\n")[1].startswith("Thursday 11 February 2027: ")
-    (one,) = buttons(message.blocks)
-    assert (one["text"]["text"], one["value"]) == (
-        "Meet on Thursday 11 February 2027",
+    assert message.text.split("\n") == [
+        "Ordinary meeting: suggested dates",
+        "Group",
+        "The committee must meet every 2 months (clause 5).",
+        "Usual day: Thursday",
+        "Last meeting: 10 Dec 2026",
+        "Next meeting due by Sun 28 Feb 2027",
+        "Thu 11 Feb 2027",
+    ]
+    (choose,) = buttons(message.blocks)
+    assert (choose["accessibility_label"], choose["value"]) == (
+        "Choose: Thu 11 Feb 2027",
         "B0 ordinary 2027-02-11 14:00",
     )
+
+
+def test_a_date_that_leaves_too_little_notice_says_so():
+    short = dataclasses.replace(meeting_briefs.notice(), met=False)
+    assert SAY.finding(short, brief().terms) in dates(brief(proposal(notice=short)), SAY).text
 
 
 @pytest.mark.parametrize(
@@ -55,16 +65,16 @@ def test_each_day_says_its_notice_and_carries_what_the_form_is_filled_with():
     [
         (
             {"moved": "holiday", "usual": date(2027, 2, 4)},
-            "The usual day, Thursday 4 February 2027, is a bank holiday or a day off.",
+            "The usual day, Thu 4 Feb 2027, is a bank holiday or a day off.",
         ),
         (
             {"moved": "taken", "usual": date(2027, 2, 4)},
-            "The body already has a meeting on the usual day, Thursday 4 February 2027.",
+            "There’s already a meeting on the usual day, Thu 4 Feb 2027.",
         ),
-        ({"moved": "soon", "usual": date(2027, 2, 4)}, "has passed or leaves too little time for the notice."),
+        ({"moved": "soon", "usual": date(2027, 2, 4)}, "has passed or leaves too little notice."),
         (
             {"latest": date(2027, 1, 31)},
-            "This is later than the terms allow: the next meeting must be held by Sunday 31 January 2027.",
+            "Later than your rules allow: this meeting is due by Sun 31 Jan 2027.",
         ),
     ],
 )
@@ -74,13 +84,13 @@ def test_a_day_that_is_not_the_usual_one_or_too_late_says_why(changes, said):
 
 def test_a_day_in_words_that_name_none_is_said_to_be_unread():
     said = dates(brief(proposal(), usual="the third week", usual_read=False), SAY).text
-    assert "The terms give the usual day as “the third week”. That is no single day of the week" in said
+    assert "The usual day, “the third week”, isn’t a single weekday" in said
 
 
 def test_without_a_rhythm_or_a_day_it_says_so_and_leads_to_the_form():
     message = dates(brief(rhythm=None, latest=None, last=None), SAY)
-    assert "The terms do not say how often to meet" in message.text
-    assert "Neither the terms nor an earlier meeting" in message.text
+    assert "Your rules don’t say how often to meet" in message.text
+    assert "The committee has no usual day yet" in message.text
     assert [one["action_id"] for one in buttons(message.blocks)] == ["meeting.call"]
 
 

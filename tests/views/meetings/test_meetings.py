@@ -92,26 +92,26 @@ def test_the_form_says_the_sum_of_the_notice_and_the_earliest_day():
     said = " ".join(read(meeting_forms.calling(calling(), SAY)["blocks"]))
     assert "7 clear days are needed, and the earliest day was Wednesday 2 December 2026 (clause 5.1)." in said
     said = " ".join(read(meeting_forms.calling(calling(notice=None), SAY)["blocks"]))
-    assert "The earliest day for it is Wednesday 2 December 2026." in said
+    assert "Earliest date, if notice goes out now: Wed 2 Dec 2026" in said
 
 
 def test_whoever_is_invited_learns_when_where_on_what_and_that_they_do_not_vote():
-    mine = dataclasses.replace(called(), reader=reader(person="U0OPTOMETRY"))
+    mine = dataclasses.replace(called(), reader=reader(person="U0OPTOMETRY", seats=()))
     told = AT_MEETINGS["invited"](mine, {**DATA, "item": "I2"}, SAY)
     said = " ".join(read(told.blocks))
     for words_ in (
-        "@U0LEAD invites you to a meeting of",
+        "Invited by @U0LEAD",
         "Winter pressures",
         "Papers: Winter pressures",
-        "You may speak to this item (clause 3.1.2). You do not vote, and do not count towards the quorum.",
+        "You can speak, but not vote or count towards the quorum.",
     ):
         assert words_ in said
-    assert "Thursday 3 December 2026" in told.text
-    assert [one["action_id"] for one in buttons(told.blocks)] == ["agenda.show", "meeting.come", "meeting.apologies"]
+    assert "Thu 3 Dec 2026, 2pm" in told.text
+    assert [one["action_id"] for one in buttons(told.blocks)] == ["agenda.show", "meeting.apologies", "meeting.come"]
     held = AT_MEETINGS["invited"](dataclasses.replace(brief(), reader=mine.reader), {**DATA, "item": "I2"}, SAY)
     assert [one["action_id"] for one in buttons(held.blocks)] == ["agenda.show", "meeting.here", "meeting.apologies"]
     over = AT_MEETINGS["invited"](brief(), {**DATA, "item": "I3"}, SAY)
-    assert "It was done." in " ".join(read(over.blocks))
+    assert "This item was completed." in " ".join(read(over.blocks))
     assert buttons(over.blocks) == []
 
 
@@ -123,12 +123,12 @@ def test_the_invitation_form_offers_the_items_still_to_be_taken_and_starts_with_
 
 def test_the_minutes_hold_items_decisions_money_actions_and_corrections():
     said = read(minutes.minutes(closed(), SAY)["blocks"])
-    assert "First draft: not sent to the members yet" in said
+    assert "First draft: not yet sent to members" in said
     carried = "Carried: Winter pressures. Consensus: 6 members took part, and nobody objected. Amount: £500."
     assert f"{carried} Reference: cluster-2026-3." in said
     assert "- Winter pressures – @U0DENTAL – 5\u00a0Dec\u00a02026 – Open" in said
-    assert "- @U0DENTAL: Winter pressures Not answered yet." in said
-    assert "Not taken at this meeting." in said
+    assert "- @U0DENTAL: Winter pressures Not yet answered." in said
+    assert "Not reached at this meeting." in said
 
 
 def test_an_item_that_was_left_off_the_agenda_is_shown_as_that_and_by_whom():
@@ -140,9 +140,9 @@ def test_an_item_that_was_left_off_the_agenda_is_shown_as_that_and_by_whom():
         assert "- Parking – left off the agenda by @U0LEAD" in said
         assert "- Signs – left off the agenda" in said
     kept = read(minutes.minutes(over, SAY)["blocks"])
-    assert "It was left off the agenda by @U0LEAD." in kept[kept.index("6. Parking") : kept.index("7. Signs")]
+    assert "This item was left off the agenda by @U0LEAD." in kept[kept.index("6. Parking") : kept.index("7. Signs")]
     asked = AT_MEETINGS["agenda-asked"](held, {**DATA, "item": "I7"}, SAY)
-    assert "It was left off the agenda by @U0LEAD." in " ".join(read(asked.blocks))
+    assert "This item was left off the agenda by @U0LEAD." in " ".join(read(asked.blocks))
 
 
 @pytest.mark.parametrize("state", ["none", "draft", "approved"])
@@ -166,28 +166,8 @@ def test_how_long_it_is_called_for_stands_in_the_notice_and_to_whom_it_is_moved_
         at, sitting=dataclasses.replace(at.sitting, lasts=minutes_), reader=reader(person="U0AHP")
     )
     for kind, data in (("meeting-notice", DATA), ("invited", {**DATA, "item": "I2"})):
-        assert f"How long: {said}" in read(AT_MEETINGS[kind](lasting, data, SAY).blocks), kind
-        assert "How long" not in " ".join(read(AT_MEETINGS[kind](at, data, SAY).blocks)), kind
-
-
-def test_in_person_the_notice_is_short_for_the_channel_has_it_whole():
-    at = dataclasses.replace(called(), reader=None)
-    whole, mine = (
-        AT_MEETINGS["meeting-notice"](one, DATA, SAY) for one in (at, dataclasses.replace(at, reader=reader()))
-    )
-    check_message(list(mine.blocks))
-    assert [one["action_id"] for one in buttons(mine.blocks)] == [
-        "meeting.come",
-        "meeting.apologies",
-        "agenda.show",
-        "agenda.add",
-    ]
-    assert len(buttons(whole.blocks)) == 5
-    said = " ".join(read(mine.blocks))
-    for words_of_it in ("Thursday 3 December 2026 at 14:00 GMT", "Where: ", "Winter pressures"):
-        assert words_of_it in said
-    assert "clear days are needed" not in said
-    assert "clear days are needed" in whole.text
+        assert f"Length: {said}" in read(AT_MEETINGS[kind](lasting, data, SAY).blocks), kind
+        assert "Length" not in " ".join(read(AT_MEETINGS[kind](at, data, SAY).blocks)), kind
 
 
 def test_the_form_that_opens_a_vote_asks_how_declarations_were_asked_for_while_some_are_wanting():

@@ -73,7 +73,7 @@ def ratified(own="Wound clinic"):
 def test_what_was_ratified_stands_in_the_minutes_with_its_words_and_sum_and_in_the_financial_log():
     said = read(minutes.minutes_blocks(ratified(), SAY))
     (answer,) = (line for line in said if line.startswith("Ratified: Wound clinic. 9 of 11 members were there"))
-    assert "No part in this item, because of a conflict: Dental Collaborative Lead." in answer
+    assert "Not voting on this item because of an interest: Dental Collaborative Lead." in answer
     assert "Amount: £12,500." in answer
     assert said.count("> Wound clinic") == 2  # what was decided, and what was added to the log
     (logged,) = (line for line in said[said.index("Financial log") :] if "£12,500" in line)
@@ -103,8 +103,10 @@ def disputed(brief, at_):
 
 def test_what_was_disputed_after_the_approval_stands_apart_in_approved_minutes():
     approved = at.HELD + timedelta(days=20)
-    (before,) = (line for line in disputed(approved_on(approved), at.HELD) if "members say" in line)
-    (later,) = (line for line in disputed(approved_on(approved), approved + timedelta(days=1)) if "members say" in line)
+    (before,) = (line for line in disputed(approved_on(approved), at.HELD) if "have since disputed" in line)
+    (later,) = (
+        line for line in disputed(approved_on(approved), approved + timedelta(days=1)) if "have since disputed" in line
+    )
     assert before.startswith("Ratified: ")
     assert later.startswith("Since then: ")
     assert later.removeprefix("Since then: ") in before
@@ -127,7 +129,7 @@ def test_what_was_ratified_and_commits_money_without_a_sum_stands_in_the_financi
     one = dataclasses.replace(brief.items[0], about=about)
     said = read(minutes.minutes_blocks(dataclasses.replace(brief, items=(one,)), SAY))
     log = said[said.index("Financial log") :]
-    assert any(line.endswith("Wound clinic – not named – Ratified") for line in log)
+    assert any(line.endswith("Wound clinic – not stated – Ratified") for line in log)
 
 
 def test_the_minutes_say_where_it_was_held_when_it_ended_and_the_sum_of_what_was_noted():
@@ -135,13 +137,13 @@ def test_the_minutes_say_where_it_was_held_when_it_ended_and_the_sum_of_what_was
     one = ItemBrief(item=at.item("I7", ItemKind.NOTING, "Fridge"), put=(), about=about)
     held = dataclasses.replace(at.closed(), items=(one,))
     said = read(minutes.minutes_blocks(held, SAY))
-    assert {"Where: Town hall", "Amount: £2,400."} <= set(said)
+    assert {"Venue: Town hall", "Amount: £2,400."} <= set(said)
     over = dataclasses.replace(held.sitting, closed_at=at.HELD + timedelta(minutes=95))
-    ended = "When: Thursday 3 December 2026 at 14:00 GMT to 15:35 GMT"
+    ended = "Date: Thursday 3 December 2026 at 14:00 GMT to 15:35 GMT"
     assert ended in read(minutes.minutes_blocks(dataclasses.replace(held, sitting=over), SAY))
     later = dataclasses.replace(held.sitting, closed_at=at.HELD + timedelta(days=2))
     entered = read(minutes.minutes_blocks(dataclasses.replace(held, sitting=later), SAY))
-    assert "When: Thursday 3 December 2026 at 14:00 GMT" in entered
+    assert "Date: Thursday 3 December 2026 at 14:00 GMT" in entered
 
 
 def corrected(times=1, **changes):
@@ -156,8 +158,8 @@ def test_whoever_has_a_draft_reads_in_a_line_what_is_different_in_the_next(items
     draw = AT_MEETINGS["minutes-redrafted"]
     for number in (1, 2):
         said = draw(corrected(2), {"correction": f"C{number}", "items": items}, SAY)
-        lead, changed = read(said.blocks)[:2]
-        assert lead.startswith(f"Draft {number + 1} of the minutes of")
+        lead, _, changed = read(said.blocks)
+        assert lead.startswith(f"Draft {number + 1} replaces")
         assert changed == f"Corrected{where}: “I was there.”"
 
 

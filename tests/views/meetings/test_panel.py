@@ -17,22 +17,22 @@ from tests.views.reading import buttons, read
 def test_the_panel_says_who_is_there_the_quorum_the_vote_and_the_agenda():
     said = read(AT_MEETINGS["meeting-panel"](brief(), {}, SAY).blocks)
     assert said[:4] == [
-        "Rhydfelin Cluster, Thursday 3 December 2026",
+        "Rhydfelin Cluster meeting, Thu 3 Dec 2026, 2pm",
         "Now: Winter pressures",
         "A vote is open on “Winter pressures” (cluster-2026-3): 3 votes so far.",
-        "There is a quorum: 6 members here, 6 needed.",
+        "Quorate: 6 present, 6 needed.",
     ]
-    assert "Presiding: @U0DENTAL." in said
-    assert "Present as deputy: @U0ALTERNATE1 (Medicines Management representative)." in said
+    assert "In the chair: @U0DENTAL" in said
+    assert "Present as deputy: @U0ALTERNATE1 (Medicines Management representative)" in said
     assert "- Declarations of interest" in said
     assert any(line.startswith("- Winter pressures – now.") for line in said)
 
 
 def test_without_a_quorum_the_panel_says_what_is_missing_and_that_the_meeting_may_go_on():
     said = " ".join(read(AT_MEETINGS["meeting-panel"](brief(quorum=quorum(THERE[1:])), {}, SAY).blocks))
-    assert "There is no quorum: 5 members here, 6 needed." in said
+    assert "Not quorate: 5 present, 6 needed." in said
     assert "Cluster Lead (or a deputy) must take part" in said
-    assert "The meeting can go on, but it cannot decide anything (clause 5.2)." in said
+    assert "You can discuss items but not decide them (clause 5.2)." in said
 
 
 def test_those_who_do_not_run_the_meeting_get_no_buttons_for_it():

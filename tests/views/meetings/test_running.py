@@ -38,22 +38,22 @@ def test_of_a_meeting_whose_day_has_passed_nobody_says_that_it_has_not_begun_yet
     later = dataclasses.replace(called(), now=HELD + timedelta(days=7))
     for shown in (meeting_pages.run(later, SAY)["blocks"], meeting_pages.meetings((later,), SAY).blocks):
         said = " ".join(read(shown))
-        assert "it was not begun here. Was it held?" in said
-        assert "It has not begun yet" not in said
-        assert "meeting.apologies" not in {one["action_id"] for one in buttons(shown)}
+        assert "Did the meeting go ahead?" in said
+        assert SAY.say("meeting-state-called") not in said
+        assert "away.open" not in {one["action_id"] for one in buttons(shown)}
     assert [one["action_id"] for one in buttons(meeting_pages.run(later, SAY)["blocks"])] == [
         "meeting.begin",
         "meeting.stand-down",
     ]
     same_day = dataclasses.replace(called(), now=HELD + timedelta(hours=3))
-    assert "It has not begun yet." in read(meeting_pages.run(same_day, SAY)["blocks"])
+    assert SAY.say("meeting-state-called") in read(meeting_pages.run(same_day, SAY)["blocks"])
 
 
 def test_a_meeting_is_offered_to_be_begun_and_run_only_once_it_can_begin():
     ahead, near = (dataclasses.replace(called(), now=HELD - timedelta(hours=early)) for early in (2, 1))
     view = meeting_pages.run(ahead, SAY)
     check_view(view, kind="modal")
-    assert "It can begin from Thursday 3 December 2026 at 13:00 GMT." in read(view["blocks"])
+    assert "You can start the meeting from Thu 3 Dec 2026, 1pm." in read(view["blocks"])
     assert [one["action_id"] for one in buttons(view["blocks"])] == ["agenda.show"]
     assert [one["action_id"] for one in buttons(meeting_pages.run(near, SAY)["blocks"])] == ["meeting.begin"]
     for shown in (
@@ -65,7 +65,7 @@ def test_a_meeting_is_offered_to_be_begun_and_run_only_once_it_can_begin():
 
 
 def test_whoever_begins_early_reads_from_when_on_anything_is_dealt_with():
-    early = "The meeting starts at 14:00 GMT. Until then"
+    early = "Nothing can be decided until 2pm."
     for minutes, said in ((5, True), (0, False)):
         shown = dataclasses.replace(brief(), now=HELD - timedelta(minutes=minutes))
         assert (early in " ".join(read(meeting_pages.run(shown, SAY)["blocks"]))) is said
@@ -82,17 +82,17 @@ def test_only_whoever_presides_is_offered_to_close_a_vote():
     for presiding in (True, False):
         shown = meeting_pages.run(brief(reader=reader(presides=presiding)), SAY)["blocks"]
         assert ("meeting.close-vote" in {one["action_id"] for one in buttons(shown)}) is presiding
-        assert ("Whoever takes the chair closes the vote." in read(shown)) is not presiding
+        assert ("The person in the chair closes the vote." in read(shown)) is not presiding
 
 
 def test_whoever_takes_the_chair_is_led_to_the_page_of_the_meeting_and_whoever_had_it_reads_who_did():
     data = {"by": "U0SECRETARY", "presides": "U0LEAD"}
     taken = AT_MEETINGS["chair-handed"](brief(), data, SAY)
     assert [one["action_id"] for one in buttons(taken.blocks)] == ["meeting.run"]
-    assert "You preside" in taken.text
+    assert "You’re in the chair" in taken.text
     given = AT_MEETINGS["chair-handed"](brief(reader=reader(person="U0GP")), data, SAY)
     assert buttons(given.blocks) == []
-    assert "<@U0LEAD> presides now" in given.text
+    assert "<@U0LEAD> is now in the chair" in given.text
 
 
 def test_whose_agreement_an_agenda_needs_is_said_once_there_is_something_to_agree_to():
@@ -100,9 +100,9 @@ def test_whose_agreement_an_agenda_needs_is_said_once_there_is_something_to_agre
     empty = dataclasses.replace(filled, items=())
     for shown, needs in ((filled, True), (empty, False)):
         blocks = meeting_pages.agenda(shown, SAY)["blocks"]
-        assert any("It still needs the agreement of" in line for line in read(blocks)) is needs
-    assert "Not set yet." in read(blocks)
-    assert any("come on the agenda by themselves" in line for line in read(blocks))
+        assert any("awaiting agreement from" in line for line in read(blocks)) is needs
+    assert "Draft agenda" in read(blocks)
+    assert any("are added automatically" in line for line in read(blocks))
 
 
 @pytest.mark.parametrize(("ratified", "said"), [(True, "ratified"), (False, "not ratified")])

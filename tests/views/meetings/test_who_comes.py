@@ -17,9 +17,9 @@ from tests.views.meetings.meeting_briefs import HOLDERS, SAY, brief, called, pre
 from tests.views.reading import buttons, read
 
 SAID = {
-    None: ["I will be there", "Send my apologies", "Show the agenda"],
-    PresenceState.EXPECTED: ["Send my apologies", "Show the agenda"],
-    PresenceState.APOLOGIES: ["I can come after all", "Show the agenda"],
+    None: {"away.open", "meeting.come"},
+    PresenceState.EXPECTED: {"away.open"},
+    PresenceState.APOLOGIES: {"meeting.come"},
 }
 
 
@@ -31,10 +31,8 @@ def of_one(state, who="U0GP"):
 @pytest.mark.parametrize("state", SAID)
 def test_what_one_has_said_already_is_not_offered_again(state):
     notice = AT_MEETINGS["meeting-notice"](of_one(state), {}, SAY)
-    assert [one["text"]["text"] for one in buttons(notice.blocks)] == [*SAID[state], "Add an agenda item"]
-    listed = [one["text"]["text"] for one in buttons(meeting_pages.meetings((of_one(state),), SAY).blocks)]
-    assert set(SAID[state]) <= set(listed)
-    assert ("Send my apologies" in listed) is (state is not PresenceState.APOLOGIES)
+    for message in (notice, meeting_pages.meetings((of_one(state),), SAY)):
+        assert {one["action_id"] for one in buttons(message.blocks)} & SAID[None] == SAID[state]
 
 
 def test_the_notice_says_the_day_once():
@@ -46,15 +44,15 @@ def test_in_the_channel_people_are_called_by_name_and_not_by_a_mention():
     names = {person: f"Name of {seat}" for seat, person in HOLDERS.items() if person} | {"U0ALTERNATE1": "Ffion Morris"}
     panel = AT_MEETINGS["meeting-panel"](brief(reader=None, names=names), {}, SAY)
     assert "<@" not in panel.text
-    assert "Presiding: Name of dental." in read(panel.blocks)
-    assert "Present as deputy: Ffion Morris (Medicines Management representative)." in read(panel.blocks)
+    assert "In the chair: Name of dental" in read(panel.blocks)
+    assert "Present as deputy: Ffion Morris (Medicines Management representative)" in read(panel.blocks)
 
 
 @pytest.mark.parametrize(
     ("code", "language", "said"),
     [
-        ("quorum-organisations", "en", "There is a quorum: 2 partners here, 2 needed."),
-        ("quorum-heads", "en", "There is a quorum: 2 members here, 2 needed."),
+        ("quorum-organisations", "en", "Quorate: 2 partners present, 2 needed."),
+        ("quorum-heads", "en", "Quorate: 2 present, 2 needed."),
         ("quorum-organisations", "cy", "Mae cworwm: 2 bartner yn bresennol, angen 2."),
     ],
 )
@@ -75,8 +73,8 @@ def test_a_late_item_stands_on_the_page_of_the_meeting_with_whose_agreement_it_w
     """The reader is one of those who agree; whoever is not finds no button."""
     for may, acts in ((True, ["agenda.agree", "agenda.leave-out"]), (False, [])):
         page = meeting_pages.run(brief(reader=reader(sets_agenda=may)), SAY)
-        (late,) = [one for one in read(page["blocks"]) if one.startswith("Came late")]
-        assert late.endswith("Winter pressures. It waits for the agreement of: Cluster Development Manager.")
+        (late,) = [one for one in read(page["blocks"]) if one.startswith("Late, ")]
+        assert late == "Late, awaiting agreement from Cluster Development Manager: Winter pressures"
         rows = [one for one in page["blocks"] if one.get("block_id") == "late"]
         assert [one["action_id"] for row in rows for one in row["elements"]] == acts
 
@@ -109,6 +107,6 @@ def test_minutes_that_the_members_do_not_have_yet_are_sent_before_they_can_be_ap
 
 def test_which_meeting_is_meant_is_asked_with_a_button_for_each():
     asked = meeting_pages.meant((called(), brief()), "meeting.run", SAY)
-    assert [(one["action_id"], one["text"]["text"]) for one in buttons(asked.blocks)] == [
-        ("meeting.run", "Rhydfelin Cluster, Thursday 3 December 2026")
+    assert [(one["action_id"], one["accessibility_label"]) for one in buttons(asked.blocks)] == [
+        ("meeting.run", "Choose: Rhydfelin Cluster meeting, Thu 3 Dec 2026, 2pm")
     ] * 2

@@ -26,12 +26,12 @@ NAMED = {"names": {**dict(at.NAMES.items()), "U0AHP": "Tomos Vaughan"}}
 def test_minutes_begin_with_what_was_decided_and_end_with_where_to_sign():
     paper = minutes.minutes(at.closed(), EN)
     assert headings(paper) == [
-        "In short", "Who was there", "What was discussed and decided", "Actions", "Financial log", "Corrections",
-        "Next meeting", "Approval",
+        "Summary", "Attendance", "Business", "Actions", "Financial log", "Corrections",
+        "Date of next meeting", "Approval",
     ]  # fmt: skip
     assert headings(paper, 2)[0] == "1. Declarations of interest"
     short = list(lines(paper))
-    assert short[short.index("# In short") + 1] == "- Agreed: Winter pressures, £500 (item 3)."
+    assert short[short.index("# Summary") + 1] == "- Carried: Winter pressures, £500 (item 3)."
 
 
 @pytest.mark.parametrize("draw", [minutes.minutes, minutes.note, agenda.agenda, agenda.pack])
@@ -50,18 +50,18 @@ def test_who_came_late_or_left_early_is_told_by_the_item():
     brief = dataclasses.replace(at.closed(), minuted=told, **NAMED)
     rows = [one for one in lines(minutes.minutes(brief, EN)) if " | " in one]
     assert any("General Practice Collaborative Lead | Present from item 3" in one for one in rows)
-    assert any("Cluster Lead | Present, presiding" in one for one in rows)
+    assert any("Cluster Lead | Present, in the chair" in one for one in rows)
 
 
 def test_the_note_tells_in_a_few_lines_who_was_there():
     told = list(lines(minutes.note(dataclasses.replace(at.closed(), **NAMED), EN)))
-    there = told[told.index("# Who was there") + 1 : -1]
+    there = told[told.index("# Attendance") + 1 : -1]
     assert len(there) <= len(at.closed().terms.seats) / 2
     assert [one for one in there if one.startswith("- Present: ") and " and " in one], "those alike stand together"
-    assert "- Holder of lead: Present, presiding." in there
+    assert "- Holder of lead: Present, in the chair." in there
 
 
-@pytest.mark.parametrize(("due", "status"), [("2026-12-02", "Late"), ("2026-12-03", "Open"), ("2026-12-04", "Open")])
+@pytest.mark.parametrize(("due", "status"), [("2026-12-02", "Overdue"), ("2026-12-03", "Open"), ("2026-12-04", "Open")])
 def test_an_action_stands_as_it_did_on_the_day_of_the_paper_however_late_that_is_drawn(due, status):
     brief = dataclasses.replace(at.closed(), actions=(at.action(due=due),), now=at.HELD + timedelta(days=90))
     for draw in (minutes.minutes, minutes.note):
@@ -72,7 +72,7 @@ def test_an_action_stands_as_it_did_on_the_day_of_the_paper_however_late_that_is
 @pytest.mark.parametrize(
     ("state", "status", "ends"),
     [
-        ("none", "First draft: not sent to the members yet", "Signed at that meeting by:"),
+        ("none", "First draft: not yet sent to members", "Signed (in the chair):"),
         (
             "approved",
             "Approved on Thursday 3 December 2026",
@@ -100,14 +100,14 @@ def test_the_note_has_no_discussion_and_no_drafts():
 def test_a_meeting_that_was_cancelled_has_one_paragraph_and_why():
     sitting = dataclasses.replace(at.SITTING, state=SittingState.STOOD_DOWN, reason="Snow on the pass")
     told = list(lines(minutes.minutes(at.brief(sitting=sitting), EN)))
-    assert told[:2] == ["This meeting was cancelled. The reason:", "Snow on the pass"]
+    assert told[:2] == ["This meeting was cancelled for the following reason:", "Snow on the pass"]
 
 
 def test_where_nothing_was_on_the_agenda_each_section_says_so():
     told = list(lines(minutes.minutes(dataclasses.replace(at.closed(), items=(), actions=()), EN)))
     for nothing in (
-        "Nothing was decided.", "There was nothing on the agenda.", "No actions were agreed, and none is open.",
-        "No decisions about money.", "No date has been set yet.",
+        "No decisions were made.", "There were no items on the agenda.", "No actions were agreed, and none remain open.",
+        "There were no spending decisions.", "To be confirmed.",
     ):  # fmt: skip
         assert nothing in told
 

@@ -65,11 +65,11 @@ def test_whoever_recorded_the_answer_is_asked_nothing_until_it_falls_short():
     assert len(acts) == 3
 
 
-@pytest.mark.parametrize(("finding", "says"), [(NEEDED, "waits for a ruling"), (SHORT, "did not stand once")])
+@pytest.mark.parametrize(("finding", "says"), [(NEEDED, "awaits a ruling"), (SHORT, "no longer stood after")])
 def test_the_minutes_of_that_meeting_say_what_became_of_its_answer(finding, says):
     whole = meeting()
     asked = dataclasses.replace(whole.items[0], item=item("I9", ItemKind.RATIFICATION), about=None, ratification=None)
     for at, there in ((whole.meeting, True), (dataclasses.replace(whole.meeting, id="M9"), False)):
         line = dataclasses.replace(asked, answered=answered(finding, at))
         said = "\n".join(read(minutes_blocks(dataclasses.replace(whole, items=(line,)), SAY)))
-        assert (f"The meeting’s answer {says}" in said) is there
+        assert (f"The outcome {says}" in said) is there
