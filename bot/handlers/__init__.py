@@ -43,7 +43,17 @@ from bot.handlers.meetings import (
     petitions,
     running,
 )
-from bot.handlers.personal import acting, attendance, calendars, confirming, duties, home_buttons, interests, notices
+from bot.handlers.personal import (
+    acting,
+    attendance,
+    away,
+    calendars,
+    confirming,
+    duties,
+    home_buttons,
+    interests,
+    notices,
+)
 from bot.handlers.votes import (
     alternates,
     conflicts,
@@ -86,6 +96,7 @@ HANDLERS = (
     erasing,
     restored,
     acting,
+    away,
     languages,
     calling,
     attending,

@@ -30,7 +30,7 @@ from bot.views.meetings import (
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters
 from bot.views.papers import files
-from bot.views.people import mandates, missed, yearly
+from bot.views.people import cover_requests, mandates, missed, yearly
 from bot.views.votes import (
     abstaining,
     answers,
@@ -141,10 +141,10 @@ RENDER: Mapping[str, Render] = {
     "ruling-given": _require_decision(rulings.ruling_given),
     "ruled-after-close": _require_decision(rulings.ruled_after_close),
     "ballot-void": _require_decision(ended.ballot_void),
-    "alternate-offer": _require_decision(questions.alternate_offer),
+    "alternate-offer": _require_decision(cover_requests.alternate_offer),
     "alternate-answered": _require_decision(answers.alternate_answered),
     "alternate-ended": _require_decision(ended.alternate_ended),
-    "proxy-offer": _require_decision(questions.proxy_offer),
+    "proxy-offer": _require_decision(cover_requests.proxy_offer),
     "proxy-answered": _require_decision(answers.proxy_answered),
     "proxy-void": _require_decision(ended.proxy_void),
     "reminder": _require_decision(requests.reminder),

@@ -6,8 +6,6 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
     append_meeting_name,
-    make_meeting_command,
-    make_meeting_handler,
     resolve_meeting,
     respond_to_meeting_form,
     show_result_page,
@@ -16,7 +14,6 @@ from bot.rules.facts.findings import Refusal
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.read_models.meeting import MeetingBrief
-from bot.views.meetings import apologies
 
 
 async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -45,6 +42,6 @@ async def view(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, await desk.run(share_view, command), "view-shared-done")
 
 
-ACTIONS = {"meeting.nothing-to-declare": nothing, "meeting.share-view": make_meeting_handler(apologies.share_view)}
+ACTIONS = {"meeting.nothing-to-declare": nothing}
 VIEWS = {"meeting.share-view": view}
-VERBS = {"nothing": type_nothing, "share": make_meeting_command(apologies.share_view, "meeting.share-view", ahead=True)}
+VERBS = {"nothing": type_nothing}

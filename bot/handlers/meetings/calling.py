@@ -238,6 +238,6 @@ VERBS = {
     "meeting": meetings,
     "meetings": meetings,
     "run": make_meeting_command(_run_page, RUN),
-    **dict.fromkeys(_TYPED, type_me),
+    **dict.fromkeys(("here", "coming", "leaving"), type_me),
     "reschedule": ask_move_now,
 }

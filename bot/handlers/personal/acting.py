@@ -1,9 +1,9 @@
-"""Acting and voting for others for some time: naming, giving, answering, ending, and coming back to a meeting."""
+"""Deputies and proxies for a meeting or period: list, answer and end them, and return to a meeting.
+
+The two forms here can no longer be opened, but may have been open during an upgrade.
+"""
 
 from __future__ import annotations
-
-from collections.abc import Callable, Mapping
-from typing import Any
 
 from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
@@ -14,12 +14,12 @@ from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
-from bot.services.alternates.overview import ActingBrief, ActingQuery, acting_in
+from bot.services.alternates.overview import ActingQuery, acting_in
 from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.alternates.standing_in import StandInNamed
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
-from bot.text import Words, person
+from bot.text import person
 from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.people import overview as views
 
@@ -35,39 +35,6 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
         return said.say("acting-nobody")
     message = views.acting(brief, said)
     return build_ephemeral(message.text, message.blocks)
-
-
-async def ask_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
-    """`/quorate alternate`, or the button."""
-    return await _open(desk, tap, views.name_alternate)
-
-
-async def ask_proxy(desk: HandlerContext, tap: Interaction) -> Answer:
-    """`/quorate proxy`, or the button."""
-    return await _open(desk, tap, views.proxy_for_a_time)
-
-
-async def _open(
-    desk: HandlerContext, tap: Interaction, draw: Callable[[ActingBrief, Words], Mapping[str, Any]]
-) -> Answer:
-    said = await desk.words(tap)
-    query = ActingQuery(act=tap.act, channel=tap.channel, body=tap.value, key=body_typed(tap.text))
-    brief = await desk.read(acting_in, query)
-    if brief is None:
-        return said.say("acting-nobody")
-    await desk.open_modal(tap, draw(brief, said))
-    return None
-
-
-async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
-    """For how long was chosen: ask for its days, or for its meeting."""
-    said = await desk.words(tap)
-    brief = await desk.read(acting_in, ActingQuery(act=tap.act, body=tap.value))
-    named = tap.view.get("callback_id") == "acting.name-alternate"
-    draw = views.name_alternate if named else views.proxy_for_a_time
-    if brief is not None:
-        await desk.update_modal(tap, draw(brief, said, tap.all_entered))
-    return None
 
 
 async def send_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -86,7 +53,7 @@ async def send_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
     )
     given = await desk.run(name_alternate, command)
     if isinstance(given, StandInNamed):
-        return await respond_to_form(desk, tap, given, "stand-in-named-done", who=person(given.person))
+        return await respond_to_form(desk, tap, given, "away-chair-named", who=person(given.person))
     return await respond_to_form(desk, tap, given, "mandate-given-done")
 
 
@@ -142,9 +109,6 @@ async def answer_sent(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ACTIONS = {
-    "acting.name": ask_alternate,
-    "acting.proxy": ask_proxy,
-    "acting.scope": redraw,
     "mandate.accept": answer,
     "mandate.decline": answer,
     "mandate.end": end,
@@ -157,4 +121,4 @@ ACTIONS = {
     **dict.fromkeys(_CHOICES, choose),
 }
 VIEWS = {"acting.name-alternate": send_alternate, "acting.proxy-for-a-time": send_proxy}
-VERBS = {"acting": show, "alternate": ask_alternate, "proxy": ask_proxy}
+VERBS = {"acting": show}

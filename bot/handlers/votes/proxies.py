@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import make_modal_handler, respond_to_form
+from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.record import Choice
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
 from bot.views.components.fields import FREE
-from bot.views.decisions.wording import instruction
-from bot.views.votes import decision_forms
 
 
 async def give(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -19,8 +17,7 @@ async def give(desk: HandlerContext, tap: Interaction) -> Answer:
         holder_person=tap.entered("holder"),
         instruction=None if tap.entered("instruction") == FREE else Choice(tap.entered("instruction")),
     )
-    chosen = instruction(command.instruction, await desk.words(tap))
-    return await respond_to_form(desk, tap, await desk.run(give_proxy, command), "proxy-given-done", choice=chosen)
+    return await respond_to_form(desk, tap, await desk.run(give_proxy, command), "mandate-given-done")
 
 
 async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -35,7 +32,6 @@ async def revoke(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ACTIONS = {
-    "proxy.give": make_modal_handler(decision_forms.proxy),
     "proxy.accept": answer,
     "proxy.decline": answer,
     "proxy.revoke": revoke,

@@ -79,7 +79,6 @@ async def save_committed(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ask_position = make_modal_handler(statement_forms.position)
-ask_views = make_modal_handler(statement_forms.views)
 ask_money = make_modal_handler(statement_forms.money)
 ask_back = make_modal_handler(statement_forms.money_back)
 
@@ -91,7 +90,6 @@ ACTIONS = {
     "authority.given": given,
     "approval.need": must_agree,
     "position.state": ask_position,
-    "view.share": ask_views,
 }
 VIEWS = {
     "money.say": commits_money,
@@ -106,5 +104,4 @@ VERBS = {
     "authorised": make_decision_command(given),
     "approval": make_decision_command(must_agree, ended=True),
     "position": make_decision_command(ask_position),
-    "views": make_decision_command(ask_views),
 }

@@ -44,12 +44,15 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         "member": _called(tx, mandate.given_by),
         "body": body.name,
         "body_id": body.id,
+        "meeting_id": mandate.meeting or "",
         "words": dict(terms.words),
         "zone": terms.time_zone,
         "clause": rule.clause if rule else "",
         "free": mandate.kind is MandateKind.PROXY and mandate.instruction is None,
     }
-    if mandate.authority is not None:
+    if mandate.kind is MandateKind.ALTERNATE and terms.alternates is not None and not terms.alternates.votes:
+        said["authority"] = False
+    elif mandate.authority is not None:
         said["authority"] = mandate.authority
     moments = {"held_at": held.held_at if held else None, "begins_at": mandate.begins_at, "ends_at": mandate.ends_at}
     return said | {name: at.isoformat() for name, at in moments.items() if at is not None}

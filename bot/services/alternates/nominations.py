@@ -59,6 +59,12 @@ class AnswerNomination:
     accept: bool
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CancelNomination:
+    act: Act
+    nomination: str
+
+
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NominationAnswered:
@@ -205,3 +211,23 @@ def _answered(tx: Transaction, decision: Decision, nomination: Nomination, *, ac
         notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         suggest_to_alternate(tx, decision, nomination.person, tx.now())
     refresh_card(tx, decision)
+
+
+def cancel_nomination(tx: Transaction, command: CancelNomination) -> NominationAnswered | Refusal:
+    """Let a member withdraw their request to a deputy, until a vote has been cast for their seat."""
+    nomination = tx.nomination(command.nomination)
+    decision = tx.lock_decision(nomination.decision, exclusive=True) if nomination and nomination.decision else None
+    nomination = tx.nomination(command.nomination)
+    if nomination is None or decision is None or nomination.nominated_by != command.act.person:
+        return refuse_unknown("no-such-offer")
+    terms = tx.terms_on(decision)
+    finding = check_timing("nomination", decision, tx.now()) or seat_settled(tx, decision, terms, nomination.seat)
+    if finding is None and nomination.state not in LIVE_OFFER_STATES:
+        finding = not_met(terms, "offer-ended", "alternates", state=nomination.state.value)
+    if finding is not None:
+        return refuse(tx, "nomination", finding, decision)
+    end_nomination(tx, decision, nomination, "cancelled")
+    refresh_card(tx, decision)
+    return NominationAnswered(
+        nomination=nomination.id, decision=decision.id, ref=decision.ref, seat=nomination.seat, accepted=False
+    )

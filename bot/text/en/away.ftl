@@ -1,234 +1,273 @@
 ### Apologies, deputies and proxies.
 
-only-attends-title = Are you sure?
-only-attends-sure = You say that you sent this person to attend, not to vote. A vote that they cast for you then does not count. This cannot be undone.
-only-attends-yes = Not to vote
-not-sent-title = Are you sure?
-not-sent-sure = You say that you did not send this person. A vote that they cast for you then does not count. This cannot be undone.
-not-sent-yes = I did not
-acting-given-alternate = { $who }, your { $alternate }, { $span }: { $state }
-acting-given-proxy = { $who }, who carries your vote, { $span }: { $state }
-acting-held-alternate = { $who } ({ $seat }), as their { $alternate }, { $span }: { $state }
-acting-held-proxy = { $who } ({ $seat }), by proxy, { $span }: { $state }
+## The "I’m away" form
 
-## Acting
-
-mandate-given-done = Sent. You will be told when they answer. Until they accept, only you can vote.
-acting-nobody = You belong to no body here. If that is wrong, please tell the secretariat.
-stand-in-named-done = Recorded. { $who } takes the chair at that meeting, and has been told. They count once, and vote in their own seat.
-
-## Alternates
-
-alternate-nominated-done = Sent. You will be told when they answer. Until they accept, only you can vote.
-alternate-nominated-signatory-done = Sent. You will be told when they answer. Until they accept, only you can vote. They are an authorised signatory: if they vote on this, another one has to sign it.
-alternate-nominated-conflict-done = Sent. You will be told when they answer. Until they accept, nobody votes for your seat.
-
-## Proxies
-
-proxy-given-done = Sent. Your choice: { $choice }. You will be told when they answer. It counts only if they accept. If you vote yourself, your own vote counts instead.
-
-## Fields
-
+away-committee = Committee
+away-miss = What will you miss?
+away-vote = Vote: { $title }
+    .closes = Closes { $moment }
+    .cast = Your vote has already been cast
+away-meeting = Meeting on { $day }
+    .gloss = Sends your apologies
+    .sent = You’ve already sent apologies
+away-period = A longer period
+    .gloss = All votes and meetings between two dates
+away-from = From
+    .hint = Leave blank to start now.
+away-to = To
+    .hint = The last day you’re away.
+    .standing = The last day you’re away. Leave blank for a standing { $alternate }.
+away-cover = Who will cover for you?
+away-cover-deputy = { CAP(A($alternate)) }
+    .gloss = A colleague takes your place and decides how to vote
+    .no-vote = A colleague takes your place but can’t vote
+away-cover-proxy = A proxy
+    .gloss = Another member casts your vote for you
+away-cover-none = No one
+away-no-holder = No member can hold your proxy at the moment.
+away-no-open-proxy = A proxy needs your instruction, so choose a single vote or meeting{ $cited }.
+away-role = Role
+away-deputy = { CAP($alternate) }
+    .hint = Choose a colleague who isn’t a member.
+alternate-authority = Can your { $alternate } vote for you?
+    .hint = Your rules require you to give this authority.
+alternate-authority-yes = Yes, with my authority
+alternate-authority-no = No, attend and speak only
+away-order = Order of preference
+    .last = After those already named
+    .at = Number { $place }
+away-proxy = Proxy
+    .no-quorum = A proxy does not count towards the quorum.
 proxy-holder-named = { $name }, { $seat }
-alternate-authority = May they vote for you?
-    .hint = Your terms ask whether you give them authority to vote{ $cited }. Without it, your { $alternate } can attend and speak.
-alternate-authority-yes = Yes: they act and vote for me
-alternate-authority-no = No: they attend and speak only
-proxy-instruction = How should your vote be cast?
-    .hint = Nobody sees your choice until voting closes, not even the member who carries it.
-own-ruling = Will you vote on it?
-own-ruling-no = No, I take no part
-own-ruling-yes = Yes, I vote all the same
-declared-how = How were declarations asked for{ $cited }?
-    .hint = Not answered: { $seats }. What you write goes into the minutes and settles that item.
+proxy-instruction = How should they vote?
+    .hint = No one sees this until voting closes, not even your proxy.
+    .free = Let them decide
+away-chair = Who will chair?
+    .hint = A member who chairs keeps their own vote.
+away-views = Your views for the { CAP($chair) }
+    .own = Your views
+    .vote = These don’t count as a vote. All members can read them.
+    .meeting = These don’t count as a vote. They go in the minutes.
+away-item = Which item are your views on?
+    .hint = Leave blank for the whole agenda.
+away-submit-deputy = Ask { $alternate }
+away-submit-proxy = Ask proxy
+away-submit-apologies = Send apologies
+away-submit-views = Send views
+away-not-found = That vote or meeting was not found.
+acting-nobody = You’re not on a committee yet. To join one, ask its secretary to add you.
 
-## Alternate confirmations
+## After the form
 
-alternate-noted-why = Did you send them? Until you answer, nothing is decided that depends on it.
-alternate-noted-authority = If you say that you sent them, they vote for you. Say so only if you gave them that authority.
-alternate-noted-yes = You have said that you sent them.
-alternate-noted-attends = You have said that you sent them to attend, not to vote. They count as present, and do not vote for you.
-alternate-noted-no = You have said that you did not send them. They do not count, and do not vote for you.
-alternate-denied = { $by } ({ $seat }) did not send { $who } to the meeting of { $moment }. { $who } does not count there, and neither does a vote that they cast in that seat.
-alternate-attends = { $by } ({ $seat }) sent { $who } to the meeting of { $moment } to attend, not to vote. { $who } counts as present; a vote that they cast in that seat does not count.
-alternate-hangs-attends = If you sent them only to attend, “{ $attends }”.
-alternate-hangs = { $decision }: if you sent them, “{ $yes }”; if not, “{ $no }”.
+away-requested = Request sent to { $who }.
+away-not-covered = You’re not covered until { $first } accepts.
+away-covered = { $who } is already covering for you.
+away-standing = This is a standing arrangement, with no end date.
+away-signatory = If { $first } votes, another signatory must sign.
+away-apologies-sent = Apologies sent for { $days }.
+away-chair-named = { $who } will chair the meeting.
+away-views-sent = Views sent.
+away-nothing-to-miss = No apologies were sent, because no meeting is planned in that period.
+button-cancel-request = Cancel request
+away-cancelled = Request cancelled.
+mandate-given-done = Request sent. You’re not covered until it’s accepted.
+
+## Requests to a deputy or proxy
+
+cover-ask-alternate = Can you deputise for { $member }?
+cover-ask-proxy = Will you be { $member }’s proxy?
+cover-closes = Voting closes { $moment }
+cover-effect-deputy = You would take { $first }’s place and decide how to vote.
+cover-effect-attend = You would attend and speak for { $first }, but not vote.
+cover-effect-set = Accepting casts the vote { $first } has chosen. You still have your own vote.
+cover-effect-free = You would decide how to cast { $first }’s vote.
+cover-member-barred = { $first } has declared an interest. Accept only if you don’t share it.
+cover-signatory = If you vote, you can’t also sign.
+button-cover-accept = Accept
+button-mandate-decline = Decline
+cover-accepted-alternate = You’re deputising for { $member }.
+cover-accepted-proxy = You’re { $member }’s proxy.
+cover-declined = You declined { $member }’s request.
+cover-ended = { $member }’s request has ended.
+cover-closed = Voting has closed.
+
+## Cover for a meeting or a period
+
+span-meeting = Meeting on { $moment }
+span-period = All votes and meetings, { $first } to { $last }
+span-until = All votes and meetings until { $last }
+span-standing = All votes and meetings, with no end date
+somebody-new = another member
+mandate-alternate-accepted = { $who } will deputise for you.
+    .note = Once one of you has voted on a proposal, the other can’t.
+mandate-proxy-accepted = { $who } will hold your proxy.
+    .note = If you vote yourself, your own vote counts instead.
+mandate-no-vote = The { $alternate } can attend and speak, but not vote.
+mandate-declined = { $who } can’t cover for you.
+button-ask-another = Ask someone else
+mandate-alternate-ended = { $who } is no longer deputising for { $member }.
+mandate-alternate-ended-given = { $who } is no longer deputising for you.
+mandate-alternate-ended-held = You’re no longer deputising for { $member }.
+mandate-proxy-ended = { $who } no longer holds { $member }’s proxy.
+mandate-proxy-ended-given = { $who } no longer holds your proxy.
+mandate-proxy-ended-held = You no longer hold { $member }’s proxy.
+mandate-votes-count = Any votes already cast still count.
+mandate-ended-replaced = Another member holds it instead.
+button-mandate-end = End cover
+end-alternate-given = End cover by { $who }
+end-alternate-held = End cover for { $who }
+end-proxy-given = End cover: proxy held by { $who }
+end-proxy-held = End cover: proxy for { $who }
+mandate-end-sure = End this cover?
+    .text = It ends now and the other person is told. Proxies on open votes will not count. Votes that have been cast in person still count.
+
+## Casting a free proxy
+
+proxy-vote-for = Proxy vote for { $member }
+proxy-vote-note = If { $first } votes, that vote counts instead.
+button-by-proxy-for = For by proxy
+button-by-proxy-against = Against by proxy
+button-by-proxy-abstain = Abstain by proxy
+proxy-vote-cast = You voted { $choice } as { $member }’s proxy.
+proxy-vote-replaced = This replaces your earlier choice, { $choice }.
+proxy-vote-overtaken = A later choice of yours counts instead.
+proxy-vote-receipt = Receipt { $receipt }
+proxy-receipt-notified = Proxy vote recorded
+proxy-ballot-ended = You no longer hold this proxy, and it does not count.
+
+## The list of deputies and proxies
+
+acting-title = Cover for members
+acting-none = No one has { A($alternate) } for a meeting or period.
+acting-given-alternate = Your { $alternate }: { $who }
+acting-given-proxy = Your proxy: { $who }
+acting-held-alternate = { CAP($alternate) } for { $who }
+acting-held-proxy = Proxy for { $who }
+acting-state-offered = Not accepted yet
+acting-instructed = Your instruction: { $choice } (receipt { $proxy })
+acting-line = { $who }, { $alternate } for { $member } · { $span }
+acting-no-vote = { $span } (no vote)
+
+## A member who returns during a meeting
+
+button-return-ask = Ask to rejoin
+return-request = Can { $back } take over from { $who }?
+return-asked-between = This can happen between items, but not during a vote.
+button-return-agree = Agree
+button-return-refuse = Not now
+return-pending = { $who } deputises for you until it’s agreed.
+return-asked-yes = You agreed that { $back } can take over.
+return-asked-no = You did not agree, so { $who } is still deputising for { $back }.
+return-answered-yes = { $by } agreed that { $back } can take over.
+    .note = Votes cast by { $who } still count.
+return-answered-no = { $by } did not agree, so { $who } is still deputising.
+    .note = You can ask again after this item.
 
 ## Apologies
 
-absent-ways = You can send { A($alternate) }, or say what you think beforehand{ $cited }.
-button-come = I can come after all
-absent-comes = You have taken your apologies back.
-button-absent-alternate = Send { A($alternate) }
-button-absent-proxy = Give a proxy
-absent-alternate-comes = Acts for you: { $names }.
-absent-alternate-asked = Asked to act for you: { $names }.
-absent-stand-in = Named to take the chair for you: { $names }.
-absent-proxy-given = You have given a proxy.
-absent-view-shared = You have shared your views.
-chair-absent-yours = Nobody is named yet to take the chair{ $cited }: please name { A($alternate) }.
-chair-absent-name-member = Nobody is named yet to take the chair{ $cited }: please name { A($alternate) }, or a member, who keeps their own vote.
-chair-absent-others = Please agree with the { $chair } who takes it. Without that the meeting may be unable to decide.
-chair-covered = Somebody is named now.
-stand-in-named-what = You begin the meeting. You keep your own seat and your own vote. If you cannot be there, send apologies: the { $chair } is told.
-stand-in-named-no-more = You do not need to take the chair at the meeting of { $body } on { $moment } after all.
-view-intro = Whoever takes the chair gets it now, and sees it again when the item is taken. It is no vote.
-view-item = On which item?
-view-words = What should be said?
-    .hint = Leave the item empty if it is about the whole agenda.
+absent-sent = You’ve sent apologies.
+absent-comes = You’ve withdrawn your apologies.
+absent-uncovered = No one is covering for you.
+absent-deputy-by = You can name { A($alternate) } until { $moment }.
+absent-deputy-too-late = The deadline for naming { A($alternate) } was { $moment }.
+absent-alternate-comes = Your { $alternate }: { $names }
+absent-alternate-asked = Your { $alternate }: { $names } (not accepted yet)
+absent-proxy-given = You’ve asked a member to hold your proxy.
+absent-view-shared = You’ve sent your views.
+button-arrange-cover = Arrange cover
+button-come = I can attend
+chair-absent-yours = No one is named to chair. Name { A($alternate) }.
+chair-absent-name-member = No one is named to chair. Name { A($alternate) } or another member.
+chair-needed = No one is named to chair.
+chair-apologised = { $who } has sent apologies.
+chair-absent-others = Agree a replacement with the { CAP($chair) }, or the meeting may not be able to take decisions.
+chair-covered = The meeting now has someone in the chair.
+stand-in-asked = The { CAP($chair) } has named you to chair this meeting.
+stand-in-named-what = You keep your own vote. If you can’t attend, send apologies and the { CAP($chair) } will be told.
+stand-in-named-no-more = You no longer need to chair this meeting.
+view-from = { $who } has sent views.
+view-about = About: { $item }
 view-on-all = the whole agenda
-view-line = Shared beforehand by { $who } ({ $seat }), on: { $item }
+view-line = { $who }’s views on { $item }:
 
-## Partners away
+## Confirming a deputy who was not named beforehand
 
-partner-away = { $organisation } is not here, and has sent no position. Please note nothing that commits it{ $cited }.
-partner-away-sent = { $organisation } is not here, and has sent its position. Only what keeps to that may be noted as its commitment{ $cited }.
-partner-away-wrote = { $organisation } is not here, and wrote: “{ $position }” Only what keeps to that may be noted as its commitment{ $cited }.
+alternate-noted-question = Did you send { $who } as your { $alternate }?
+alternate-noted-why = { $by } recorded this. Any result that depends on it waits for your answer.
+alternate-noted-authority = Confirm only if you gave { $who } authority to vote.
+alternate-hangs = If yes: { $yes }. If no: { $no }.
+alternate-hangs-attends = If only to attend: { $attends }.
+only-attends-title = Sent only to attend?
+only-attends-sure = Any vote this person cast for you will not count. You can’t undo this.
+only-attends-yes = Only to attend
+not-sent-title = Not sent by you?
+not-sent-sure = Any vote this person cast for you will not count. You can’t undo this.
+not-sent-yes = Not sent by me
+alternate-noted-yes = You confirmed that you sent { $who }.
+alternate-noted-attends = You sent { $who } to attend, not to vote.
+alternate-noted-no = You did not send { $who }.
+alternate-answer-yes = { $by } confirmed sending { $who }.
+alternate-answer-attends = { $by } sent { $who } to attend, not to vote.
+    .effect = Their attendance counts, but their votes do not.
+alternate-answer-no = { $by } did not send { $who }.
+    .effect = Their attendance and their votes do not count.
 
-## Mandates
+## Absent partners
 
-span-meeting = at the meeting on { $moment }
-span-period = from { $first } to { $last }
-span-until = until { $last }
-span-standing = until one of you ends it
-somebody-new = somebody
-mandate-offer-alternate = { $who } ({ $seat }) asks you to act as their { $alternate } in { $body }, { $span }{ $cited }.
-mandate-offer-alternate-what = If you accept, you can vote for them in that time, also on what is open already. Once one of you has voted on something, that vote counts.
-mandate-offer-with-authority = They give you authority to act and to vote.
-mandate-offer-without-authority = They give you no authority to vote: you can attend and speak.
-mandate-offer-proxy = { $who } asks you to carry their vote in { $body }, { $span }{ $cited }.
-mandate-offer-proxy-free = If you accept, you decide how it is cast; I will ask you each time. If they vote themselves, that counts instead. It does not count towards the quorum.
-mandate-offer-proxy-set = They have already decided how it is cast. If you accept, it is counted when voting closes, unless they vote themselves. It does not count towards the quorum.
-mandate-alternate-accepted = { $who } will act as your { $alternate } in { $body }, { $span }. In that time they can also vote on what is open already, unless you have voted on it.
-mandate-alternate-declined = { $who } cannot act as your { $alternate } in { $body }. You can ask somebody else.
-mandate-proxy-accepted = { $who } will carry your vote in { $body }, { $span }. If you vote yourself, that counts instead. A vote that they cast for you does not count towards the quorum.
-mandate-proxy-declined = { $who } cannot carry your vote in { $body }. You can ask another member.
-mandate-alternate-ended = { $who } no longer acts for { $member } in { $body }. Votes already cast still count.
-mandate-alternate-ended-given = { $who } no longer acts for you in { $body }. Votes already cast still count.
-mandate-alternate-ended-held = You no longer act for { $member } in { $body }. Votes that you have cast still count.
-mandate-proxy-ended = { $who } no longer carries the vote of { $member } in { $body }.
-mandate-proxy-ended-given = { $who } no longer carries your vote in { $body }.
-mandate-proxy-ended-held = You no longer carry the vote of { $member } in { $body }.
-mandate-ended-replaced = Another member has been asked instead.
-mandate-how-to-end = You can end this at any time.
-button-mandate-accept-alternate = Accept
-button-mandate-accept-proxy = Accept
-button-mandate-decline = Decline
-button-mandate-another-alternate = Ask somebody else
-button-mandate-another-proxy = Ask another member
-button-mandate-end = End this
-button-mandate-end-alternate-given = Stop { $who } acting for me
-button-mandate-end-alternate-held = Stop acting for { $who }
-button-mandate-end-proxy-given = Take my vote back from { $who }
-button-mandate-end-proxy-held = Stop carrying the vote of { $who }
-button-mandate-end-sure = End this?
-button-mandate-end-sure-text = It ends at once, and the other person is told. Votes already cast still count.
-button-mandate-end-yes = End it
-return-asked-between = This can be done between items, not during a vote.
-return-asked-yes = You have agreed. { $back } has the seat again.
-return-asked-no = You have not agreed for now. { $who } goes on acting for { $back }.
-return-answered-yes = { $by } has agreed: { $back } has the seat again ({ $seat }). Votes that { $who } has cast still count.
-return-answered-no = { $by } has not agreed for now, so { $who } goes on acting for you. You can ask again after this item.
-button-return-agree = Agree
-button-return-refuse = Not now
-proxy-ballot-until = Choose by { $moment }, or no vote is cast for them. If they vote themselves, that counts instead. It does not count towards the quorum.
-proxy-ballot-chosen = You have chosen: { $choice }. Your receipt is { $ballot }.
-proxy-ballot-ended = You no longer carry this vote, and it does not count.
-proxy-ballot-over = Voting has closed.
-proxy-receipt-notified = Your choice on { $decision }, by proxy ({ $seat }), is recorded.
-button-proxy-for = { $seat }, by proxy: For
-button-proxy-against = { $seat }, by proxy: Against
-button-proxy-abstain = { $seat }, by proxy: Abstain
-button-by-proxy-for = By proxy: For
-button-by-proxy-against = By proxy: Against
-button-by-proxy-abstain = By proxy: Abstain
-button-by-proxy-long = { $label } on { $ref }
-offer-answered-ended = This request has ended.
+partner-away = { $organisation } is absent and has sent no position. Do not record any commitment on its behalf.
+partner-away-sent = { $organisation } is absent and has sent its position. Record only commitments that match it.
+partner-away-wrote = { $organisation } is absent. Record only commitments that match its position: “{ $position }”
 
-## Missed
+## Missed meetings and votes
 
-missed-meetings = You have missed { $count ->
-    [one] a meeting
-   *[other] { $count } meetings running
- } of { $body }{ $cited }.
-missed-votes = You have not answered { $count ->
-    [one] a vote
-   *[other] { $count } votes running
- } of { $body } between meetings{ $cited }.
-missed-then-not-counted = Where you neither vote nor come, you are no longer counted among its members: others can decide without you.
-missed-then-no-vote = You have no vote between meetings until you come to a meeting. If you cannot come, please send apologies.
-missed-then-taken-up = Its next meeting is to talk about your place. If there is something that the members should know, please tell them before it.
+missed-meetings = { $count ->
+    [one] You’ve missed a meeting.
+   *[other] You’ve missed { $count } meetings in a row.
+ }
+missed-votes = { $count ->
+    [one] You’ve missed a vote between meetings.
+   *[other] You’ve missed { $count } votes between meetings in a row.
+ }
+missed-then-not-counted = Unless you vote or attend, you no longer count as a member, so others can decide without you{ $cited }.
+missed-then-no-vote = You can’t vote between meetings until you attend a meeting{ $cited }. If you can’t attend, send apologies.
+missed-then-taken-up = The next meeting will discuss your membership{ $cited }. Tell the members beforehand if there’s anything they should know.
 
-## Overview
+## Other forms about a vote
 
-button-return-ask = I am back: ask for my seat
-stand-in-person = A colleague acts in your seat. For one meeting you can also choose another member, who takes the chair and keeps their own vote.
-name-alternate-intro = Once they accept, they can vote for you in { $body } on everything that is open in that time, unless you have voted on it{ $cited }. You can name several people: the first vote counts.
-proxy-for-a-time-intro = Which member will carry your vote in { $body }{ $cited }? It holds once they accept, also for what is open already. If you vote yourself, that counts instead. A proxy does not count towards the quorum.
-span-seat = For which of your seats?
-span-scope = For how long?
-span-scope-standing = Until I end it
-span-scope-period = Between two dates
-span-scope-meeting = For one meeting
-span-meeting-which = Which meeting?
-span-meeting-none = No meeting is planned yet.
-span-first = First day
-    .hint = Today, if you leave it empty.
-span-last = Last day
-    .hint = This day is included.
-alternate-place = Where in the order does this { $alternate } come?
-alternate-place-last = After the others
-alternate-place-at = As number { $place }
-acting-title = Who acts for whom: { $body }
-acting-none = Nobody has named { A($alternate) } for a time.
-acting-line = { $who } ({ $seat }): { $alternates }
-acting-one = { $who }, { $span }
-acting-one-without = { $who }, { $span }, without authority to vote
-acting-given = Who acts or votes for you
-acting-held = For whom you act or vote
-acting-state-offered = not answered yet
-acting-state-accepted = accepted
-button-acting-name = Name { A($alternate) }
-button-acting-proxy = Give a proxy
-alternate-person = Who will be your { $alternate }?
-    .hint = Somebody in this workspace who is no member of this body. Once one of you has voted, the other cannot.
-proxy-holder = Which member will carry your vote?
-proxy-nobody = No member can carry a proxy for you now: each already carries as many as the terms allow, or cannot vote. You can vote yourself, or send { A($alternate) }.
-acting-instructed = Your choice: { $choice } (reference { $proxy }).
-
-## Decision forms
-
-ratify-everybody = Everybody who sent no apologies
-form-about = About { $ref }. Nothing is recorded until you send this form.
-field-see-below = Please change this first: why stands below.
-field-change = Please change this first.
-conflict-intro = You are declaring a conflict on { $decision }. { $asked } Until then you may still vote.
-conflict-asked = { $who } is asked to rule.
-conflict-asked-another = Somebody else is asked to rule.
-conflict-kind = What kind of interest is it?
-conflict-nature = What is it?
-    .hint = In a sentence or two. Everybody in this body can read it at once, in its register.
-alternate-intro = Somebody else can vote in your place on { $decision }, for this decision only. They can vote once they accept.
-proxy-intro = Another member can carry your vote on { $decision }{ $cited }. It holds once they accept. If you vote yourself, your own vote counts instead.
-decline-reason = Why?
-    .hint = The members will see this.
-ratify-intro-ratified = You are recording that the meeting ratified { $decision }. This cannot be undone.
-ratify-intro-refused = You are recording that the meeting did not ratify { $decision }. The decision then ends. This cannot be undone.
-ratify-noted = { $there } of { $members } members are recorded as being there.
-ratify-too-few = Too few members are recorded as being there to ratify { $decision }. { $why } If more have come, record who is here first. If not, you need do nothing: the next meeting is asked.
-ratify-proxy-against = It needs a vote, because a proxy is against.
+form-about = { $ref }
+field-see-below = Change this first. The reason is below.
+field-change = Change this first.
+declared-how = How were declarations requested{ $cited }?
+    .hint = No declaration from: { $seats }. This goes in the minutes and completes that item.
+own-ruling = Will you vote?
+own-ruling-no = No, take no part
+own-ruling-yes = Yes, vote anyway
+conflict-intro = You’re declaring an interest in { $decision }. { $asked } You can still vote meanwhile.
+conflict-intro-own = You’re declaring an interest in { $decision }. You decide whether to vote.
+conflict-asked = { $who } will rule.
+conflict-asked-another = Someone else will rule.
+conflict-kind = Type of interest
+conflict-nature = What is your interest?
+    .hint = The committee can read this.
+interest-of = Organisation: { $organisation }.
+decline-reason = Reason
+    .hint = This is posted in the channel.
+withdraw-intro = No votes on { $decision } will count. It can be proposed again.
+withdraw-reason = Reason
+    .hint = Members will see this.
+ratify-intro-ratified = Record that the meeting ratified { $decision }. You can’t undo this.
+ratify-intro-refused = Record that the meeting did not ratify { $decision }. You can’t undo this.
+ratify-noted = { $there } of { $members } members were present.
+ratify-too-few = Too few members are recorded as present to ratify { $decision }. { $why } Update the attendance, or leave it for the next meeting.
+ratify-proxy-against = A vote is needed, because a proxy is against.
 ratify-free-proxy = How did { $holder } vote as proxy for { $member }?
-ratify-recused = Not counted, because of a conflict: { $seats }.
-ratify-short = That is not enough to ratify it. If the meeting refused it, cancel and choose “{ $refused }”. If it was put off, cancel: the next meeting is asked.
-ratify-present = Who was at the meeting?
-    .hint = Tick a member too whose { $alternate } was there instead. If there was no quorum, cancel: the next meeting is asked.
+ratify-recused = Not counted because of an interest: { $seats }.
+ratify-short = That is not enough to ratify. If the meeting refused, choose “{ $refused }”. If it was deferred, cancel.
+ratify-everybody = Everyone who did not send apologies
+ratify-present = Who was present?
+    .hint = Include members whose { $alternate } attended. If the meeting was not quorate, cancel.
 ratify-against = Who voted against?
-    .hint = Leave both empty if everybody who was there agreed.
+    .hint = Leave both blank if everyone agreed.
 ratify-abstained = Who abstained?
 ratify-note = Note or minute reference
-    .hint = For example: minutes of 12 January, item 4. The members will see this.
-withdraw-intro = You are withdrawing { $decision }. No vote on it will count. It can be opened again as a new decision.
-withdraw-reason = Why?
-    .hint = The members will see this.
-conflict-intro-own = You are declaring a conflict on { $decision }. You decide yourself whether you vote.
-interest-of = Organisation: { $organisation }.
+    .hint = Members will see this.

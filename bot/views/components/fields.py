@@ -28,8 +28,7 @@ def instruction(rule: ProxiesForm | None, words: Words, entered: str = "") -> Bl
     choices = [(choice, words.say(f"choice-{choice}"), "") for choice in CHOICES]
     hint = words.say("proxy-instruction.hint")
     if rule is not None and not rule.must_be_instructed:
-        choices.append((FREE, words.say("proxy-instruction-free"), ""))
-        hint = words.say("proxy-instruction-free.hint")
+        choices.append((FREE, words.say("proxy-instruction.free"), ""))
     field = Field(name="instruction", label=words.say("proxy-instruction"), hint=hint)
     return form.picked(field, choices, entered=entered)
 
@@ -44,7 +43,7 @@ def authority(terms: Terms, words: Words, entered: str = "") -> list[Block]:
     asked = None if terms.alternates is None else terms.alternates.authority
     if asked is None:
         return []
-    facts = {**body_words(terms), "cited": words.cited(asked.clause)}
+    facts = body_words(terms)
     choices = [(value, words.say(f"alternate-authority-{value}", **facts), "") for value in AUTHORITY]
     label, hint = words.say("alternate-authority", **facts), words.say("alternate-authority.hint", **facts)
     return [form.picked(Field(name="authority", label=label, hint=hint), choices, entered=entered)]

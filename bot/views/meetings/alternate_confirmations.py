@@ -1,4 +1,4 @@
-"""Somebody was noted as acting for a member who had not named them: what the member is asked, and what all are told."""
+"""Confirming a deputy who was recorded at a meeting without having been named: the question, and the answer."""
 
 from __future__ import annotations
 
@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
-from bot.text import Words, body_words, own, person, title_of
-from bot.views.components.blocks import Message, actions, note
+from bot.text import Words, body_words, own, strong
+from bot.views.components.blocks import Message, actions
 from bot.views.components.message_data import text_of
 from bot.views.decisions.one_line import TITLE, put_line
+from bot.views.meetings.apologies import render_about_meeting
 from bot.views.meetings.buttons import sending
-from bot.views.meetings.meeting import when
 from bot.views.meetings.who_is_there import who
 
 if TYPE_CHECKING:
@@ -23,43 +23,52 @@ Data = Mapping[str, object]
 
 
 def noted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To the member: who was noted in their seat, by whom; and whether they sent them."""
+    """Ask a member whether they sent the person who was recorded as their deputy, or show their answer."""
     asked = _of(brief, text_of(data, "sending"))
     if asked is None:
         return None
-    said = words.say("alternate-noted", by=person(asked.said_by), **_facts(brief, asked, words))
-    alike = (one for one in brief.around.sendings if (one.seat, one.person) == (asked.seat, asked.person))
-    answer = next((one for one in reversed([*alike]) if one.sent is not None), None)
+    facts = {"who": who(brief, asked.person), **body_words(brief.terms)}
+    alike = (entry for entry in brief.around.sendings if (entry.seat, entry.person) == (asked.seat, asked.person))
+    answer = next((entry for entry in reversed([*alike]) if entry.sent is not None), None)
     if answer is not None:
-        told = "attends" if answer.attends else "yes" if answer.sent else "no"
-        return note([said, words.say(f"alternate-noted-{told}"), *_settled(brief, data, words)])
-    hangs = [_hangs(one, words) for one in brief.around.hanging]
-    authority = asks_for_authority(brief.terms)
-    if authority:
-        hangs.insert(0, words.say("alternate-noted-authority"))
-    return note(
-        [said, words.say("alternate-noted-why"), *hangs],
-        actions("sending", *sending(asked.id, words, authority=authority)),
-    )
+        lead = words.say(f"alternate-noted-{_name_answer(answer)}", **facts)
+        return render_about_meeting(
+            brief, words, lead, [*_describe_effect(answer, words), *_settled(brief, data, words)]
+        )
+    needs_authority = asks_for_authority(brief.terms)
+    notes = [words.say("alternate-noted-why", by=who(brief, asked.said_by), **facts)]
+    notes += [words.say("alternate-noted-authority", **facts)] if needs_authority else []
+    notes += [line for result in brief.around.hanging for line in _describe_waiting_result(result, words)]
+    row = actions("sending", *sending(asked.id, words, authority=needs_authority))
+    return render_about_meeting(brief, words, words.say("alternate-noted-question", **facts), notes, row)
 
 
-def _hangs(one: Hanging, words: Words) -> str:
-    """How a result ends with either answer."""
-    named = words.say("named", ref=one.decision.ref, title=own(one.decision.title, TITLE))
-    said = words.say("alternate-hangs", decision=named, yes=words.heading(one.if_sent), no=words.heading(one.if_not))
-    if one.if_attends is None:
-        return said
-    return f"{said} {words.say('alternate-hangs-attends', attends=words.heading(one.if_attends))}"
+def _describe_waiting_result(result: Hanging, words: Words) -> list[str]:
+    """Say what each answer would make of a result."""
+    outcomes = {"yes": words.heading(result.if_sent), "no": words.heading(result.if_not)}
+    lines = [strong(words.called(own(result.decision.title, TITLE))), words.say("alternate-hangs", **outcomes)]
+    if result.if_attends is not None:
+        lines.append(words.say("alternate-hangs-attends", attends=words.heading(result.if_attends)))
+    return lines
 
 
 def confirmed(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To the channel: what the member said, and the results that had waited for it."""
+    """Tell the channel what the member answered, and the results that were waiting for it."""
     answer = _of(brief, text_of(data, "sending"))
     if answer is None:
         return None
-    key = "alternate-attends" if answer.attends else "alternate-confirmed" if answer.sent else "alternate-denied"
-    said = words.say(key, by=who(brief, answer.member), **_facts(brief, answer, words))
-    return note([said, *_settled(brief, data, words)])
+    facts = {"by": who(brief, answer.member), "who": who(brief, answer.person)}
+    lead = words.say(f"alternate-answer-{_name_answer(answer)}", **facts)
+    return render_about_meeting(brief, words, lead, [*_describe_effect(answer, words), *_settled(brief, data, words)])
+
+
+def _name_answer(answer: Sending) -> str:
+    return "attends" if answer.attends else "yes" if answer.sent else "no"
+
+
+def _describe_effect(answer: Sending, words: Words) -> list[str]:
+    name = _name_answer(answer)
+    return [] if name == "yes" else [words.say(f"alternate-answer-{name}.effect")]
 
 
 def _settled(brief: MeetingBrief, data: Data, words: Words) -> list[str]:
@@ -71,8 +80,3 @@ def _settled(brief: MeetingBrief, data: Data, words: Words) -> list[str]:
 
 def _of(brief: MeetingBrief, ident: str) -> Sending | None:
     return next((one for one in brief.around.sendings if one.id == ident), None)
-
-
-def _facts(brief: MeetingBrief, one: Sending, words: Words) -> dict[str, str]:
-    own = {"who": who(brief, one.person), "seat": title_of(brief.terms, one.seat), "moment": when(brief, words)}
-    return {**own, **body_words(brief.terms)}

@@ -1,147 +1,132 @@
-"""What a member who sends apologies is asked, what those hear who see to the chair, and views shared beforehand."""
+"""Messages that follow apologies: to the member, to those who must find a chair, and views shared beforehand."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, body_words, holder_of, own, own_lines, person, title_of
-from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
-from bot.views.components.form import Field, question
+from bot.text import Words, body_words, holder_of, own, own_lines, person, strong
+from bot.views.components.blocks import Block, Message, actions, button, message, paragraph, quote, rich, section
 from bot.views.components.message_data import text_of
 from bot.views.meetings.items import item_title
-from bot.views.meetings.meeting import named, sent_until, which
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from storage.facts.around_meetings import ViewShared
 
 Data = Mapping[str, object]
 VIEW, MAX_VIEWS = 1500, 10
-AHEAD = ("proposed", "accepted")
+
+
+def render_about_meeting(brief: MeetingBrief, words: Words, lead: str, notes: Sequence[str], *after: Block) -> Message:
+    """Render a bold first line, then which meeting it concerns, then any notes and further blocks."""
+    committee = words.called(own(brief.body.name, 100))
+    moment = words.deadline(brief.meeting.held_at, brief.meeting.zone)
+    blocks = [section(strong(lead), f"{committee} · {moment}"), *([section(*notes)] if notes else []), *after]
+    return message([lead, committee, moment, *notes], blocks)
 
 
 def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
-    """To the member: what the terms offer somebody who is not there, each as a button, and what is arranged already."""
-    rule, proxies = brief.terms.alternates, brief.terms.proxies
-    clause = rule.clause if rule is not None else proxies.clause if proxies is not None else ""
-    own_words = body_words(brief.terms)
-    asked = words.say("absent-asked", **named(brief, words))
+    """Confirm a member's apologies, and show what cover is arranged so far."""
+    seat, own_words = text_of(data, "seat"), body_words(brief.terms)
     if brief.sitting.state != "called":
-        return note([asked, words.say(f"meeting-state-{brief.sitting.state}")])
-    if text_of(data, "seat") not in brief.around.absent:
-        return note([asked, words.say("absent-comes")])
-    row: list[Block] = []
-    late = brief.named_until is not None and brief.now > brief.named_until
-    if rule is not None and not late:
-        row.append(button("acting.name", words.say("button-absent-alternate", **own_words), brief.body.id))
-    row.append(button("meeting.share-view", words.say("button-share-view"), brief.meeting.id))
-    if proxies is not None:
-        row.append(button("acting.proxy", words.say("button-absent-proxy"), brief.body.id))
-    row.append(button("meeting.come", words.say("button-come"), brief.meeting.id))
-    chair = brief.terms.may_preside[:1] == (text_of(data, "seat"),) and not brief.around.chair_covered
-    key = "chair-absent-yours" if brief.terms.stand_in is None else "chair-absent-name-member"
-    yours = [words.say(key, cited=_chair_clause(brief, words), **own_words)] if chair else []
-    arranged = [*_arranged(brief, text_of(data, "seat"), words), *_who_stands_in(brief, text_of(data, "seat"), words)]
-    ways = [] if arranged or yours or late else [words.say("absent-ways", cited=words.cited(clause), **own_words)]
-    until = sent_until(brief, words) if not arranged else []
-    return note([asked, *ways, *until, *arranged, *yours], actions("absent", *row))
+        return render_about_meeting(brief, words, words.say("absent-sent"), [_describe_state(brief, words)])
+    if seat not in brief.around.absent:
+        return render_about_meeting(brief, words, words.say("absent-comes"), [])
+    notes = _list_arrangements(brief, seat, words)
+    if brief.terms.alternates is not None and not notes:
+        notes = [_describe_deputy_deadline(brief, words)]
+    if brief.terms.may_preside[:1] == (seat,) and not brief.around.chair_covered:
+        key = "chair-absent-yours" if brief.terms.stand_in is None else "chair-absent-name-member"
+        notes = [*_list_arrangements(brief, seat, words), words.say(key, **own_words)]
+    can_be_covered = brief.terms.alternates is not None or brief.terms.proxies is not None
+    row = actions(
+        "absent",
+        button("away.open", words.say("button-arrange-cover"), f"meeting:{brief.meeting.id}")
+        if can_be_covered or brief.terms.stand_in is not None
+        else None,
+        button("meeting.share-view", words.say("away-submit-views"), brief.meeting.id),
+        button("meeting.come", words.say("button-come"), brief.meeting.id),
+    )
+    return render_about_meeting(brief, words, words.say("absent-sent"), notes, row)
 
 
-def _who_stands_in(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
-    """To the chair: which member takes the chair."""
-    who = brief.holders.get(brief.stand_in) if seat == brief.terms.chair else None
-    return [] if who is None else [words.say("absent-stand-in", names=person(who))]
+def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
+    if brief.named_until is None:
+        return words.say("absent-uncovered")
+    key = "absent-deputy-by" if brief.now <= brief.named_until else "absent-deputy-too-late"
+    return words.say(key, moment=words.deadline(brief.named_until, brief.meeting.zone), **body_words(brief.terms))
 
 
-def _chair_clause(brief: MeetingBrief, words: Words) -> str:
-    rule = brief.terms.meetings.chair_absent
-    return words.cited(rule.clause if rule is not None else "")
+def _list_arrangements(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
+    absent, lines = brief.around.absent[seat], []
+    if absent.alternates:
+        key = "absent-alternate-comes" if absent.accepted else "absent-alternate-asked"
+        names = words.listing([person(deputy) for deputy in absent.alternates])
+        lines.append(words.say(key, names=names, **body_words(brief.terms)))
+    lines += [words.say("absent-proxy-given")] if absent.proxy else []
+    lines += [words.say("absent-view-shared")] if absent.view else []
+    if seat == brief.terms.chair and brief.holders.get(brief.stand_in):
+        lines.append(words.say("away-chair-named", who=holder_of(brief.terms, brief.stand_in, words)))
+    return lines
 
 
-def _arranged(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
-    """What is arranged for the seat so far."""
-    now = brief.around.absent.get(seat)
-    if now is None:
-        return []
-    said = []
-    if now.alternates:
-        key = "absent-alternate-comes" if now.accepted else "absent-alternate-asked"
-        said.append(words.say(key, names=words.listing([person(one) for one in now.alternates])))
-    said += [words.say("absent-proxy-given")] if now.proxy else []
-    said += [words.say("absent-view-shared")] if now.view else []
-    return said
+def _describe_state(brief: MeetingBrief, words: Words) -> str:
+    return words.say(f"meeting-state-{brief.sitting.state}")
+
+
+def _render_agenda_row(brief: MeetingBrief, words: Words) -> Block:
+    return actions("chair", button("agenda.show", words.say("button-agenda"), brief.meeting.id))
 
 
 def stand_in_named(brief: MeetingBrief, data: Data, words: Words) -> Message:
-    """To the member whom the chair has named to take the chair at this meeting, or who is needed no more."""
-    facts = {**named(brief, words), **body_words(brief.terms)}
+    """Tell a member that the Chair has named them to take the chair, or no longer needs them."""
     if brief.stand_in != text_of(data, "seat"):
-        return note([words.say("stand-in-named-no-more", **facts)])
-    rule = brief.terms.stand_in
-    lead = words.say("stand-in-named", cited=words.cited(rule.clause if rule is not None else ""), **facts)
+        return render_about_meeting(brief, words, words.say("stand-in-named-no-more"), [])
+    lead = words.say("stand-in-asked", **body_words(brief.terms))
     if brief.sitting.state != "called":
-        return note([lead, words.say(f"meeting-state-{brief.sitting.state}")])
-    show = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
-    return note([lead, words.say("stand-in-named-what", **facts)], actions("stand-in", show))
+        return render_about_meeting(brief, words, lead, [_describe_state(brief, words)])
+    notes = [words.say("stand-in-named-what", **body_words(brief.terms))]
+    return render_about_meeting(brief, words, lead, notes, _render_agenda_row(brief, words))
 
 
 def chair_absent(brief: MeetingBrief, data: Data, words: Words) -> Message:
-    """To the others who see to the chair: nobody is named to take it at this meeting."""
-    seat = text_of(data, "seat")
-    facts = {"seat": holder_of(brief.terms, seat, words) if seat else "", **named(brief, words)}
-    lead = words.say("chair-absent", cited=_chair_clause(brief, words), **facts, **body_words(brief.terms))
-    if brief.sitting.state != "called":
-        return note([lead, words.say(f"meeting-state-{brief.sitting.state}")])
+    """Warn the other officers that no one is named to take the chair."""
     if brief.around.chair_covered:
-        return note([lead, words.say("chair-covered")])
-    show = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
-    return note([lead, words.say("chair-absent-others", **body_words(brief.terms))], actions("chair", show))
-
-
-def share_view(brief: MeetingBrief, words: Words) -> Block:
-    """What is to be said, and on which item."""
-    ahead = [one for one in brief.items if one.item.state.value in AHEAD and one.item.kind.value == "matter"]
-    choices = [(one.item.id, item_title(one, words)) for one in ahead]
-    fields = [form.chosen(Field(name="item", label=words.say("view-item"), optional=True), choices)] if choices else []
-    typed = question("words", "view-words", words)
-    return form.sheet(
-        "meeting.share-view",
-        "share-view",
-        [
-            which(brief, words),
-            rich(paragraph(words.say("view-intro"))),
-            *fields,
-            form.typed(typed, lines=True, most=VIEW),
-        ],
-        words,
-        about=brief.meeting.id,
-    )
+        return render_about_meeting(brief, words, words.say("chair-covered"), [])
+    seat, lead = text_of(data, "seat"), words.say("chair-needed")
+    if brief.sitting.state != "called":
+        return render_about_meeting(brief, words, lead, [_describe_state(brief, words)])
+    notes = [words.say("chair-apologised", who=holder_of(brief.terms, seat, words))] if seat else []
+    notes.append(words.say("chair-absent-others", **body_words(brief.terms)))
+    return render_about_meeting(brief, words, lead, notes, _render_agenda_row(brief, words))
 
 
 def view_given(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
-    """To whoever presides: what a member who will not be there wants to be said."""
-    one = next((v for v in brief.around.views if v.id == text_of(data, "view")), None)
-    if one is None:
+    """Pass an absent member's views to the person who will be in the chair."""
+    view = next((view for view in brief.around.views if view.id == text_of(data, "view")), None)
+    if view is None:
         return None
-    lead = words.say("view-given", **named(brief, words), **_facts(one, brief, words))
-    said = own_lines(one.words, VIEW)
-    return message([lead, said], [rich(paragraph(lead), quote(said))])
+    facts = _describe_view(view, brief, words)
+    lead, notes = words.say("view-from", **facts), [words.say("view-about", **facts)]
+    return render_about_meeting(brief, words, lead, notes, rich(quote(own_lines(view.words, VIEW))))
 
 
 def views_on(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:
-    """What absent members want to be said on the item that is being taken, and on all of them."""
-    shared = [view for view in brief.around.views if view.item in ("", one.item.id)][-MAX_VIEWS:]
-    blocks = []
-    for view in shared:
-        lead = words.say("view-line", **_facts(view, brief, words))
-        blocks.append(rich(paragraph(lead), quote(own_lines(view.words, VIEW))))
-    return blocks
+    """Render absent members' views on the current item, and on the whole agenda."""
+    views = [view for view in brief.around.views if view.item in ("", one.item.id)][-MAX_VIEWS:]
+    return [
+        rich(
+            paragraph(words.say("view-line", **_describe_view(view, brief, words))), quote(own_lines(view.words, VIEW))
+        )
+        for view in views
+    ]
 
 
-def _facts(view: ViewShared, brief: MeetingBrief, words: Words) -> dict[str, str]:
-    about = next((one for one in brief.items if one.item.id == view.item), None)
-    on = own(item_title(about, words), 150) if about is not None else words.say("view-on-all")
-    return {"who": person(view.person), "seat": title_of(brief.terms, view.seat), "item": on}
+def _describe_view(view: ViewShared, brief: MeetingBrief, words: Words) -> dict[str, str]:
+    entry = next((entry for entry in brief.items if entry.item.id == view.item), None)
+    item = own(item_title(entry, words), 150) if entry is not None else words.say("view-on-all")
+    return {"who": own(brief.names.get(view.person, ""), 100) or person(view.person), "item": item}

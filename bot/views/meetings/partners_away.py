@@ -16,22 +16,12 @@ POSITION = 500
 
 
 def partners_away(brief: MeetingBrief, item: str, words: Words) -> list[Block]:
-    """A line for each partner that is not there; `item`: of the agenda, or "" where all of it is written about."""
-    return [context(_line(one, brief, item, words)) for one in brief.around.partners_away]
+    """Render a warning for each absent partner. `item` is an agenda item's ID, or "" for the whole meeting."""
+    return [context(_describe_partner(partner, brief, item, words)) for partner in brief.around.partners_away]
 
 
-def _line(one: AbsentPartner, brief: MeetingBrief, item: str, words: Words) -> str:
-    rule = brief.terms.absence
-    facts = {
-        "organisation": title_of(brief.terms, one.organisation),
-        "cited": words.cited("" if rule is None else rule.clause),
-    }
-    wrote = one.on(item) if item else one.positions
-    if not wrote:
-        return words.say("partner-away", **facts)
-    said = [own_lines(view.words, POSITION) for view in wrote if view.words]
-    return (
-        words.say("partner-away-wrote", **facts, position=" ".join(said))
-        if said
-        else words.say("partner-away-sent", **facts)
-    )
+def _describe_partner(partner: AbsentPartner, brief: MeetingBrief, item: str, words: Words) -> str:
+    positions = partner.on(item) if item else partner.positions
+    text = " ".join(own_lines(position.words, POSITION) for position in positions if position.words)
+    key = "partner-away-wrote" if text else "partner-away-sent" if positions else "partner-away"
+    return words.say(key, organisation=title_of(brief.terms, partner.organisation), position=text)

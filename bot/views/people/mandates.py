@@ -1,210 +1,233 @@
-"""Messages about acting and voting for others for some time: asked, answered, ended, back at the meeting."""
+"""Private messages about a deputy or proxy for a meeting or period, and the votes of a free proxy."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from bot.text import HOME_ZONE, Words, own, person, stress
-from bot.views.components.blocks import Block, Message, actions, asking_first, button, discreetly, note
+from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, message, quote, rich, section
 from bot.views.components.message_data import text_of
-from bot.views.decisions.wording import gist, named, running, seat_title, until, who_with_seat
+from bot.views.decisions.wording import running
+from bot.views.people.cover_requests import (
+    Subject,
+    describe_state,
+    describe_vote,
+    render_answers,
+    render_heading,
+    render_outcome,
+    render_request,
+)
+from bot.views.people.names import name_both_ways
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
+    from storage.facts import LodgedProxy
 
 Data = Mapping[str, object]
 CHOICES = ("for", "against", "abstain")
 NAME = 40
+MAX_PROPOSAL = 600
 
 
 def span(words: Words, zone: str, held: datetime | None, begins: datetime | None, ends: datetime | None) -> str:
-    """For how long: at a meeting, from a day to a day (the last one included), or until it is ended."""
+    """Describe what a mandate covers: one meeting, a period including its last day, or everything until it is ended."""
     if held is not None:
-        return words.say("span-meeting", moment=words.moment(held, zone))
+        return words.say("span-meeting", moment=words.deadline(held, zone))
     if ends is None:
         return words.say("span-standing")
-    last = words.date(ends - timedelta(microseconds=1), zone)
+    last = words.past(ends - timedelta(microseconds=1), zone)
     if begins is None:
         return words.say("span-until", last=last)
-    return words.say("span-period", first=words.date(begins, zone), last=last)
+    return words.say("span-period", first=words.past(begins, zone), last=last)
 
 
 def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """To whoever is asked: by whom, for which seat, how long, and accept or decline."""
-    kind, facts = text_of(data, "kind") or "alternate", _facts(data, words)
-    asked = words.say(f"mandate-offer-{kind}", **{**facts, "who": person(text_of(data, "given_by"))})
-    state = text_of(data, "state")
-    if state != "offered":
-        ended = [words.say(f"offer-answered-{state}")] if state else []
-        how = [words.say("mandate-how-to-end"), *_authority(data, words)] if state == "accepted" else []
-        return note([asked, *ended, *how], *([_end(data, "held", words)] if state == "accepted" else []))
-    row = actions(
-        "mandate",
-        button("mandate.accept", words.say(f"button-mandate-accept-{kind}", **facts), text_of(data, "mandate")),
-        button("mandate.decline", words.say("button-mandate-decline"), text_of(data, "mandate")),
-    )
+    """Ask someone to be a deputy or proxy, or show how the request stands."""
+    kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
+    subject = _describe_mandate(data, words)
     if kind == "proxy":
-        key = "mandate-offer-proxy-free" if data.get("free") else "mandate-offer-proxy-set"
-        return note([asked, words.say(key)], row)
-    return note([asked, words.say("mandate-offer-alternate-what"), *_authority(data, words)], row)
+        effect = "cover-effect-free" if data.get("free") else "cover-effect-set"
+    else:
+        effect = "cover-effect-attend" if data.get("authority") is False else "cover-effect-deputy"
+    if state == "offered":
+        answers = render_answers("mandate", text_of(data, "mandate"), words)
+        return render_request(words.say(f"cover-ask-{kind}", **facts), subject, [words.say(effect, **facts)], answers)
+    outcome = describe_state(kind, state or "ended", facts["member"], words)
+    if state != "accepted":
+        return render_outcome(outcome, subject)
+    return render_outcome(outcome, subject, _describe_authority(data, words), _render_end_row(data, "held", words))
 
 
 def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """To the member who asked: accepted, and how to end it; or declined, and what to do instead."""
-    kind, facts = text_of(data, "kind") or "alternate", _facts(data, words)
-    state = text_of(data, "state")
-    said = words.say(f"mandate-{kind}-{'declined' if state == 'declined' else 'accepted'}", **facts)
+    """Tell the member whether their deputy or proxy has accepted."""
+    kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
+    subject = _describe_mandate(data, words)
     if state == "ended":
-        return note([said, words.say("offer-answered-ended")])
-    if state == "declined" and (body := text_of(data, "body_id")):
-        does = "acting.name" if kind == "alternate" else "acting.proxy"
-        again = button(does, words.say(f"button-mandate-another-{kind}", **facts), body)
-        return note([said], actions("mandate", again))
-    return note([said], *([_end(data, "given", words)] if state == "accepted" else []))
+        return render_outcome(words.say(f"mandate-{kind}-ended-given", **facts), subject)
+    if state != "declined":
+        notes = _describe_authority(data, words) or [words.say(f"mandate-{kind}-accepted.note")]
+        rows = [_render_end_row(data, "given", words)] if state == "accepted" else []
+        return render_outcome(words.say(f"mandate-{kind}-accepted", **facts), subject, notes, *rows)
+    meeting = text_of(data, "meeting_id")
+    target = f"meeting:{meeting}" if meeting else text_of(data, "body_id")
+    again = button("acting.name" if kind == "alternate" else "acting.proxy", words.say("button-ask-another"), target)
+    rows = [actions("mandate", again)] if target else []
+    return render_outcome(words.say("mandate-declined", **facts), subject, [], *rows)
 
 
 def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """To both, and to whoever ended it: it holds no longer."""
-    kind, to = text_of(data, "kind") or "alternate", text_of(data, "to")
-    reader = {text_of(data, "given_by"): "-given", text_of(data, "person"): "-held"}.get(to, "") if to else ""
-    said = words.say(f"mandate-{kind}-ended{reader}", **_facts(data, words))
-    replaced = words.say("mandate-ended-replaced") if text_of(data, "why") == "replaced" else ""
-    return note([f"{said} {replaced}".strip()])
+    """Tell both people, and anyone else who ended it, that the arrangement is over."""
+    recipient = text_of(data, "to")
+    sides = {text_of(data, "given_by"): "-given", text_of(data, "person"): "-held"}
+    side = sides.get(recipient, "") if recipient else ""
+    outcome = words.say(f"mandate-{_get_kind(data)}-ended{side}", **_read_facts(data))
+    notes = [words.say("mandate-votes-count")] if _get_kind(data) == "alternate" else []
+    notes += [words.say("mandate-ended-replaced")] if text_of(data, "why") == "replaced" else []
+    return render_outcome(outcome, _describe_mandate(data, words), notes)
 
 
 def return_asked(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """To whoever presides: a member is back; leave, or not now."""
-    facts, answer = _facts(data, words), text_of(data, "answer")
-    asked = words.say("return-asked", **facts)
+    """Ask the person in the chair whether a member who is back can take over from their deputy."""
+    facts, answer, mandate = _read_facts(data), text_of(data, "answer"), text_of(data, "mandate")
     if answer:
-        return note([asked, words.say(f"return-asked-{answer}", **facts)])
+        return _render_lines(words.say(f"return-asked-{answer}", **facts))
     row = actions(
         "return",
-        button("return.agree", words.say("button-return-agree"), text_of(data, "mandate")),
-        button("return.refuse", words.say("button-return-refuse"), text_of(data, "mandate")),
+        button("return.agree", words.say("button-return-agree"), mandate),
+        button("return.refuse", words.say("button-return-refuse"), mandate),
     )
-    return note([asked, words.say("return-asked-between")], row)
+    return _render_lines(words.say("return-request", **facts), words.say("return-asked-between"), rows=[row])
 
 
 def return_noted(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """To the member who is back: it has been asked."""
-    return note([words.say("return-noted", **_facts(data, words))])
+    facts = _read_facts(data)
+    return _render_lines(words.say("away-requested", who=facts["by"]), words.say("return-pending", **facts))
 
 
 def return_answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """To the member who is back, and to the alternate."""
-    answer = "no" if text_of(data, "answer") == "no" else "yes"
-    return note([words.say(f"return-answered-{answer}", **_facts(data, words))])
+    key, facts = f"return-answered-{'no' if text_of(data, 'answer') == 'no' else 'yes'}", _read_facts(data)
+    return _render_lines(words.say(key, **facts), words.say(f"{key}.note", **facts))
 
 
 def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To whoever carries a free proxy: three buttons of its own, with the seat's name on each."""
-    proxy = next((one for one in brief.proxies if one.id == text_of(data, "proxy")), None)
+    """Ask the holder of a free proxy to cast it. Their choice is never in the notification or the first block."""
+    proxy = _find_proxy(brief, data)
     if proxy is None:
         return None
-    who = who_with_seat(brief, person(proxy.lodged_by), proxy.grantor, words)
-    lines = [lead := words.say("proxy-ballot", who=who, decision=named(brief, words))]
-    if (mine := brief.chosen.get(proxy.id)) is not None:
-        choice = stress(words.say(f"choice-{mine[0]}"))
-        lines.append(words.say("proxy-ballot-chosen", choice=choice, ballot=mine[1]))
-    if proxy.state != "accepted":
-        return discreetly(note([*lines, words.say("proxy-ballot-ended")]), lead)
-    if not running(brief):
-        return discreetly(note([*lines, words.say("proxy-ballot-over")]), lead)
-    if brief.needs_no_vote:
-        return discreetly(note([words.say("colon", label=named(brief, words), said=words.say("must-plan"))]), lead)
-    title = seat_title(brief, proxy.grantor)
-    row = proxy_choices(proxy.id, brief.ref, words, title)
-    lines += [gist(brief, words), words.say("proxy-ballot-until", moment=until(brief, words))]
-    return discreetly(note(lines, actions("proxyvote", *row)), lead)
+    member, first = name_both_ways(proxy.lodged_by, brief.names.get(proxy.lodged_by, ""))
+    subject, chosen = describe_vote(brief, words), brief.chosen.get(proxy.id)
+    lead = words.say("proxy-vote-for", member=member)
+    status = [strong(_describe_choice(chosen[0], member, words))] if chosen else []
+    footer = words.say("proxy-vote-receipt", receipt=chosen[1]) if chosen else ""
+    if proxy.state != "accepted" or not running(brief) or brief.needs_no_vote:
+        why = "proxy-ballot-ended" if proxy.state != "accepted" else "must-plan" if running(brief) else "cover-closed"
+        blocks = [section(strong(lead)), subject.block, section(*status, words.say(why))]
+        return message([lead, *subject.lines, words.say(why)], blocks, footer=footer)
+    if brief.amount_pence:
+        subject = replace(subject, details=[*subject.details, words.money(brief.amount_pence)])
+    blocks = [
+        render_heading(lead),
+        subject.block,
+        *([rich(quote(own_lines(brief.text, MAX_PROPOSAL)))] if brief.text else []),
+        section(*status, words.say("proxy-vote-note", first=first)),
+        actions("proxyvote", *proxy_choices(proxy.id, brief.ref, words, brief.names.get(proxy.lodged_by, ""))),
+        actions("besides", button("decision.needed", words.say("button-details"), brief.id)),
+    ]
+    return message([lead, *subject.lines], blocks, footer=footer)
 
 
 def proxy_reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To whoever carries a free proxy and has chosen nothing yet, with the buttons; nothing once that is settled."""
-    proxy = next((one for one in brief.proxies if one.id == text_of(data, "proxy")), None)
+    """Repeat the request to cast a free proxy, unless that is settled."""
+    proxy = _find_proxy(brief, data)
     if proxy is None or proxy.state != "accepted" or not running(brief) or proxy.id in brief.chosen:
         return None
-    who = who_with_seat(brief, person(proxy.lodged_by), proxy.grantor, words)
-    lead = words.say("proxy-reminder", who=who, decision=named(brief, words))
-    row = proxy_choices(proxy.id, brief.ref, words, seat_title(brief, proxy.grantor))
-    lines = [lead, gist(brief, words), words.say("proxy-ballot-until", moment=until(brief, words))]
-    return note(lines, actions("proxyvote", *row))
+    return proxy_ballot(brief, data, words)
 
 
 def proxy_choices(proxy: str, ref: str, words: Words, seat: str = "") -> list[Block]:
-    """The three choices for a seat whose free proxy one carries; each makes sense alone."""
-    made = []
-    for choice in CHOICES:
-        label = words.say(f"button-proxy-{choice}", seat=seat) if seat else words.say(f"button-by-proxy-{choice}")
-        spoken = words.say("button-by-proxy-long", label=label, ref=ref)
-        made.append(button(f"proxyvote.{choice}", label, proxy, spoken))
-    return made
+    """Return the three buttons for casting a free proxy. A screen reader also hears `seat`, which says whose it is."""
+    about = ", ".join(filter(None, (words.called(own(seat, NAME)), ref)))
+    labels = {choice: words.say(f"button-by-proxy-{choice}") for choice in CHOICES}
+    return [
+        button(f"proxyvote.{choice}", label, proxy, words.say("button-about", label=label, ref=about))
+        for choice, label in labels.items()
+    ]
 
 
 def proxy_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To whoever carries a free proxy: what was recorded, and what it replaced."""
-    facts = {
-        "seat": seat_title(brief, text_of(data, "seat")),
-        "decision": named(brief, words),
-        "choice": stress(words.say(f"choice-{text_of(data, 'choice')}")),
-        "ballot": stress(text_of(data, "vote")),
-    }
-    lines, replaced = [words.say("proxy-receipt", **facts)], text_of(data, "replaced")
+    """Confirm how a free proxy was cast."""
+    seat = text_of(data, "seat")
+    grantor = next((proxy.lodged_by for proxy in reversed(brief.proxies) if proxy.grantor == seat), "")
+    member = name_both_ways(grantor, brief.names.get(grantor, ""))[0] or words.say("somebody-new")
+    lines, replaced = [strong(_describe_choice(text_of(data, "choice"), member, words))], text_of(data, "replaced")
     if data.get("stands") is False:
-        lines.append(words.say("receipt-overtaken"))
+        lines.append(words.say("proxy-vote-overtaken"))
     elif replaced:
-        lines.append(words.say("receipt-replaced", choice=words.say(f"choice-{replaced}")))
-    return discreetly(note(lines), words.say("proxy-receipt-notified", seat=facts["seat"], decision=facts["decision"]))
-
-
-def _facts(data: Data, words: Words) -> dict[str, object]:
-    """What the sentences of a mandate ask for."""
-    said = data.get("words")
-    own_words = {"alternate": "alternate", "chair": "chair"} | (dict(said) if isinstance(said, Mapping) else {})
-    zone = text_of(data, "zone") or HOME_ZONE
-    moments = (_moment(data, name) for name in ("held_at", "begins_at", "ends_at"))
-    return {
-        **own_words,
-        "who": person(text_of(data, "person"), words.say("somebody-new")),
-        "member": person(text_of(data, "given_by"), words.say("somebody-new")),
-        "by": person(text_of(data, "by"), words.say("somebody-new")),
-        "back": person(text_of(data, "back"), words.say("somebody-new")),
-        "seat": own(text_of(data, "seat"), 100),
-        "body": own(text_of(data, "body"), 100),
-        "span": span(words, zone, *moments),
-        "cited": words.cited(text_of(data, "clause")),
-    }
-
-
-def _authority(data: Data, words: Words) -> list[str]:
-    told = data.get("authority")
-    if not isinstance(told, bool):
-        return []
-    return [words.say("mandate-offer-with-authority" if told else "mandate-offer-without-authority")]
-
-
-def _end(data: Data, side: str, words: Words) -> Block:
-    kind = text_of(data, "kind") or "alternate"
-    label = end_label(kind, side, text_of(data, "name"), text_of(data, "member"), words)
-    return actions("mandate", end_button(text_of(data, "mandate"), label, words))
+        lines.append(words.say("proxy-vote-replaced", choice=words.say(f"choice-{replaced}")))
+    subject, footer = describe_vote(brief, words), words.say("proxy-vote-receipt", receipt=text_of(data, "vote"))
+    notification = [words.say("proxy-receipt-notified"), subject.lines[0]]
+    return message(notification, [section(strong(subject.lines[0])), section(*lines)], footer=footer)
 
 
 def end_label(kind: str, side: str, name: str, member: str, words: Words) -> str:
-    """For the member who gave it (`given`) or whoever was given it (`held`): it names the other one."""
+    """Return what a screen reader says for the End button. `side` is "given" for the member, or else "held"."""
     other = member if side == "held" else name
-    key = f"button-mandate-end-{kind}-{side}"
-    return words.say(key, who=own(other, NAME)) if other else words.say("button-mandate-end")
+    return words.say(f"end-{kind}-{side}", who=own(other, NAME)) if other else words.say("button-mandate-end")
 
 
 def end_button(mandate: str, label: str, words: Words) -> Block:
-    """Ends a mandate, after asking."""
-    sure, text = words.say("button-mandate-end-sure"), words.say("button-mandate-end-sure-text")
-    yes, no = words.say("button-mandate-end-yes"), words.say("close-form")
-    return asking_first(button("mandate.end", label, mandate), sure, text, yes, no)
+    """Return the button that ends a mandate after asking. `label` is its accessibility label."""
+    end = button("mandate.end", words.say("button-mandate-end"), mandate, label)
+    title, warning = words.say("mandate-end-sure"), words.say("mandate-end-sure.text")
+    return asking_first(end, title, warning, words.say("button-mandate-end"), words.say("close-form"))
 
 
-def _moment(data: Data, name: str) -> datetime | None:
-    told = text_of(data, name)
-    return datetime.fromisoformat(told) if told else None
+def _find_proxy(brief: DecisionBrief, data: Data) -> LodgedProxy | None:
+    return next((proxy for proxy in brief.proxies if proxy.id == text_of(data, "proxy")), None)
+
+
+def _describe_choice(choice: str, member: str, words: Words) -> str:
+    return words.say("proxy-vote-cast", choice=words.say(f"choice-{choice}"), member=member)
+
+
+def _render_lines(lead: str, *notes: str, rows: list[Block] | None = None) -> Message:
+    return message([lead, *notes], [section(strong(lead), *notes), *(rows or ())])
+
+
+def _get_kind(data: Data) -> str:
+    return text_of(data, "kind") or "alternate"
+
+
+def _describe_mandate(data: Data, words: Words) -> Subject:
+    moments = (text_of(data, name) for name in ("held_at", "begins_at", "ends_at"))
+    held, begins, ends = (datetime.fromisoformat(moment) if moment else None for moment in moments)
+    title = span(words, text_of(data, "zone") or HOME_ZONE, held, begins, ends)
+    return Subject(title=title, details=[own(text_of(data, "body"), 100)])
+
+
+def _read_facts(data: Data) -> dict[str, str]:
+    """Return the names in a message's data. Messages that earlier versions queued have only the people's IDs."""
+    own_words = data.get("words")
+    member, first = name_both_ways(text_of(data, "given_by"), text_of(data, "member"))
+    back = text_of(data, "back")
+    return {
+        "alternate": "alternate",
+        **(own_words if isinstance(own_words, Mapping) else {}),
+        "who": name_both_ways(text_of(data, "person"), text_of(data, "name"))[0],
+        "member": member,
+        "first": first,
+        "by": person(text_of(data, "by")),
+        "back": member if back == text_of(data, "given_by") else person(back),
+    }
+
+
+def _describe_authority(data: Data, words: Words) -> list[str]:
+    return [words.say("mandate-no-vote", **_read_facts(data))] if data.get("authority") is False else []
+
+
+def _render_end_row(data: Data, side: str, words: Words) -> Block:
+    label = end_label(_get_kind(data), side, text_of(data, "name"), text_of(data, "member"), words)
+    return actions("mandate", end_button(text_of(data, "mandate"), label, words))

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import own
-from bot.views.components.blocks import Message, note
+from bot.text import own, strong
+from bot.views.components.blocks import Message, message, section
 from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
@@ -15,7 +15,8 @@ if TYPE_CHECKING:
 
 
 def member_missed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """How much it was, what follows, and what the member can do."""
-    facts = {"body": own(text_of(data, "body_name"), 100), "count": data.get("number", 0)}
-    said = words.say(f"missed-{text_of(data, 'what')}", cited=words.cited(text_of(data, "clause")), **facts)
-    return note([said, words.say(f"missed-then-{text_of(data, 'then')}")])
+    """Tell a member how much they have missed, and what follows from that."""
+    lead = words.say(f"missed-{text_of(data, 'what')}", count=data.get("number", 0))
+    effect = words.say(f"missed-then-{text_of(data, 'then')}", cited=words.cited(text_of(data, "clause")))
+    committee = own(text_of(data, "body_name"), 100)
+    return message([lead, effect, committee], [section(strong(lead), effect)], footer=committee)

@@ -14,24 +14,21 @@ from bot.views.components.blocks import Block, context, paragraph, rich
 from bot.views.components.fields import asked_how
 from bot.views.components.form import Field, question
 from bot.views.decisions.periods import is_veto
-from bot.views.decisions.readers import proxy_quorum
 from bot.views.decisions.tallies import heads
 from bot.views.decisions.titles import in_short
-from bot.views.decisions.wording import clause_of, seat_title, until
-from bot.views.votes import refused
+from bot.views.decisions.wording import clause_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
-    from bot.services.read_models.decision import DecisionBrief, SeatBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.ratification_votes import MeetingAsked
 
 REASON = 500
 ORGANISATION = 150
 KINDS = ("financial", "professional", "personal", "indirect")
-ALIVE = ("offered", "accepted")
 NOT_AGREED = ("against", "abstained")
 PROXY_FIELD = "proxy."
 """Followed by a seat, this names the field for that seat's free proxy."""
@@ -68,44 +65,6 @@ def _before(entered: Mapping[str, str], words: Words) -> str:
     if not organisation:
         return nature
     return f"{nature}\n{plainly(words.say('interest-of', organisation=own(organisation, ORGANISATION)))}".strip()
-
-
-def alternate(brief: DecisionBrief, words: Words, people: Sequence[tuple[str, str]] = ()) -> Block:
-    """Who is to act in the reader's seat; `people`: (id, name) of those who can."""
-    if (stop := no_seat(brief, words) or has_voted(brief, words)) is not None:
-        return stop
-    facts = {"decision": in_short(brief, words), "moment": until(brief, words), **body_words(brief.terms)}
-    field = Field(
-        name="person", label=words.say("alternate-person", **facts), hint=words.say("alternate-person.hint", **facts)
-    )
-    intro = words.say("alternate-intro", **facts)
-    return about_decision(
-        brief,
-        words,
-        ("alternate.send", "alternate"),
-        intro,
-        [form.one_of(field, people), *fields.authority(brief.terms, words)],
-    )
-
-
-def proxy(brief: DecisionBrief, words: Words) -> Block:
-    """Who is to carry the reader's vote, and how it votes. Only members who may still carry one are offered."""
-    if (stop := no_seat(brief, words) or has_voted(brief, words)) is not None:
-        return stop
-    holders = _holders(brief, words)
-    if not holders:
-        return pages.page(words, "proxy", [words.say("proxy-nobody", **body_words(brief.terms))])
-    facts = {"decision": in_short(brief, words), "cited": words.cited(clause_of(brief, "proxies"))}
-    return about_decision(
-        brief,
-        words,
-        ("proxy.give", "proxy"),
-        f"{words.say('proxy-intro', **facts)} {words.say(proxy_quorum(brief))}",
-        [
-            form.one_of(Field(name="holder", label=words.say("proxy-holder")), holders),
-            fields.instruction(brief.terms.proxies, words),
-        ],
-    )
 
 
 def decline_signature(brief: DecisionBrief, words: Words) -> Block:
@@ -236,32 +195,3 @@ def no_seat(brief: DecisionBrief, words: Words, code: str = "not-a-voting-member
     clause = clause_of(brief, "attendance" if reader.attendee else "membership")
     finding = Finding(code=code, clause=clause, met=False)
     return pages.refusal(finding, brief.terms, words)
-
-
-def has_voted(brief: DecisionBrief, words: Words) -> Block | None:
-    """For a reader who has voted: that nobody else can, with their vote's buttons, and no form that is only refused."""
-    reader = brief.reader
-    if reader is None or reader.my_ballot is None:
-        return None
-    seat = next(iter((*reader.seats, *reader.acting_for)), "")
-    return refused.page(Finding(code="already-voted", met=False, facts={"seat": seat}), brief, words)
-
-
-def _holders(brief: DecisionBrief, words: Words) -> list[tuple[str, str]]:
-    """(person, name and seat) of every member who could carry one more proxy."""
-    mine = set(brief.reader.seats) if brief.reader else set()
-    return [
-        (seat.person, fields.carrier(brief.names.get(seat.person, ""), seat_title(brief, seat.seat), words))
-        for seat in brief.seats
-        if seat.person and _can(brief, seat, mine)
-    ]
-
-
-def _can(brief: DecisionBrief, seat: SeatBrief, mine: set[str]) -> bool:
-    carried = sum(proxy.holder == seat.seat and proxy.state in ALIVE for proxy in brief.proxies)
-    gives = any(proxy.grantor == seat.seat and proxy.state in ALIVE for proxy in brief.proxies)
-    rule = brief.terms.proxies
-    votes = brief.terms.seat(seat.seat).votes
-    if rule is None or seat.seat in mine or seat.recused or gives or not votes:
-        return False
-    return carried < rule.per_holder

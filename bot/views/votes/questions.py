@@ -7,13 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
 from bot.text import Words, body_words, own_lines, person
-from bot.views.components.blocks import Block, Message, actions, message, note, paragraph, quote, rich
+from bot.views.components.blocks import Block, Message, actions, message, paragraph, quote, rich
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.conflicts import after_close, many_recused, member_barred
-from bot.views.decisions.details import proposing, to_read
+from bot.views.decisions.conflicts import after_close, many_recused
 from bot.views.decisions.prospects import if_barred, no_way
-from bot.views.decisions.readers import proxy_quorum, signing
 from bot.views.decisions.titles import in_short
 from bot.views.decisions.wording import running, seat_title, until, who_with_seat
 from bot.views.votes.earlier_rulings import change_button
@@ -83,48 +81,3 @@ def _on_what(brief: DecisionBrief, words: Words) -> str:
         return words.say("ruling-after-close")
     meeting = brief.answered.meeting
     return words.say("ruling-for-ratification", date=words.date(meeting.held_at, meeting.zone))
-
-
-def alternate_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To the alternate: who asks, on what, for how much and until when; accept or decline."""
-    offer = next((n for n in brief.nominations if n.id == text_of(data, "nomination")), None)
-    if offer is None:
-        return None
-    who = who_with_seat(brief, person(offer.nominated_by), offer.seat, words)
-    facts = {"who": who, "decision": in_short(brief, words), "moment": until(brief, words)}
-    if offer.state != "offered":
-        return note([words.say("offer-alternate-was", **facts), words.say(f"offer-answered-{offer.state}")])
-    if not running(brief):
-        return note([words.say("offer-alternate-was", **facts), words.say("reminder-over")])
-    row = buttons.answer(
-        words,
-        "alternate",
-        offer.id,
-        ("alternate.accept", "button-alternate-accept"),
-        ("alternate.decline", "button-alternate-decline"),
-    )
-    barred = member_barred(brief, offer.seat)
-    what = words.say("offer-alternate-conflict" if barred else "offer-alternate-what")
-    return proposing(
-        brief, words.say("offer-alternate", **facts), [to_read(brief, words), what, *signing(brief, words)], row
-    )
-
-
-def proxy_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To the holder: who asks, on what, for how much and until when, what it counts for; accept or decline."""
-    proxy = next((p for p in brief.proxies if p.id == text_of(data, "proxy")), None)
-    if proxy is None:
-        return None
-    who = who_with_seat(brief, person(proxy.lodged_by), proxy.grantor, words)
-    facts = {"who": who, "decision": in_short(brief, words), "moment": until(brief, words)}
-    if proxy.state != "offered":
-        return note([words.say("offer-proxy-was", **facts), words.say(f"offer-answered-{proxy.state}")])
-    if not running(brief):
-        return note([words.say("offer-proxy-was", **facts), words.say("reminder-over")])
-    row = buttons.answer(
-        words, "proxy", proxy.id, ("proxy.accept", "button-proxy-accept"), ("proxy.decline", "button-proxy-decline")
-    )
-    free = proxy.id in brief.free_proxies
-    what = [words.say("offer-proxy-what-free" if free else "offer-proxy-what")]
-    what += [] if free else [words.say(proxy_quorum(brief))]
-    return proposing(brief, words.say("offer-proxy", **facts), [to_read(brief, words), " ".join(what)], row)

@@ -68,15 +68,6 @@ def position(brief: DecisionBrief, words: Words) -> Block:
     return _render_form(brief, words, ("position.state", "position"), words.say("position-intro", **facts), fields)
 
 
-def views(brief: DecisionBrief, words: Words) -> Block:
-    """What the member wants the chair and the others to know beforehand."""
-    if (stop := no_seat(brief, words)) is not None:
-        return stop
-    intro = words.say("views-intro")
-    asked = form.typed(question("words", "views-words", words), lines=True, most=LONG)
-    return _render_form(brief, words, ("view.share", "views"), intro, [asked])
-
-
 def money(brief: DecisionBrief, words: Words) -> Block:
     """What money it commits; what follows from saying so stands above."""
     if (stop := no_seat(brief, words, "money-by-members")) is not None:

@@ -1,0 +1,166 @@
+"""The "I'm away" form, and every button and command that opens it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.handlers.core.answers import FIELD_BY_REFUSAL, respond_to_form
+from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.naming import make_decision_command
+from bot.handlers.core.slack_people import fetch_person_if_unknown
+from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Choice
+from bot.rules.parsing.references import body_typed
+from bot.services.alternates.mandate_answers import EndMandate, end_mandate
+from bot.services.alternates.mandate_spans import MEETING, PERIOD
+from bot.services.alternates.nominations import CancelNomination, cancel_nomination
+from bot.services.common.fields import FieldErrors
+from bot.services.meetings.absences import (
+    DEPUTY,
+    NO_ONE,
+    PROXY,
+    VOTE,
+    AbsenceRecorded,
+    LaterStepRefusedError,
+    ReportAbsence,
+    report_absence,
+)
+from bot.services.read_models.away import AwayQuery, read_away_options
+from bot.services.votes.proxies import RevokeProxy, revoke_proxy
+from bot.views.components import pages
+from bot.views.components.blocks import Block
+from bot.views.components.fields import AUTHORITY, FREE
+from bot.views.people.away import CHANGE, FORM, VIEWS_ONLY, render_confirmation, render_form
+
+_FIELD_BY_REFUSAL = FIELD_BY_REFUSAL | dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "chair")
+_FIELD_BY_REFUSAL |= dict.fromkeys(("already-named", "rules-on-the-seat"), "person")
+_FIELD_BY_REFUSAL |= dict.fromkeys(("alternate-too-late", "alternate-too-often"), "cover")
+_FIELD_BY_REFUSAL |= {"holder-has-no-seat": "holder"}
+
+
+def _make_opener(kind: str = "", cover: str = "", *, names_target: bool = False) -> Handler:
+    """Return a handler that opens the form with this kind of absence and this cover preset.
+
+    A button's value is `vote:ID`, `meeting:ID`, `any` or a committee's ID. With `names_target`, it is the bare ID of a
+    vote or meeting.
+    """
+
+    async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
+        value = f"{kind}:{tap.value}" if names_target else "" if tap.value == "any" else tap.value
+        target, body = (value, "") if ":" in value else (kind, value)
+        query = AwayQuery(act=tap.act, channel=tap.channel, body=body, key=body_typed(tap.text), target=target)
+        await desk.open_modal(tap, await _render(desk, tap, query, cover))
+        return None
+
+    return open_form
+
+
+async def _render(
+    desk: HandlerContext, tap: Interaction, query: AwayQuery, cover: str, entered: dict[str, str] | None = None
+) -> Block:
+    away, words = await desk.read(read_away_options, query), await desk.words(tap)
+    if away is not None:
+        return render_form(away, words, cover, entered)
+    return pages.page(words, "refusal", [words.say("away-not-found" if ":" in query.target else "acting-nobody")])
+
+
+async def _render_again(desk: HandlerContext, tap: Interaction) -> Block:
+    """Render the form for what is now chosen in it. Another committee keeps only the kind of absence."""
+    drawn_body, drawn_target, _ = tap.value.split()
+    body, target = tap.entered("committee") or drawn_body, tap.entered("miss") or drawn_target
+    query = AwayQuery(act=tap.act, body=body, target=target if body == drawn_body else target.partition(":")[0])
+    return await _render(desk, tap, query, tap.entered("cover"), tap.all_entered)
+
+
+async def redraw_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.update_modal(tap, await _render_again(desk, tap))
+    return None
+
+
+async def redraw_old_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Replace an earlier version's form with this one when its "For how long?" changes."""
+    cover = DEPUTY if tap.view.get("callback_id") == "acting.name-alternate" else PROXY
+    query = AwayQuery(act=tap.act, body=tap.value, target=MEETING if tap.entered("scope") == MEETING else PERIOD)
+    await desk.update_modal(tap, await _render(desk, tap, query, cover))
+    return None
+
+
+async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Record the form. If it was submitted before a changed choice had redrawn it, redraw it instead."""
+    body, target, cover = drawn = tap.value.split()
+    choices = (tap.entered(name) for name in ("committee", "miss", "cover"))
+    if any(choice not in ("", shown) for choice, shown in zip(choices, drawn, strict=True)):
+        return {"response_action": "update", "view": await _render_again(desk, tap)}
+    await fetch_person_if_unknown(desk, tap, tap.entered("person"))
+    instruction = tap.entered("instruction")
+    command = ReportAbsence(
+        act=tap.act,
+        body=body,
+        target=target,
+        cover=cover,
+        person=tap.entered("person") or tap.entered("holder"),
+        instruction=None if instruction in ("", FREE) else Choice(instruction),
+        authority=AUTHORITY.get(tap.entered("authority")),
+        place=int(tap.entered("place") or 0),
+        views=tap.entered("words"),
+        **{name: tap.entered(name) for name in ("seat", "first", "last", "chair", "item")},
+    )
+    try:
+        result = await desk.run(report_absence, command)
+    except LaterStepRefusedError as error:
+        result = error.result
+    if isinstance(result, AbsenceRecorded):
+        return await desk.confirm(tap, render_confirmation(result, await desk.words(tap)))
+    about = target.removeprefix(f"{VOTE}:") if target.startswith(VOTE) else body
+    return await respond_to_form(desk, replace(tap, value=about), _place_on_fields(result, tap), "")
+
+
+def _place_on_fields(result: Refusal | FieldErrors, tap: Interaction) -> Refusal | FieldErrors:
+    """Show a refusal on the field that can correct it, so that the rest of the form is not lost."""
+    if isinstance(result, FieldErrors):
+        moved = {"scope": "person", "meeting": "miss"}
+        return FieldErrors(errors={moved.get(name, name): finding for name, finding in result.errors.items()})
+    field = _FIELD_BY_REFUSAL.get(result.finding.code, "")
+    return FieldErrors(errors={field: result.finding}) if field in tap.all_entered else result
+
+
+async def cancel_request(desk: HandlerContext, tap: Interaction) -> Answer:
+    kind, _, request_id = tap.value.partition(":")
+    result: object
+    if kind == "nomination":
+        result = await desk.run(cancel_nomination, CancelNomination(act=tap.act, nomination=request_id))
+    elif kind == PROXY:
+        result = await desk.run(revoke_proxy, RevokeProxy(act=tap.act, proxy=request_id))
+    else:
+        result = await desk.run(end_mandate, EndMandate(act=tap.act, mandate=request_id))
+    if not isinstance(result, Refusal):
+        await desk.send_ephemeral(tap, (await desk.words(tap)).say("away-cancelled"))
+    return None
+
+
+open_for_deputy = _make_opener(PERIOD, DEPUTY)
+open_for_proxy = _make_opener(PERIOD, PROXY)
+open_for_vote_deputy = _make_opener(VOTE, DEPUTY, names_target=True)
+open_for_vote_views = _make_opener(VOTE, VIEWS_ONLY, names_target=True)
+
+ACTIONS = {
+    "away.open": _make_opener(),
+    CHANGE: redraw_form,
+    "away.cancel": cancel_request,
+    "acting.name": open_for_deputy,
+    "acting.proxy": open_for_proxy,
+    "acting.scope": redraw_old_form,
+    "alternate.send": open_for_vote_deputy,
+    "proxy.give": _make_opener(VOTE, PROXY, names_target=True),
+    "view.share": open_for_vote_views,
+    "meeting.share-view": _make_opener(MEETING, VIEWS_ONLY, names_target=True),
+}
+VIEWS = {FORM: submit_form}
+VERBS = {
+    "alternate": open_for_deputy,
+    "proxy": open_for_proxy,
+    "apologies": _make_opener(MEETING, NO_ONE),
+    "share": _make_opener(MEETING, VIEWS_ONLY),
+    "views": make_decision_command(open_for_vote_views),
+}

@@ -1,0 +1,240 @@
+"""Record the "I'm away" form in one transaction: a deputy or proxy, who takes the chair, views and apologies."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.facts.findings import Refusal
+from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, Span, read_span
+from bot.services.alternates.mandates import (
+    GiveStandingProxy,
+    MandateGiven,
+    NameAlternate,
+    give_standing_proxy,
+    name_alternate,
+)
+from bot.services.alternates.nominations import AlternateNominated, NominateAlternate, nominate_alternate
+from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
+from bot.services.common.fields import FieldErrors
+from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.refusals import refuse_unknown
+from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
+from bot.services.meetings.attendance import NoteSelf, note_self
+from bot.services.people.at_meeting import lasts, load_meeting, unfit_at
+from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
+from bot.services.votes.statements import ShareViews, Stated, share_views
+from storage.facts import Act, MandateKind, OfferState, PresenceState, SittingState
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from bot.rules.facts.record import Choice
+    from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Body, Mandate, Nomination
+    from storage.transaction import Transaction
+
+VOTE = "vote"
+DEPUTY, PROXY, NO_ONE = "deputy", "proxy", "none"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportAbsence:
+    """`target` is `vote:ID`, `meeting:ID` or `period`. `person` is the deputy or the proxy holder.
+
+    A deputy for a period without a `last` day is a standing deputy. `chair` is the member who will take the chair.
+    """
+
+    act: Act
+    body: str
+    target: str
+    cover: str = NO_ONE
+    person: str = ""
+    instruction: Choice | None = None
+    authority: bool | None = None
+    seat: str = ""
+    place: int = 0
+    first: str = ""
+    last: str = ""
+    chair: str = ""
+    views: str = ""
+    item: str = ""
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AbsenceRecorded:
+    """`request` is a new request for cover, as `nomination:ID`, `proxy:ID` or `mandate:ID`."""
+
+    zone: str
+    asked: str = ""
+    asked_name: str = ""
+    request: str = ""
+    is_covered: bool = False
+    """The deputy had already accepted for this absence, so was not asked again."""
+    is_standing: bool = False
+    is_signatory: bool = False
+    chair: str = ""
+    chair_name: str = ""
+    shared_views: bool = False
+    apologies: tuple[datetime, ...] = ()
+
+
+class LaterStepRefusedError(Exception):
+    """One part of the form was refused after another had been written. Raising this rolls both back."""
+
+    def __init__(self, result: Refusal | FieldErrors) -> None:
+        super().__init__()
+        self.result = result
+
+
+def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded | Refusal | FieldErrors:
+    """Record every part of the form, or none. Raises LaterStepRefusedError unless the first part is the one refused."""
+    body = tx.body(command.body)
+    if body is None:
+        return refuse_unknown("no-such-body")
+    kind, _, target_id = command.target.partition(":")
+    zone = tx.terms(body.terms).time_zone
+    if kind == VOTE:
+        outcome = AbsenceRecorded(zone=zone)
+        deputy: Nomination | Mandate | None = _find_deputy_for_vote(tx, command, target_id)
+        steps = _run_vote_steps(tx, command, target_id, is_new=deputy is None)
+    else:
+        request = _build_deputy_request(command, tx.now().astimezone(ZoneInfo(zone)).date().isoformat())
+        span = read_span(tx, body, request, tx.now(), standing=True)
+        if isinstance(span, FieldErrors):
+            return span
+        meetings = _lock_meetings(tx, body, span)
+        apologies = tuple(meeting.meeting.held_at for meeting in meetings)
+        outcome = AbsenceRecorded(zone=zone, apologies=apologies, is_standing=request.scope == STANDING)
+        deputy = _find_deputy_for_span(tx, command, span)
+        steps = _run_meeting_steps(tx, command, request, meetings, is_new=deputy is None)
+    if deputy is not None:
+        outcome = replace(outcome, asked=deputy.person, is_covered=deputy.state is OfferState.ACCEPTED)
+    for index, result in enumerate(steps):
+        if isinstance(result, Refusal | FieldErrors):
+            if index:
+                raise LaterStepRefusedError(result)
+            return result
+        outcome = _add_result(outcome, result)
+    names = {person: known.name for person, known in tx.people([outcome.asked, outcome.chair]).items()}
+    return replace(outcome, asked_name=names.get(outcome.asked, ""), chair_name=names.get(outcome.chair, ""))
+
+
+def _run_vote_steps(tx: Transaction, command: ReportAbsence, decision: str, *, is_new: bool) -> Iterator[object]:
+    act, person = command.act, command.person
+    if command.cover == DEPUTY and is_new:
+        nomination = NominateAlternate(act=act, decision=decision, person=person, authority=command.authority)
+        yield nominate_alternate(tx, nomination)
+    if command.cover == PROXY:
+        proxy = GiveProxy(act=act, decision=decision, holder_person=person, instruction=command.instruction)
+        yield give_proxy(tx, proxy)
+    if command.views.strip() or command.cover == NO_ONE:
+        yield share_views(tx, ShareViews(act=act, decision=decision, words=command.views))
+
+
+def _run_meeting_steps(
+    tx: Transaction, command: ReportAbsence, request: NameAlternate, meetings: list[MeetingFacts], *, is_new: bool
+) -> Iterator[object]:
+    """Apologies come last, so that officers are not warned of an empty chair that this form fills."""
+    act = command.act
+    if command.cover == DEPUTY and is_new:
+        yield name_alternate(tx, request)
+    if command.cover == PROXY:
+        proxy = GiveStandingProxy(
+            act=act,
+            body=command.body,
+            holder_person=command.person,
+            scope=request.scope,
+            instruction=command.instruction if request.meeting else None,
+            seat=command.seat,
+            meeting=request.meeting,
+            first=command.first,
+            last=command.last,
+        )
+        yield give_standing_proxy(tx, proxy)
+    if request.meeting and command.chair:
+        yield name_stand_in(tx, NameStandIn(act=act, meeting=request.meeting, person=command.chair))
+    if request.meeting and command.views.strip():
+        yield share_view(tx, ShareView(act=act, meeting=request.meeting, words=command.views, item=command.item))
+    for meeting in meetings:
+        if not sent_apologies(tx, meeting, act.person):
+            yield note_self(tx, NoteSelf(act=act, meeting=meeting.meeting.id, state=PresenceState.APOLOGIES))
+
+
+def _build_deputy_request(command: ReportAbsence, today: str) -> NameAlternate:
+    """A standing deputy starts at once, so a later first day makes it a period, which needs its last day."""
+    meeting = command.target.partition(":")[2]
+    is_standing = command.cover == DEPUTY and not command.last and command.first <= today
+    return NameAlternate(
+        act=command.act,
+        body=command.body,
+        person=command.person,
+        scope=MEETING if meeting else STANDING if is_standing else PERIOD,
+        seat=command.seat,
+        meeting=meeting,
+        first=command.first,
+        last=command.last,
+        place=command.place,
+        authority=command.authority,
+    )
+
+
+def _lock_meetings(tx: Transaction, body: Body, span: Span) -> list[MeetingFacts]:
+    """Return the meetings to send apologies for. They are locked before the mandates, as when a motion is put."""
+    if span.meeting is not None:
+        return [meeting for meeting in [load_meeting(tx, span.meeting)] if meeting is not None]
+    if span.ends_at is None:
+        return []
+    scheduled = (m for m in tx.meetings(body.id, after=tx.now()) if m.held_at < span.ends_at)
+    meetings = (load_meeting(tx, m.id) for m in scheduled if span.begins_at is None or span.begins_at <= m.held_at)
+    return [
+        meeting
+        for meeting in meetings
+        if meeting is not None and meeting.sitting.state is SittingState.CALLED
+        if unfit_at(tx, "presence", meeting, tx.act.person) is None
+    ]
+
+
+def _find_deputy_for_vote(tx: Transaction, command: ReportAbsence, decision: str) -> Nomination | None:
+    """Return the request that this one would repeat. Replacing it would leave the member uncovered meanwhile."""
+    wanted = (DEPUTY, command.act.person, command.person, command.authority)
+    live = (n for n in tx.nominations(decision=decision) if n.state in LIVE_OFFER_STATES)
+    return next((n for n in live if (command.cover, n.nominated_by, n.person, n.authority) == wanted), None)
+
+
+def _find_deputy_for_span(tx: Transaction, command: ReportAbsence, span: Span) -> Mandate | None:
+    """Return the member's earlier request to the same deputy, if it covers the whole absence."""
+    wanted = (DEPUTY, command.act.person, command.person, command.authority)
+    for mandate in tx.mandates(command.body, MandateKind.ALTERNATE):
+        is_same = (command.cover, mandate.given_by, mandate.person, mandate.authority) == wanted
+        if is_same and command.seat in ("", mandate.seat) and _covers(tx, mandate, span):
+            return mandate
+    return None
+
+
+def _covers(tx: Transaction, mandate: Mandate, span: Span) -> bool:
+    if span.meeting is not None:
+        meeting = tx.meeting(span.meeting)
+        return meeting is not None and lasts(mandate, meeting.held_at, meeting.id)
+    lasts_to_end = mandate.ends_at is None or (span.ends_at is not None and span.ends_at <= mandate.ends_at)
+    return lasts_to_end and lasts(mandate, span.begins_at or tx.now(), None)
+
+
+def _add_result(outcome: AbsenceRecorded, result: object) -> AbsenceRecorded:
+    match result:
+        case AlternateNominated():
+            request = f"nomination:{result.nomination}"
+            return replace(outcome, asked=result.person, request=request, is_signatory=result.signs)
+        case ProxyGiven():
+            return replace(outcome, asked=result.holder_person, request=f"proxy:{result.proxy}")
+        case MandateGiven():
+            return replace(outcome, asked=result.person, request=f"mandate:{result.mandate}")
+        case StandInNamed():
+            return replace(outcome, chair=result.person)
+        case Stated() | ViewGiven():
+            return replace(outcome, shared_views=True)
+        case _:
+            return outcome

@@ -1,0 +1,296 @@
+"""What the "I'm away" form offers one person: what they could miss, and who could cover for them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.acting import may_send
+from bot.rules.conduct.votes import may_nominate_alternate
+from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Channel
+from bot.services.alternates.candidates import CandidatesQuery, People, who_can_be_sent
+from bot.services.alternates.mandate_spans import MEETING, PERIOD, Span, meetings_ahead
+from bot.services.alternates.mandates import cannot_carry
+from bot.services.alternates.overview import ActingBrief, ActingQuery, Carrier, acting_in
+from bot.services.common.looking import LIVE_OFFER_STATES, find_visible_decision
+from bot.services.common.permissions import check_timing, not_met
+from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
+from bot.services.meetings.apologies import sent_apologies
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.came import sent_enough
+from bot.services.people.in_body import bodies_for, body_asked
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.missed import vote_lost
+from bot.services.people.on_decision import right_to_vote
+from bot.services.read_models.meeting import meeting_brief, meeting_known_to
+from bot.services.read_models.register import BriefQuery, brief
+from storage.facts import Act, DecisionState, MandateKind, PresenceState, SittingState
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import datetime
+
+    from bot.rules.terms.parts import Terms
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.read_models.items import ItemBrief
+    from bot.services.read_models.meeting import MeetingBrief
+    from storage.facts import Body, Decision
+    from storage.transaction import Transaction
+
+MAX_VOTES, MAX_MEETINGS = 4, 4
+"""With the period, and the vote or meeting that the person came from, these fill Slack's ten radio buttons."""
+KINDS = (VOTE, MEETING, PERIOD)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AwayQuery:
+    """`target` is `vote:ID`, `meeting:ID`, or only the kind of absence to prefer.
+
+    Unless the target settles it, the committee is `body`, the one with the short name `key`, or the channel's.
+    """
+
+    act: Act
+    channel: str = ""
+    body: str = ""
+    key: str = ""
+    target: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Absence:
+    """Something that a person could miss. `is_settled` means that they have already voted or sent apologies."""
+
+    kind: str
+    id: str = ""
+    title: str = ""
+    at: datetime | None = None
+    is_settled: bool = False
+    has_started: bool = False
+
+    @property
+    def target(self) -> str:
+        return f"{self.kind}:{self.id}" if self.id else self.kind
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AwayBrief:
+    """The form's options for the `chosen` absence. If `barred` is set, there is no form."""
+
+    body: Body
+    terms: Terms
+    chosen: Absence
+    absences: tuple[Absence, ...] = ()
+    committees: tuple[tuple[str, str], ...] = ()
+    """The ID and name of each committee in which the person has something to miss."""
+    seats: tuple[str, ...] = ()
+    barred: Finding | None = None
+    obstacles: Mapping[str, Finding] = field(default_factory=dict)
+    """Why the person cannot have a deputy or a proxy, by type of cover."""
+    last_deputy: str = ""
+    deputy_count: int = 0
+    holders: tuple[Carrier, ...] = ()
+    stand_ins: People = ()
+    """The members whom the Chair could ask to take the chair."""
+    items: tuple[ItemBrief, ...] = ()
+    can_share_views: bool = False
+
+
+def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
+    """Return the form's options, or None if the person has no committee or may not see the target."""
+    person, (kind, _, target_id) = query.act.person, query.target.partition(":")
+    options = {body.id: (body, _list_absences(tx, body, person)) for body in bodies_for(tx, person)}
+    options = {body_id: option for body_id, option in options.items() if option[1]}
+    origin = _find_origin(tx, query) if target_id else None
+    body = tx.body(origin[0]) if origin else None if target_id else _choose_body(tx, query, options)
+    if body is None:
+        return None
+    absences = options.get(body.id, (body, []))[1]
+    if origin and origin[1].target not in {absence.target for absence in absences}:
+        absences = sorted([origin[1], *absences], key=lambda absence: KINDS.index(absence.kind))
+    chosen = origin[1] if origin else min(absences, key=lambda a: _rank(a, kind), default=Absence(kind=PERIOD))
+    names = {other.id: other.name for other, _ in options.values()} | {body.id: body.name}
+    away = AwayBrief(
+        body=body,
+        terms=tx.terms(body.terms),
+        chosen=chosen,
+        absences=tuple(absences),
+        committees=tuple(names.items()),
+        last_deputy=_find_last_deputy(tx, body, person),
+    )
+    if chosen.kind == VOTE:
+        return _add_vote_options(tx, away, query)
+    acting = acting_in(tx, ActingQuery(act=query.act, channel=query.channel, body=body.id))
+    if chosen.kind == MEETING:
+        return _add_meeting_options(tx, away, acting, query)
+    return None if acting is None else replace(add_standing_options(away, acting), barred=acting.barred)
+
+
+def _rank(absence: Absence, preferred_kind: str) -> tuple[bool, bool, int, float]:
+    """Order absences as presets: the preferred kind, then the vote closing soonest, then the next meeting."""
+    timestamp = absence.at.timestamp() if absence.at else 0.0
+    return absence.kind != preferred_kind, absence.has_started, KINDS.index(absence.kind), timestamp
+
+
+def _choose_body(tx: Transaction, query: AwayQuery, options: Mapping[str, tuple[Body, list[Absence]]]) -> Body | None:
+    asked = (tx.body_by_key(query.key) if query.key else None) or body_asked(tx, query.body, query.channel)
+    if asked is not None and (asked.id in options or query.body or not options):
+        return asked
+    ranks = {body_id: min(_rank(a, query.target) for a in absences) for body_id, (_, absences) in options.items()}
+    return options[min(ranks, key=ranks.__getitem__)][0] if ranks else None
+
+
+def _find_origin(tx: Transaction, query: AwayQuery) -> tuple[str, Absence] | None:
+    """Return the committee and the absence for the target, if the person may see it."""
+    person, (kind, _, target_id) = query.act.person, query.target.partition(":")
+    if kind == VOTE:
+        decision = find_visible_decision(tx, target_id, person, query.channel)
+        return (decision.body, _describe_vote(tx, decision, person)) if decision else None
+    meeting = meeting_known_to(tx, target_id, person, query.channel)
+    return (meeting.body.id, _describe_meeting(tx, meeting, person)) if meeting else None
+
+
+def _list_absences(tx: Transaction, body: Body, person: str) -> list[Absence]:
+    now = tx.now()
+    votes = [
+        _describe_vote(tx, decision, person)
+        for decision in tx.decisions(body=body.id, state=DecisionState.OPEN)
+        if decision.channel is not Channel.MEETING and check_timing("nomination", decision, now) is None
+        if tx.terms_on(decision).voters.intersection(tx.elector_seats(decision.id, person))
+    ]
+    absences = sorted((vote for vote in votes if not vote.is_settled), key=lambda vote: _rank(vote, VOTE))[:MAX_VOTES]
+    for line in meetings_ahead(tx, body, tx.terms(body.terms), now)[:MAX_MEETINGS]:
+        meeting = load_meeting(tx, line.id, lock=False)
+        if meeting is not None and unfit_at(tx, "presence", meeting, person) is None:
+            absences.append(_describe_meeting(tx, meeting, person))
+    return [*absences, Absence(kind=PERIOD)] if person in tx.holders(body.id).values() else absences
+
+
+def _describe_vote(tx: Transaction, decision: Decision, person: str) -> Absence:
+    right = right_to_vote(tx, decision, tx.terms_on(decision), person, None)
+    has_voted = not isinstance(right, Finding) and tx.live_ballot(decision.id, right.seat) is not None
+    return Absence(kind=VOTE, id=decision.id, title=decision.title, at=decision.closes_at, is_settled=has_voted)
+
+
+def _describe_meeting(tx: Transaction, meeting: MeetingFacts, person: str) -> Absence:
+    return Absence(
+        kind=MEETING,
+        id=meeting.meeting.id,
+        at=meeting.meeting.held_at,
+        is_settled=sent_apologies(tx, meeting, person),
+        has_started=meeting.sitting.state is not SittingState.CALLED,
+    )
+
+
+def _find_last_deputy(tx: Transaction, body: Body, person: str) -> str:
+    """Return the deputy whom this person asked most recently, unless they declined or have become a member."""
+    requests = [(n.nominated_at, n.person, n.state) for n in tx.nominations(body=body.id) if n.nominated_by == person]
+    mandates = (m for m in tx.mandates_ever(body.id) if m.kind is MandateKind.ALTERNATE and m.given_by == person)
+    requests += [(mandate.given_at, mandate.person, mandate.state) for mandate in mandates]
+    members = set(tx.holders(body.id).values())
+    suitable = [(at, deputy) for at, deputy, state in requests if state != "declined" and deputy not in members]
+    return max(suitable)[1] if suitable else ""
+
+
+def _add_vote_options(tx: Transaction, away: AwayBrief, query: AwayQuery) -> AwayBrief | None:
+    person, decision = query.act.person, tx.decision(away.chosen.id)
+    ask = BriefQuery(act=query.act, decision=away.chosen.id, reader=person, channel=query.channel, outlook=False)
+    vote = brief(tx, replace(ask, names=True))
+    if decision is None or vote is None:
+        return None
+    right = right_to_vote(tx, decision, vote.terms, person, None)
+    if isinstance(right, Finding):
+        return replace(away, barred=right)
+    away = replace(add_vote_cover(away, vote), barred=check_timing("nomination", decision, tx.now()))
+    deputies = who_can_be_sent(tx, CandidatesQuery(act=query.act, decision=decision.id))
+    obstacles = {DEPUTY: deputies, PROXY: vote_lost(tx, decision, vote.terms, right.seat)}
+    return _add_obstacles(away, {cover: why for cover, why in obstacles.items() if isinstance(why, Finding)})
+
+
+def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
+    """Add the members who could hold the reader's proxy on a vote, and the reader's own obstacles."""
+    terms, seats = vote.terms, tuple(vote.reader.seats if vote.reader else ())
+    live = [proxy for proxy in vote.proxies if proxy.state in LIVE_OFFER_STATES]
+    limit = terms.proxies.per_holder if terms.proxies else 0
+    holders = tuple(
+        Carrier(person=seat.person, name=vote.names.get(seat.person, ""), seat=seat.title)
+        for seat in vote.seats
+        if seat.person and seat.seat in terms.voters and seat.seat not in seats and not seat.recused
+        if all(proxy.grantor != seat.seat for proxy in live)
+        if sum(proxy.holder == seat.seat and proxy.grantor not in seats for proxy in live) < limit
+    )
+    obstacles = _check_rules(terms, seats)
+    if seats and away.chosen.is_settled:
+        obstacles |= dict.fromkeys((DEPUTY, PROXY), not_met(terms, "already-voted", "membership", seat=seats[0]))
+    elif seats and vote.reader is not None and vote.reader.recused:
+        obstacles.setdefault(PROXY, not_met(terms, "recused", "conflicts", by=seats[0]))
+    if terms.alternates is not None and not terms.alternates.votes:
+        obstacles[DEPUTY] = not_met(terms, "no-alternates", "alternates")
+    return replace(away, terms=terms, seats=seats[:1], holders=holders, obstacles=obstacles, can_share_views=True)
+
+
+def add_standing_options(away: AwayBrief, acting: ActingBrief) -> AwayBrief:
+    """Add what applies to any meeting or period: the person's roles, deputies so far and possible proxy holders."""
+    terms, obstacles = away.terms, _check_rules(away.terms, acting.seats)
+    if away.chosen.kind == PERIOD and terms.proxies is not None and terms.proxies.must_be_instructed:
+        obstacles.setdefault(PROXY, not_met(terms, "proxy-must-be-instructed", "proxies"))
+    return replace(
+        away,
+        seats=tuple(sorted(acting.seats, key=lambda seat: seat not in terms.voters)),
+        obstacles=obstacles,
+        holders=acting.carriers,
+        deputy_count=sum(line.mandate.kind is MandateKind.ALTERNATE for line in acting.given),
+    )
+
+
+def _add_meeting_options(
+    tx: Transaction, away: AwayBrief, acting: ActingBrief | None, query: AwayQuery
+) -> AwayBrief | None:
+    person, meeting_id = query.act.person, away.chosen.id
+    facts = load_meeting(tx, meeting_id, lock=False)
+    meeting = meeting_brief(tx, MeetingQuery(act=query.act, meeting=meeting_id, reader=person, channel=query.channel))
+    if facts is None or meeting is None:
+        return None
+    away = replace(away, barred=unfit_at(tx, "presence", facts, person), obstacles=_check_rules(away.terms, ()))
+    if acting is None or not acting.seats:
+        return away
+    away = add_standing_options(away, acting)
+    seat, seat_of = away.seats[0], {holder: seat for seat, holder in reversed(acting.sitting)}
+    span = Span(meeting=meeting_id)
+    holders = (h for h in away.holders if cannot_carry(tx, away.body, seat, seat_of[h.person], span) is None)
+    absent = {presence.person for presence in tx.presences(meeting_id) if presence.state is PresenceState.APOLOGIES}
+    names_chair = away.terms.stand_in is not None and away.terms.chair in away.seats
+    away = replace(
+        away,
+        holders=tuple(holder for holder in holders if holder.person not in absent),
+        stand_ins=tuple(member for member in acting.members if names_chair and member[0] not in absent),
+        items=list_items_ahead(meeting),
+        can_share_views=True,
+    )
+    in_time = may_send(away.terms, named=tx.now(), until=meeting.named_until)
+    limit = sent_enough(tx, away.terms, facts.meeting, seat) if in_time.met else in_time
+    return _add_obstacles(away, {DEPUTY: limit} if limit else {})
+
+
+def list_items_ahead(meeting: MeetingBrief) -> tuple[ItemBrief, ...]:
+    """Return the agenda items on which an absent member can still give views."""
+    ahead = (entry for entry in meeting.items if entry.item.state.value in ("proposed", "accepted"))
+    return tuple(entry for entry in ahead if entry.item.kind.value == "matter")
+
+
+def _check_rules(terms: Terms, seats: tuple[str, ...]) -> dict[str, Finding]:
+    """Return the obstacles that follow from the terms and the person's roles alone."""
+    if not seats:
+        return dict.fromkeys((DEPUTY, PROXY), not_met(terms, "nobody-to-stand-in-for", "membership"))
+    nomination = may_nominate_alternate(terms, by=seats[0], person="anyone")
+    obstacles = {} if nomination.met else {DEPUTY: nomination}
+    if terms.proxies is None:
+        obstacles[PROXY] = not_met(terms, "no-proxies", "membership")
+    elif terms.voters.isdisjoint(seats):
+        obstacles[PROXY] = not_met(terms, "not-a-voting-member", "membership")
+    return obstacles
+
+
+def _add_obstacles(away: AwayBrief, obstacles: Mapping[str, Finding]) -> AwayBrief:
+    return replace(away, obstacles={**obstacles, **away.obstacles})

@@ -1,0 +1,196 @@
+"""The "I'm away" form, and its private confirmation."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.alternates.mandate_spans import MEETING, PERIOD
+from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, VOTE
+from bot.services.meetings.apologies import WORDS_LIMIT as MEETING_VIEWS_LIMIT
+from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
+from bot.text import Words, body_words, own, strong, title_of
+from bot.views.components import fields, form, pages
+from bot.views.components.blocks import Block, Message, actions, button, context, message, section
+from bot.views.components.form import Field, question
+from bot.views.meetings.items import item_title
+from bot.views.people.names import name_both_ways
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.services.meetings.absences import AbsenceRecorded
+    from bot.services.read_models.away import Absence, AwayBrief
+
+FORM, CHANGE = "away.send", "away.change"
+VIEWS_ONLY = "views"
+"""A preset like NO_ONE, for someone who came to share views. It gives the Chair the views field too."""
+MAX_NAME, MAX_TITLE = 70, 60
+
+
+def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping[str, str] | None = None) -> Block:
+    """Render the form. `cover` is the type of cover that the person asked for, if any.
+
+    The private metadata records the committee, absence and cover that the fields were drawn for.
+    """
+    barred = away.barred or (None if away.seats or entered else away.obstacles.get(cover))
+    if barred is not None:
+        return pages.refusal(barred, away.terms, words)
+    entered, covers = entered or {}, _list_covers(away)
+    wants_views = cover == VIEWS_ONLY or "words" in entered
+    chosen = cover if cover in covers else NO_ONE if cover else covers[0]
+    blocks = [
+        _ask_committee(away, words),
+        _ask_absence(away, words),
+        *_ask_dates(away, chosen, words),
+        *_ask_cover(away, covers, chosen, words),
+        *_explain_missing_cover(away, cover, words),
+        *_ask_role(away, chosen, words),
+        *(_ask_deputy(away, words) if chosen == DEPUTY else _ask_proxy(away, words) if chosen == PROXY else ()),
+        *_ask_chair(away, words),
+        *(_ask_views(away, chosen, words) if wants_views or not _is_chair_covering(away, chosen) else ()),
+    ]
+    sends_views = away.can_share_views and (away.chosen.kind == VOTE or away.chosen.is_settled)
+    action = chosen if chosen != NO_ONE else "views" if sends_views and not away.stand_ins else "apologies"
+    submit = words.say(f"away-submit-{action}", **body_words(away.terms))
+    about = f"{away.body.id} {away.chosen.target} {chosen}"
+    return form.modal(FORM, words.say("button-away"), blocks, submit=submit, close=words.say("close-form"), about=about)
+
+
+def _list_covers(away: AwayBrief) -> list[str]:
+    covers = [DEPUTY, PROXY] if away.holders else [DEPUTY]
+    return [*(cover for cover in covers if cover not in away.obstacles), NO_ONE]
+
+
+def _is_chair_covering(away: AwayBrief, cover: str) -> bool:
+    """Return whether the Chair is arranging cover, and so has no need to send views to the Chair."""
+    return bool(away.stand_ins) or (away.terms.chair in away.seats and cover != NO_ONE)
+
+
+def _ask_committee(away: AwayBrief, words: Words) -> Block:
+    if len(away.committees) <= 1:
+        return context(words.called(own(away.body.name, MAX_NAME)))
+    choices = [(body_id, words.called(own(name, MAX_NAME))) for body_id, name in away.committees]
+    field = question("committee", "away-committee", words, action=CHANGE)
+    return form.chosen(field, choices, entered=away.body.id, at_once=True)
+
+
+def _ask_absence(away: AwayBrief, words: Words) -> Block:
+    choices = [(absence.target, *_describe(absence, away.terms.time_zone, words)) for absence in away.absences]
+    field = question("miss", "away-miss", words, action=CHANGE)
+    return {**form.picked(field, choices, entered=away.chosen.target), "dispatch_action": True}
+
+
+def _describe(absence: Absence, zone: str, words: Words) -> tuple[str, str]:
+    if absence.kind == VOTE:
+        closes = words.say("away-vote.closes", moment=words.deadline(absence.at, zone)) if absence.at else ""
+        label = words.say("away-vote", title=own(absence.title, MAX_TITLE))
+        return label, words.say("away-vote.cast") if absence.is_settled else closes
+    if absence.at is None:
+        return words.say("away-period"), words.say("away-period.gloss")
+    label = words.say("away-meeting", day=words.due(absence.at, zone))
+    return label, words.say("away-meeting.sent" if absence.is_settled else "away-meeting.gloss")
+
+
+def _ask_dates(away: AwayBrief, cover: str, words: Words) -> list[Block]:
+    if away.chosen.kind != PERIOD:
+        return []
+    hint = words.say("away-to.standing" if cover == DEPUTY else "away-to.hint", **body_words(away.terms))
+    last = Field(name="last", label=words.say("away-to"), hint=hint, optional=cover == DEPUTY)
+    return [form.day(question("first", "away-from", words, optional=True)), form.day(last)]
+
+
+def _ask_cover(away: AwayBrief, covers: list[str], chosen: str, words: Words) -> list[Block]:
+    if covers == [NO_ONE]:
+        return []
+    glosses = {DEPUTY: words.say("away-cover-deputy.gloss"), PROXY: words.say("away-cover-proxy.gloss")}
+    if away.terms.alternates is not None and not away.terms.alternates.votes:
+        glosses[DEPUTY] = words.say("away-cover-deputy.no-vote")
+    own_words = body_words(away.terms)
+    choices = [(cover, words.say(f"away-cover-{cover}", **own_words), glosses.get(cover, "")) for cover in covers]
+    field = question("cover", "away-cover", words, action=CHANGE)
+    return [{**form.picked(field, choices, entered=chosen), "dispatch_action": True}]
+
+
+def _explain_missing_cover(away: AwayBrief, wanted: str, words: Words) -> list[Block]:
+    """Explain why the person cannot have the cover that they asked for, or a deputy whom the rules normally allow."""
+    if away.chosen.kind == VOTE and away.chosen.is_settled:
+        return []
+    finding = away.obstacles.get(wanted)
+    if finding is None and wanted == PROXY and not away.holders:
+        return [context(words.say("away-no-holder"))]
+    if finding is None and away.seats and away.chosen.kind == MEETING and away.terms.alternates is not None:
+        finding = away.obstacles.get(DEPUTY)
+    if finding is not None and finding.code == "proxy-must-be-instructed":
+        return [context(words.say("away-no-open-proxy", cited=words.cited(finding.clause)))]
+    return [context(words.finding(finding, away.terms))] if finding else []
+
+
+def _ask_role(away: AwayBrief, cover: str, words: Words) -> list[Block]:
+    if len(away.seats) <= 1 or cover == NO_ONE:
+        return []
+    roles = [(seat, words.called(title_of(away.terms, seat))) for seat in away.seats]
+    return [form.chosen(question("seat", "away-role", words), roles, entered=away.seats[0])]
+
+
+def _ask_deputy(away: AwayBrief, words: Words) -> list[Block]:
+    """Slack keeps a selection under its action ID, so each committee has its own and gets its own preset."""
+    field = question("person", "away-deputy", words, action=f"person.{away.body.id}", own=body_words(away.terms))
+    blocks = [form.somebody(field, entered=away.last_deputy), *fields.authority(away.terms, words)]
+    if away.deputy_count and away.chosen.kind == PERIOD:
+        places = [(str(place), words.say("away-order.at", place=place)) for place in range(1, away.deputy_count + 1)]
+        order = question("place", "away-order", words, own=body_words(away.terms))
+        blocks.append(form.chosen(order, [("0", words.say("away-order.last")), *places], entered="0"))
+    return blocks
+
+
+def _ask_proxy(away: AwayBrief, words: Words) -> list[Block]:
+    rule = away.terms.proxies
+    hint = "" if rule is None or rule.counts_as_present else words.say("away-proxy.no-quorum")
+    holders = [(holder.person, fields.carrier(holder.name, holder.seat, words)) for holder in away.holders]
+    blocks = [form.one_of(Field(name="holder", label=words.say("away-proxy"), hint=hint), holders)]
+    if away.chosen.kind == VOTE or (rule is not None and rule.must_be_instructed):
+        blocks.append(fields.instruction(rule, words))
+    return blocks
+
+
+def _ask_chair(away: AwayBrief, words: Words) -> list[Block]:
+    field = question("chair", "away-chair", words, optional=True, own=body_words(away.terms))
+    return [form.one_of(field, away.stand_ins)] if away.stand_ins else []
+
+
+def _ask_views(away: AwayBrief, cover: str, words: Words) -> list[Block]:
+    if not away.can_share_views:
+        return []
+    is_vote = away.chosen.kind == VOTE
+    field = Field(
+        name="words",
+        label=words.say("away-views.own" if away.terms.chair in away.seats else "away-views", **body_words(away.terms)),
+        hint=words.say("away-views.vote" if is_vote else "away-views.meeting"),
+        optional=not is_vote or cover != NO_ONE,
+    )
+    blocks = [form.typed(field, lines=True, most=VOTE_VIEWS_LIMIT if is_vote else MEETING_VIEWS_LIMIT)]
+    if items := [(entry.item.id, item_title(entry, words)) for entry in away.items]:
+        blocks.append(form.chosen(question("item", "away-item", words, optional=True), items))
+    return blocks
+
+
+def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
+    """Say what was recorded, one line for each part. It never repeats a proxy's instruction."""
+    lines = []
+    if outcome.asked:
+        name, first = name_both_ways(outcome.asked, outcome.asked_name)
+        key = "away-covered" if outcome.is_covered else "away-requested"
+        lines.append(words.say(key, who=name))
+        lines += [] if outcome.is_covered else [words.say("away-not-covered", first=first)]
+        lines += [words.say("away-standing")] if outcome.is_standing else []
+        lines += [words.say("away-signatory", first=first)] if outcome.is_signatory else []
+    if outcome.apologies:
+        days = words.listing(words.due(held_at, outcome.zone) for held_at in outcome.apologies)
+        lines.append(words.say("away-apologies-sent", days=days))
+    if outcome.chair:
+        lines.append(words.say("away-chair-named", who=name_both_ways(outcome.chair, outcome.chair_name)[0]))
+    lines += [words.say("away-views-sent")] if outcome.shared_views else []
+    lines = lines or [words.say("away-nothing-to-miss")]
+    lines[0] = strong(lines[0])
+    cancel = button("away.cancel", words.say("button-cancel-request"), outcome.request)
+    return message(lines, [section(*lines), *([actions("away", cancel)] if outcome.request else [])])

@@ -1,0 +1,343 @@
+"""The "I'm away" form: every way in opens the same form and stores the same result."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+import pytest
+
+from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Choice
+from bot.services.common.fields import FieldErrors
+from bot.services.meetings.absences import LaterStepRefusedError, ReportAbsence, report_absence
+from bot.views.components import form
+from storage.facts import Act
+from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.views.reading import read
+
+MEMBER, DEPUTY, HOLDER, CHAIR = "U0OPTOMETRY", "U0ALTERNATE1", "U0DEVELOPMENTMANAGER", "U0LEAD"
+
+
+@dataclass(frozen=True)
+class Look:
+    act: Act
+
+
+class Away:
+    """One workspace, with the IDs of the Cluster, its open vote and its next meeting."""
+
+    def __init__(self, workspace, body, decision, meeting):
+        self.workspace, self.slack = workspace, workspace.slack
+        self.body, self.decision, self.meeting = body, decision, meeting
+        self.targets = {"vote": f"vote:{decision.id}", "meeting": f"meeting:{meeting.id}", "period": "period"}
+        self.last_day = (meeting.held_at.date() + timedelta(days=1)).isoformat()
+
+    async def query(self, look):
+        act = Act(team=self.body.team, person="", request="", via="test")
+        return await self.workspace.demo.bot.store.read(lambda tx, _: look(tx), Look(act))
+
+    async def press(self, user, action, value):
+        """Press a button as it is on a message that any version has posted."""
+        element = {"type": "button", "action_id": action, "value": value, "text": {"type": "plain_text", "text": "Go"}}
+        posted = await self.workspace.demo.bot.client.chat_postMessage(
+            channel=user, text="Go", blocks=[{"type": "actions", "elements": [element]}]
+        )
+        await self.slack.press(user, posted["channel"], posted["ts"], action)
+
+    async def enter(self, user, way):
+        while self.slack.view(user):
+            await self.slack.close(user)
+        if way.startswith("/"):
+            await self.slack.command(user, CHANNEL, f"/quorate {way[1:]}")
+        elif way == "card":
+            await self.workspace.tap(user, "away.open")
+        elif way == "home":
+            await self.slack.home(user)
+            await self.slack.press_view(user, "away.open", home=True)
+        else:
+            action, value = way.split()
+            ids = {"BODY": self.body.id, "VOTE": self.decision.id, "MEETING": self.meeting.id}
+            await self.press(user, action, ids.get(value) or self.targets.get(value, value))
+
+    def presets(self, user):
+        """Return what the form was drawn for: the committee, the absence and the cover."""
+        return self.slack.view(user)["private_metadata"].split()
+
+    def fields(self, user):
+        blocks = self.slack.view(user)["blocks"]
+        return {block["block_id"].partition("~")[0]: block for block in blocks if block["type"] == "input"}
+
+    async def choose(self, user, **choices):
+        for name, value in choices.items():
+            if value not in self.presets(user):
+                await self.slack.press_view(user, "away.change", value, block_id=self.fields(user)[name]["block_id"])
+
+    async def send(self, user, **values):
+        fields = self.fields(user)
+        return await self.slack.submit(user, {fields[name]["block_id"]: value for name, value in values.items()})
+
+    def read_rows(self, tx):
+        vote, meeting = self.decision.id, self.meeting.id
+        stored = {
+            "deputies": [(n.nominated_by, n.person, n.state) for n in tx.nominations(decision=vote)],
+            "proxies": [(p.lodged_by, p.holder_person, p.instruction, p.state) for p in tx.proxies(vote)],
+            "mandates": [
+                (m.given_by, m.kind, m.person, m.meeting == meeting, m.ends_at is not None, m.instruction)
+                for m in tx.mandates(self.body.id)
+            ],
+            "apologies": [p.person for p in tx.presences(meeting) if p.state == "apologies"],
+            "views": [(v.person, v.words) for v in (*tx.statements(vote), *tx.views_shared(meeting))],
+        }
+        return {name: rows for name, rows in stored.items() if rows}
+
+    async def stored(self):
+        return await self.query(self.read_rows)
+
+    async def confirmed(self, user, words):
+        def find():
+            messages = [*self.slack.messages(CHANNEL, user), *self.slack.dms(user)]
+            return next((message for message in reversed(messages) if words in shown(message)), None)
+
+        return await self.workspace.until(find, f"{words!r} to {user}")
+
+
+@pytest.fixture
+async def away(tmp_path):
+    async with open_prepared_workspace(tmp_path) as workspace:
+        store = workspace.demo.bot.store
+        body = next(body for body in await store.bodies() if body.channel == CHANNEL)
+        decision = next(decision for decision in await store.open_decisions() if decision.body == body.id)
+        act = Act(team=body.team, person="", request="", via="test")
+        meeting = await store.read(lambda tx, _: tx.meetings(body.id, after=tx.now())[0], Look(act))
+        yield Away(workspace, body, decision, meeting)
+
+
+WAYS_IN = {
+    "card": ("vote", "deputy"),
+    "away.open any": ("vote", "deputy"),
+    "away.open vote": ("vote", "deputy"),
+    "away.open meeting": ("meeting", "deputy"),
+    "alternate.send VOTE": ("vote", "deputy"),
+    "proxy.give VOTE": ("vote", "proxy"),
+    "view.share VOTE": ("vote", "none"),
+    "acting.name BODY": ("period", "deputy"),
+    "acting.proxy BODY": ("period", "proxy"),
+    "meeting.share-view MEETING": ("meeting", "none"),
+    "/alternate": ("period", "deputy"),
+    "/deputy": ("period", "deputy"),
+    "/proxy": ("period", "proxy"),
+    "/apologies": ("meeting", "none"),
+    "/share": ("meeting", "none"),
+    "/views": ("vote", "none"),
+}
+TASKS = {
+    ("vote", "deputy"): ({"person": DEPUTY}, {"deputies": [(MEMBER, DEPUTY, "offered")]}),
+    ("vote", "proxy"): (
+        {"holder": HOLDER, "instruction": "against"},
+        {"proxies": [(MEMBER, HOLDER, Choice.AGAINST, "offered")]},
+    ),
+    ("vote", "none"): ({"words": "Parking"}, {"views": [(MEMBER, "Parking")]}),
+    ("meeting", "deputy"): (
+        {"person": DEPUTY, "words": "Parking"},
+        {
+            "mandates": [(MEMBER, "alternate", DEPUTY, True, False, None)],
+            "apologies": [MEMBER],
+            "views": [(MEMBER, "Parking")],
+        },
+    ),
+    ("meeting", "proxy"): (
+        {"holder": HOLDER},
+        {"mandates": [(MEMBER, "proxy", HOLDER, True, False, None)], "apologies": [MEMBER]},
+    ),
+    ("meeting", "none"): ({}, {"apologies": [MEMBER]}),
+    ("period", "deputy"): (
+        {"person": DEPUTY},
+        {"mandates": [(MEMBER, "alternate", DEPUTY, False, True, None)], "apologies": [MEMBER]},
+    ),
+    ("period", "proxy"): (
+        {"holder": HOLDER},
+        {"mandates": [(MEMBER, "proxy", HOLDER, False, True, None)], "apologies": [MEMBER]},
+    ),
+    ("period", "none"): ({}, {"apologies": [MEMBER]}),
+}
+
+
+async def test_every_way_in_presets_what_the_person_came_from(away):
+    for way, (kind, cover) in WAYS_IN.items():
+        await away.enter(MEMBER, way)
+        assert away.slack.view(MEMBER)["title"] == "I’m away", way
+        assert away.presets(MEMBER) == [away.body.id, away.targets[kind], cover], way
+        await away.slack.close(MEMBER)
+
+
+@pytest.mark.parametrize(("kind", "cover"), TASKS)
+async def test_a_task_stores_the_same_from_every_way_in(away, kind, cover, monkeypatch):
+    """Each submission is rolled back once its rows are read, so that every way in starts from the same record."""
+    values, expected = TASKS[kind, cover]
+    values = values | ({"last": away.last_day} if kind == "period" else {})
+    stored = []
+
+    def store_and_roll_back(tx, command):
+        report_absence(tx, command)
+        stored.append(away.read_rows(tx))
+        raise LaterStepRefusedError(FieldErrors(errors={"miss": Finding(code="scope-unknown", met=False)}))
+
+    with monkeypatch.context() as patched:
+        patched.setattr("bot.handlers.personal.away.report_absence", store_and_roll_back)
+        for way in WAYS_IN:
+            await away.enter(MEMBER, way)
+            await away.choose(MEMBER, miss=away.targets[kind], cover=cover)
+            await away.send(MEMBER, **values)
+            assert stored.pop() == expected, way
+    assert await away.stored() == {}
+    assert (await away.send(MEMBER, **values)).result == "clear"
+    assert await away.stored() == expected
+
+
+async def test_a_deputy_for_a_period_gets_the_open_vote_on_accepting(away):
+    await away.enter(MEMBER, "/alternate")
+    assert set((await away.send(MEMBER, person=DEPUTY, last="2020-01-01")).errors) == {"last"}
+    await away.send(MEMBER, person=DEPUTY, last=away.last_day)
+    confirmation = await away.confirmed(MEMBER, "Request sent to Dr Ffion Morris.")
+    assert "You’re not covered until Ffion accepts." in shown(confirmation)
+    await away.workspace.answer(DEPUTY, "Can you deputise for Siân Maddocks?", "mandate.accept")
+    await away.workspace.told(DEPUTY, "You’re deputising for Siân Maddocks.")
+    request = await away.workspace.until(
+        lambda: next((m for m in away.slack.dms(DEPUTY) if "vote.for" in away.slack.actions(m)), None), "the vote"
+    )
+    await away.slack.press(DEPUTY, away.slack.dm_channel(DEPUTY), request["ts"], "vote.for")
+    assert (await away.query(lambda tx: tx.live_ballot(away.decision.id, "optometry"))).cast_by == DEPUTY
+
+
+async def test_a_standing_deputy_is_preset_and_not_asked_twice(away):
+    await away.enter(MEMBER, "/alternate")
+    later = (date.fromisoformat(away.last_day) + timedelta(days=1)).isoformat()
+    assert set((await away.send(MEMBER, person=DEPUTY, first=later)).errors) == {"last"}
+    await away.send(MEMBER, person=DEPUTY, first=None)
+    await away.confirmed(MEMBER, "with no end date")
+    assert await away.stored() == {"mandates": [(MEMBER, "alternate", DEPUTY, False, False, None)]}
+    await away.workspace.answer(DEPUTY, "Can you deputise", "mandate.accept")
+    before = await away.stored()
+    for way in ("away.open vote", "away.open meeting"):
+        await away.enter(MEMBER, way)
+        assert (await away.send(MEMBER)).result == "clear"
+    await away.confirmed(MEMBER, "Dr Ffion Morris is already covering for you.")
+    assert await away.stored() == before | {"apologies": [MEMBER]}
+
+
+async def test_a_request_can_be_cancelled(away):
+    for kind, cover in (("vote", "deputy"), ("vote", "proxy"), ("meeting", "deputy")):
+        await away.enter(MEMBER, "/alternate")
+        await away.choose(MEMBER, miss=away.targets[kind], cover=cover)
+        earlier = {message["ts"] for message in away.slack.messages(CHANNEL, MEMBER)}
+        await away.send(MEMBER, **TASKS[kind, cover][0])
+
+        def find(earlier=earlier):
+            messages = (m for m in away.slack.messages(CHANNEL, MEMBER) if m["ts"] not in earlier)
+            return next((m for m in messages if "away.cancel" in away.slack.actions(m)), None)
+
+        await away.slack.press(MEMBER, CHANNEL, (await away.workspace.until(find, "Cancel"))["ts"], "away.cancel")
+    stored = await away.stored()
+    assert [row[-1] for row in (*stored["deputies"], *stored["proxies"])] == ["ended", "ended"]
+    assert "mandates" not in stored
+
+
+async def test_only_the_member_cancels_a_request_and_not_once_the_deputy_has_voted(away):
+    await away.enter(MEMBER, "away.open vote")
+    await away.send(MEMBER, person=DEPUTY)
+    (nomination,) = await away.query(lambda tx: tx.nominations(decision=away.decision.id))
+    await away.press(HOLDER, "away.cancel", f"nomination:{nomination.id}")
+    await away.workspace.answer(DEPUTY, "Can you deputise", "alternate.accept")
+    await away.workspace.tap(DEPUTY, "vote.for")
+    await away.press(MEMBER, "away.cancel", f"nomination:{nomination.id}")
+    assert await away.stored() == {"deputies": [(MEMBER, DEPUTY, "accepted")]}
+
+
+async def test_the_chair_names_who_will_chair_and_no_one_is_warned(away):
+    await away.enter(CHAIR, "/apologies")
+    assert "words" not in away.fields(CHAIR)
+    await away.send(CHAIR, chair="U0GP")
+    await away.confirmed(CHAIR, "Dr Rhodri Pugh will chair the meeting.")
+    await away.workspace.told("U0GP", "The Lead has named you to chair this meeting.")
+    assert await away.stored() == {"apologies": [CHAIR]}
+    assert not await away.query(lambda tx: tx.entries_of(away.body.id, "slack:meeting:chair-absent"))
+
+
+async def test_nothing_is_stored_if_any_part_is_refused(away):
+    await away.enter(MEMBER, "away.open meeting")
+    assert set((await away.send(MEMBER, person=CHAIR, words="Parking")).errors) == {"person"}
+    act = Act(team=away.body.team, person=CHAIR, request="R1", via="form")
+    command = ReportAbsence(
+        act=act, body=away.body.id, target=away.targets["meeting"], cover="deputy", person=DEPUTY, chair=DEPUTY
+    )
+    with pytest.raises(LaterStepRefusedError):
+        await away.workspace.demo.bot.store.run(report_absence, command)
+    assert await away.stored() == {}
+
+
+async def test_a_form_sent_before_it_was_redrawn_stores_nothing(away):
+    await away.enter(MEMBER, "away.open vote")
+    assert (await away.send(MEMBER, person=DEPUTY, miss="period")).result == "update"
+    assert away.presets(MEMBER)[1] == "period"
+    assert await away.stored() == {}
+
+
+async def test_someone_on_two_committees_is_asked_which_and_sees_only_its_options(away):
+    await away.enter(MEMBER, "away.open any")
+    assert "committee" not in away.fields(MEMBER)
+    await away.enter(CHAIR, "away.open any")
+    options = [option["value"] for option in away.fields(CHAIR)["committee"]["element"]["options"]]
+    other = next(body for body in options if body != away.body.id)
+    await away.choose(CHAIR, committee=other)
+    assert [option["value"] for option in away.fields(CHAIR)["cover"]["element"]["options"]] == ["deputy", "none"]
+    await away.choose(CHAIR, miss="period")
+    await away.send(CHAIR, person=DEPUTY)
+    assert await away.stored() == {}
+    assert (CHAIR, DEPUTY) in [(m.given_by, m.person) for m in await away.query(lambda tx: tx.mandates(other))]
+
+
+async def test_a_member_who_has_voted_is_offered_no_cover_for_that_vote(away):
+    await away.workspace.tap(MEMBER, "vote.for")
+    await away.enter(MEMBER, "alternate.send VOTE")
+    assert list(away.fields(MEMBER)) == ["miss", "words"]
+    assert "Your vote has already been cast" in " ".join(read(away.slack.view(MEMBER)["blocks"]))
+    await away.slack.close(MEMBER)
+    await away.enter(MEMBER, "away.open any")
+    assert away.presets(MEMBER)[1] == away.targets["meeting"]
+
+
+async def test_someone_in_attendance_can_only_send_apologies(away):
+    await away.enter("U0FINANCE", "/apologies")
+    assert not {"cover", "words"} & set(away.fields("U0FINANCE"))
+    await away.send("U0FINANCE")
+    assert await away.stored() == {"apologies": ["U0FINANCE"]}
+
+
+async def test_forms_that_were_open_during_the_upgrade_still_work(away):
+    forms = (
+        ("alternate.send", away.decision.id, {"person": DEPUTY}),
+        ("proxy.give", away.decision.id, {"holder": HOLDER, "instruction": "for"}),
+        ("view.share", away.decision.id, {"words": "Parking"}),
+        ("meeting.share-view", away.meeting.id, {"words": "Buses"}),
+        ("acting.name-alternate", away.body.id, {"person": DEPUTY, "scope": "standing"}),
+        (
+            "acting.proxy-for-a-time",
+            away.body.id,
+            {"holder": HOLDER, "scope": "period", "last": away.last_day, "instruction": "for"},
+        ),
+    )
+    for callback, about, values in forms:
+        await away.enter(MEMBER, "/apologies")
+        blocks = [form.typed(form.Field(name=name, label=name)) for name in values]
+        old = form.modal(callback, "Old form", blocks, close="Cancel", submit="Ask", about=about)
+        await away.workspace.demo.bot.client.views_update(view_id=away.slack.view(MEMBER)["id"], view=old)
+        assert not (await away.slack.submit(MEMBER, values)).errors, callback
+        if away.slack.view(MEMBER):
+            await away.slack.close(MEMBER)
+    assert {name: len(rows) for name, rows in (await away.stored()).items()} == {
+        "deputies": 1,
+        "proxies": 1,
+        "views": 2,
+        "mandates": 2,
+    }
