@@ -107,7 +107,7 @@ def test_what_is_not_there_is_said_plainly_and_nothing_is_written(closed, tmp_pa
     there = ("--database", closed, "--out", str(tmp_path / "out"))
     assert _run(capsys, "minutes", "--body", "pcpg", *there)[::2] == (2, "There is no body “pcpg” in this database.\n")
     status, _, err = _run(capsys, "minutes", "--body", "cluster", "--meeting", "2026-12-10", *there)
-    assert (status, err) == (1, "The minutes are written once the meeting has been closed.\n")
+    assert (status, err) == (1, "The minutes aren’t ready until the meeting has closed.\n")
     assert _run(capsys, "minutes", "--body", "cluster", "--meeting", "2026-12-04", *there)[0] == 1
     status, _, err = _run(capsys, "minutes", "--body", "cluster", "--form", "csv", *there)
     assert (status, err) == (2, "--form csv: this document comes as word, pdf\n")

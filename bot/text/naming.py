@@ -26,6 +26,9 @@ PERSONS = frozenset({"person", "alternate", "presiding", "by", "holder", "nomine
 PEOPLE = "people"
 PROBLEM = "problem"
 CHOICES = frozenset({"choice"})
+_PAST_MOMENTS = frozenset({"closed_at", "reminded_at"})
+_AROUND_A_CLOCK_CHANGE = frozenset({"first", "second"})
+"""Moments that only their time zone can tell apart."""
 _DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
 _INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d+)?)?(Z|[+-]\d{2}:\d{2})")
 
@@ -93,7 +96,7 @@ def facts_in_words(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue
         else:
             said[name] = _listed(_names(fact, value, terms, words), words)
             said[f"{name}_count"] = len(value)
-    if facts.get("share") and facts.get("exact") and not is_empty_share(facts):
+    if facts.get("share") and facts.get("exact") and not is_empty_share(facts) and not _is_everyone(facts):
         said["sum"] = sum_in_words(facts, words)
     if "group" in facts:
         said["group"] = _name_group(facts, terms, words)
@@ -103,6 +106,11 @@ def facts_in_words(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue
 def is_empty_share(facts: Mapping[str, Fact]) -> bool:
     """Return whether a share's arithmetic would explain nothing: it is of no one, or it comes to nothing."""
     return bool(facts.get("exact")) and (facts.get("base") == 0 or Fraction(str(facts["exact"])) <= 0)
+
+
+def _is_everyone(facts: Mapping[str, Fact]) -> bool:
+    """Return whether a share is simply all of its base, which needs no arithmetic."""
+    return facts["share"] == "1/1" and str(facts["exact"]) == str(facts.get("base")) == str(facts.get("needed"))
 
 
 def _name_group(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue) -> str:
@@ -126,22 +134,16 @@ def name_roles(facts: Mapping[str, Fact], terms: Terms | None, words: Tongue) ->
 
 
 def sum_in_words(facts: Mapping[str, Fact], words: Tongue) -> str:
-    """Explain a threshold, for example "three quarters of 11 is 8.25, rounded up"."""
-    exact = str(facts["exact"])
-    whole = exact.isdigit()
-    said = {
-        "share": words.share(str(facts["share"])),
-        "base": facts.get("base", 0),
-        "exact": exact if whole or "/" not in exact else _mixed(exact, words),
-    }
-    added = Fraction(exact) - Fraction(str(facts["share"])) * int(str(said["base"]))
+    """Give the arithmetic behind a threshold, such as "75% of 11 is 8.25", to be followed by the number needed."""
+    exact, share, size = str(facts["exact"]), Fraction(str(facts["share"])), int(str(facts.get("base", 0)))
+    base, added = str(size), Fraction(exact) - share * size
     if added and added.denominator == 1:
-        said["base"] = words.say("sum-plus" if added > 0 else "sum-minus", base=said["base"], count=abs(int(added)))
-    if facts["share"] == "1/1":
-        return words.say("sum-all", **said)
-    if whole:
-        return words.say("sum-more-than" if facts.get("needed") != int(exact) else "sum-at-least", **said)
-    return words.say("sum-rounded", **said)
+        base = words.say("sum-plus" if added > 0 else "sum-minus", base=base, count=abs(int(added)))
+    is_percentage = (share * 100).denominator == 1 and share != Fraction(1, 2)
+    share_text = f"{share * 100}%" if is_percentage else words.share(str(facts["share"]))
+    if exact.isdigit() and facts.get("needed") != int(exact):
+        return words.say("sum-more-than", share=share_text, base=base)
+    return words.say("sum-at-least", share=share_text, base=base, exact=_mixed(exact, words) if "/" in exact else exact)
 
 
 def _mixed(fraction: str, words: Tongue) -> str:
@@ -176,13 +178,20 @@ def _name(fact: str, value: str, terms: Terms | None, words: Tongue, zone: str) 
         return words.say(f"choice-{value}")
     if fact in PERSONS and terms_lack(terms, value):
         return person(value, words.say("somebody"))
-    moment = _moment(value)
-    if moment is not None:
-        return words.moment(moment, zone)
-    day = _day(value)
-    if day is not None:
-        return words.day(day)
+    if (moment := _moment(value)) is not None:
+        return _format_moment(fact, moment, zone, words)
+    if (day := _day(value)) is not None:
+        return words.day(day) if words.now is None else words.due(day)
     return holder_of(terms, value, words)
+
+
+def _format_moment(fact: str, moment: datetime, zone: str, words: Tongue) -> str:
+    """Use the short form on a screen, and the long form in a document, which is rendered without `words.now`."""
+    if words.now is None or fact in _AROUND_A_CLOCK_CHANGE:
+        return words.moment(moment, zone)
+    if fact in _PAST_MOMENTS:
+        return words.say("day-at-time", day=words.past(moment, zone), time=words.clock(moment, zone))
+    return words.deadline(moment, zone)
 
 
 def terms_lack(terms: Terms | None, name: str) -> bool:

@@ -1,4 +1,4 @@
-"""Says in one language what a rule found and how a decision ended, besides all that is plain."""
+"""Put findings, refusals and outcomes into words, in one language."""
 
 from __future__ import annotations
 
@@ -23,8 +23,20 @@ log = logging.getLogger(__name__)
 UNKNOWN = "unknown"
 BOTH = "both"
 """What a body sets whose channel reads Welsh and English."""
-_WITH_A_SUM = frozenset({"majority", "share"})
-"""Findings that show a sum; of a root, or of a share without its fraction, there is none to show."""
+_SHARES_OF_VOTES = frozenset({"majority", "share", "unanimity"})
+_BASES_OF_VOTES = frozenset({"eligible", "entitled", "votes_cast", "responded"})
+_BASES_OF_MEMBERS = frozenset({"seats", "in_post"})
+_OUTCOME_BY_ACT = {
+    **dict.fromkeys(("ballot", "proxy-vote"), "refused-vote"),
+    **dict.fromkeys(("consensus", "nomination-answer", "proxy-answer", "mandate-answer"), "refused-response"),
+    **dict.fromkeys(("conflict", "item-conflict", "interest", "nothing-declared"), "refused-declaration"),
+    **dict.fromkeys(("ruling", "item-ruling"), "refused-ruling"),
+    **dict.fromkeys(("nomination", "proxy", "alternate-naming", "proxy-for-a-time"), "refused-request"),
+    "ballot-change": "refused-vote-change",
+    "recording": "refused-vote-for-member",
+    "reminding": "refused-reminder",
+}
+"""The sentence that starts a refusal, by the name of the refused action. Any other action gets a general one."""
 _ABOUT_A_ROLE = frozenset(
     {
         "seat-left",
@@ -48,101 +60,113 @@ class Words(Tongue):
     __slots__ = ()
 
     def finding(self, finding: Finding, terms: Terms | None, *, marked: bool = False) -> str:
-        """What a rule found, in one plain sentence that ends with its clause. `marked`: people stay marks."""
-        said = self.bare(finding, terms)
-        if finding.clause:
-            several = "with-clauses" if ", " in finding.clause else "with-clause"
-            said = self.say(several, sentence=said, clause=finding.clause)
-        else:
-            said = self.say("full-stop", sentence=said)
-        said = said if marked else plainly(said, self.say("somebody"), self.people)
-        return said[:1].upper() + said[1:]
+        """Say what a rule found, ending with its clause if it has one. With `marked`, people stay as mentions."""
+        return self._finish(self.bare(finding, terms), finding.clause, marked=marked)
+
+    def field_error(self, finding: Finding, terms: Terms | None) -> str:
+        """Say what is wrong with a form's field, starting with the fix."""
+        if finding.met:
+            return self.finding(finding, terms)
+        if whole := self.bare(finding, terms, "field"):
+            return self._finish(whole, finding.clause, marked=False)
+        return self._name_people(f"{self.bare(finding, terms, 'next')} {self.finding(finding, terms)}".strip())
+
+    def reason(self, finding: Finding, terms: Terms | None, *, marked: bool = False, act: str = "") -> str:
+        """Say what did not happen, why, and what to do next. `act` is the name of the refused action, if known."""
+        outcome = _OUTCOME_BY_ACT.get(act, "refused")
+        why = (outcome == "refused-vote" and self.bare(finding, terms, "vote")) or self.bare(finding, terms)
+        lines = [self.say(outcome), self._finish(why, finding.clause, marked=marked), self.bare(finding, terms, "next")]
+        if (reading := reading_of(finding, terms)) is not None:
+            cited = "" if reading.clause == finding.clause else self.cited(reading.clause)
+            lines.append(self.say("refusal-reading", said=reading.words.rstrip("."), cited=cited))
+        text = " ".join(line for line in lines if line)
+        return text if marked else self._name_people(text)
+
+    def refused(self, answer: object) -> str:
+        """Explain a refusal, or list field errors by field name, on one line for a terminal."""
+        if isinstance(answer, Refusal):
+            return self.finding(answer.finding, None)
+        errors = getattr(answer, "errors", {})
+        return " ".join(self.say("colon", label=name, said=self.field_error(f, None)) for name, f in errors.items())
 
     def cited(self, clause: str) -> str:
-        """A clause in brackets after a sentence of ours, or nothing where the terms name none.
-
-        An appendix goes by its own name.
-        """
+        """Return a clause in brackets, to end a sentence, or "" if there is none. An appendix goes by its own name."""
         return self.say("cited-by-name" if clause[:1].isupper() else "cited", clause=clause) if clause else ""
 
     def bare(self, finding: Finding, terms: Terms | None, part: str = "") -> str:
-        """The sentence of a finding alone, without clause or full stop; `part` picks an attribute of it (`next`).
+        """Return a finding's text without its clause or last full stop, or its attribute `part` ("" if it has none).
 
-        A sentence that lacks a fact is a fault of ours, and is logged; the person still gets a plainer one.
+        A missing fact is a bug, so it is logged, and the reader gets a general sentence.
         """
+        facts = self._gather_facts(finding, terms)
+        key = self._choose_key(finding, facts)
+        try:
+            if part:
+                return self.say(f"{key}.{part}", **facts) if self.has(f"{key}.{part}") else ""
+            return self._say_with_names(key, finding, facts)
+        except CatalogueError:
+            log.exception("a finding of %s lacks a fact that its sentence asks for", finding.code)
+            return "" if part else self.say(f"finding-{UNKNOWN}")
+
+    def sets(self, name: str) -> str:
+        """Name the sets that are counted together, such as "votes in favour and abstentions"."""
+        return self.listing([self.say(f"set-{part}") for part in name.split(SUM)])
+
+    def _finish(self, text: str, clause: str, *, marked: bool) -> str:
+        if ", " in clause:
+            text = self.say("with-clauses", sentence=text, clause=clause)
+        else:
+            text = self.say("full-stop", sentence=text + self.cited(clause))
+        text = text if marked else self._name_people(text)
+        return text[:1].upper() + text[1:]
+
+    def _name_people(self, text: str) -> str:
+        return plainly(text, self.say("somebody"), self.people)
+
+    def _gather_facts(self, finding: Finding, terms: Terms | None) -> dict[str, object]:
         facts = facts_in_words(finding.facts, terms, self)
         facts["met"] = "unknown" if finding.met is None else "yes" if finding.met else "no"
         facts["may_change"] = "yes" if terms is None or terms.ballots.may_change else "no"
         facts["has_proxies"] = "yes" if terms is not None and terms.proxies is not None else "no"
+        facts |= DEFAULT_WHO_COUNTS if terms is None else describe_who_counts(terms)
         if finding.code in _ABOUT_A_ROLE:
             facts |= name_roles(finding.facts, terms, self)
-        facts |= DEFAULT_WHO_COUNTS if terms is None else describe_who_counts(terms)
+        # These facts select a variant, so they must not be replaced by the title of something with the same ID.
+        if finding.code in {"floor", "ceiling", "unanimity"}:
+            facts["of"] = finding.facts.get("of", "")
+        if finding.code in {"notice", "notice-hours"}:
+            facts["kind"] = finding.facts.get("kind", "")
         if finding.code in {"floor", "ceiling"}:
-            facts["of"] = of = str(finding.facts["of"])
-            facts["sets"] = self.sets(of)
+            facts["sets"] = self.sets(str(facts["of"]))
         if finding.code.endswith("-weighed"):
             facts["by"] = own(str(finding.facts["by"]).replace("-", " ").replace("_", " "), 60)
-        code = self._code(finding)
-        code = f"{code}-together" if SUM in str(facts.get("of", "")) and self.has(f"finding-{code}-together") else code
-        key = self._key(code, finding, facts)
-        if part:
-            key = f"finding-{code}.{part}"
-            key = key if self.has(key) else f"otherwise-{part}"
-        try:
-            return self.say(key, **facts) if part else self._say_with_names(key, finding, facts)
-        except CatalogueError:
-            log.exception("a finding of %s lacks a fact that its sentence asks for", finding.code)
-            return self.say(f"otherwise-{part}" if part else f"finding-{UNKNOWN}")
+        return facts
+
+    def _choose_key(self, finding: Finding, facts: Mapping[str, object]) -> str:
+        """Return the most specific sentence that the catalogue has for a finding and its facts."""
+        if finding.code in _SHARES_OF_VOTES:
+            return _choose_share_key(finding, has_sum="sum" in facts)
+        variants = {
+            "yours": finding.facts.get("seat") in self.mine,
+            "together": SUM in str(facts.get("of", "")),
+            "seated": "seat" in facts,
+            "presided": finding.facts.get("presiding"),
+            "sum": "sum" in facts,
+        }
+        key = f"finding-{finding.code}"
+        candidates = (*(f"{key}-{ending}" for ending, applies in variants.items() if applies), key)
+        return next(filter(self.has, candidates), f"finding-{UNKNOWN}")
 
     def _say_with_names(self, key: str, finding: Finding, facts: Mapping[str, object]) -> str:
         """Render a finding, naming the group that it counted and anyone who blocked the proposal."""
         if "blocked_by" in facts and finding.code == "ceiling":
             return self.say("vetoed-by-group" if "group" in facts else "vetoed-by", **facts)
         if "group" in facts and finding.code in {"quorum-some", "votes-of-some"}:
-            sentence = self.say(f"group-{finding.code}", **facts)
-            return self.say("colon", label=sentence, said=facts["sum"]) if "sum" in facts else sentence
+            return self.say(f"group-{finding.code}-sum" if "sum" in facts else f"group-{finding.code}", **facts)
         sentence = self.say(key, **facts)
         if "group" in facts:
             return self.say("group-only", sentence=sentence, group=facts["group"])
         return self.say("not-unanimous", sentence=sentence, **facts) if "blocked_by" in facts else sentence
-
-    def sets(self, name: str) -> str:
-        """What is counted together: votes for and abstentions."""
-        return self.listing([self.say(f"set-{one}") for one in name.split(SUM)])
-
-    def _code(self, finding: Finding) -> str:
-        """The code under which it is said: of the reader's own seat there may be a sentence to the reader."""
-        yours = f"{finding.code}-yours"
-        return yours if finding.facts.get("seat") in self.mine and self.has(f"finding-{yours}") else finding.code
-
-    def _key(self, code: str, finding: Finding, facts: Mapping[str, object]) -> str:
-        """The sentence of a code; a fuller one where the facts come to a sum, or tell of a seat or of who presides."""
-        if code in {*_WITH_A_SUM, "unanimity"} and finding.facts.get("of") == "against":
-            return "votes-to-against"
-        if code in {*_WITH_A_SUM, "unanimity"} and _needs_more_than_all(finding):
-            return "finding-votes"
-        if code == "unanimity" and finding.facts.get("of") in {"votes_cast", "responded", "present"}:
-            return "votes-of-all-there"
-        key = f"finding-{code}" if "sum" in facts or code not in _WITH_A_SUM else "finding-votes"
-        fuller = {"seated": "seat" in facts, "presided": finding.facts.get("presiding"), "sum": "sum" in facts}
-        found = (f"{key}-{ending}" for ending, known in fuller.items() if known and self.has(f"{key}-{ending}"))
-        return next(found, key if self.has(key) else f"finding-{UNKNOWN}")
-
-    def reason(self, finding: Finding, terms: Terms | None, *, marked: bool = False) -> str:
-        """A refusal whole: why, that nothing was recorded, what can be done instead, and the reading it rests on."""
-        following = self.bare(finding, terms, "next")
-        said = self.say("refusal", why=self.finding(finding, terms, marked=marked), next=following)
-        read = reading_of(finding, terms)
-        if read is not None:
-            said = self.say("refusal-reading", refusal=said, said=read.words.rstrip("."), cited=self.cited(read.clause))
-        return said if marked else plainly(said, self.say("somebody"), self.people)
-
-    def refused(self, answer: object) -> str:
-        """Why an act was not done, on a terminal: the finding of a Refusal, or every error at a field, by its name."""
-        if isinstance(answer, Refusal):
-            return self.finding(answer.finding, None)
-        errors = getattr(answer, "errors", {})
-        return " ".join(self.say("colon", label=name, said=self.finding(f, None)) for name, f in errors.items())
 
     def result(self, outcome: Outcome) -> str:
         """How it ended and what it still waits for, in one sentence."""
@@ -168,10 +192,22 @@ class Words(Tongue):
         return tuple(self.say(f"waits-{what}") for what in _ORDER if what in waiting)
 
 
-def _needs_more_than_all(finding: Finding) -> bool:
-    """Return whether more votes are needed than the share is taken of, as when everyone abstains."""
-    needed, base = finding.facts.get("needed"), finding.facts.get("base")
-    return isinstance(needed, int) and isinstance(base, int) and needed > base
+def _choose_share_key(finding: Finding, *, has_sum: bool) -> str:
+    """Choose how to explain a vote that needed a share. "9 of 11" is used only if the 9 are among the 11."""
+    facts = finding.facts
+    in_favour, needed, base = (int(str(facts.get(name, 0))) for name in ("for", "needed", "base"))
+    counted = facts.get("of")
+    if counted == "against":
+        return "votes-to-against"
+    if needed > base:  # As when everyone abstains.
+        return "finding-votes"
+    is_all = finding.code == "unanimity" and needed == base and not has_sum
+    if is_all and counted in {"votes_cast", "responded", "present"}:
+        return "votes-of-all-there"
+    is_of_voters = counted in _BASES_OF_VOTES or (counted in _BASES_OF_MEMBERS and facts.get("unit") != "organisation")
+    if is_of_voters and in_favour <= base and (is_all or has_sum):
+        return "finding-share" if finding.code == "unanimity" and has_sum else f"finding-{finding.code}"
+    return "finding-votes-sum" if has_sum else "finding-votes"
 
 
 def _ended(outcome: Outcome) -> str:

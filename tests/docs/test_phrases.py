@@ -236,10 +236,10 @@ def voted(data, yes, no):
 @pytest.mark.parametrize(
     ("rule", "said", "line"),
     [
-        ({"at_least": 1, "each": "organisation"}, "Too few came from: O4", False),
-        ({"at_least": "2/1", "of": "against"}, "With so many against, it takes 4 for", False),
+        ({"at_least": 1, "each": "organisation"}, "Too few came from O4", False),
+        ({"at_least": "2/1", "of": "against"}, "With that many against, 4 were needed", False),
         ({"at_least": "66/100", "of": "votes_cast"}, "66% of 6", True),
-        ({"at_least": "all", "of": "votes_cast"}, "everybody who took part: 6", True),
+        ({"at_least": "all", "of": "votes_cast"}, "No vote could be against, so 6 were needed", True),
     ],
 )
 def test_four_to_two(rule, said, line):
@@ -250,7 +250,7 @@ def test_four_to_two(rule, said, line):
 
 def test_a_tie_that_is_referred_is_called_a_tie():
     _, outcome = voted(committee() | {"tie": {"casting_vote": False, "otherwise": "referred"}}, 2, 2)
-    assert SAY.result(outcome) == SAY.heading(outcome) == "Tied, so it is referred"
+    assert SAY.result(outcome) == SAY.heading(outcome) == "Tied, so referred"
 
 
 def test_half_of_the_members_who_ask_for_a_meeting_are_no_tie_and_one_is_too_few():

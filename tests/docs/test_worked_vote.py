@@ -28,7 +28,7 @@ async def test_the_worked_vote_ends_as_its_page_says(tmp_path):
         await workspace.fill_in("U0AHP", holder="U0DEVELOPMENTMANAGER", instruction="for")
         await _asked(workspace, "U0DEVELOPMENTMANAGER", "proxy.accept")
         await workspace.tap("U0FINANCE", "vote.for")
-        assert "2.2" in (await workspace.told("U0FINANCE", "Nothing was recorded"))["text"]
+        assert "2.2" in (await workspace.told("U0FINANCE", "Your vote was not recorded"))["text"]
         for person in ("U0ALTERNATE1", "U0THIRDSECTOR", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER"):
             await workspace.tap(person, "vote.for")
             await workspace.told(person, "is recorded.")

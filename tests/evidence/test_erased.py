@@ -62,7 +62,7 @@ def test_words_typed_or_read_as_input_are_erased_with_the_reason_and_all_still_h
     assert run(capsys, "verify", "--database", database)[0] == 0
     status, out, err = run(capsys, "erase", SAID, "--reason", "It named a patient", *there)
     assert (status, out) == (1, "")
-    assert "do not stand in this body’s record" in err
+    assert "wasn’t found in this committee’s record" in err
 
 
 def kept(url, folder):
@@ -94,7 +94,7 @@ def test_what_cannot_be_erased_is_said_and_nothing_is(database, capsys):
     there = ("--reason", "Asked for", "--database", database)
     assert run(capsys, "erase", SAID, "--body", "pcpg", *there)[0] == 2
     status, _, err = run(capsys, "erase", "--person", PEOPLE["gp"], "--body", "cluster", *there)
-    assert (status, "still belongs to a group" in err) == (1, True)
+    assert (status, "still on a committee" in err) == (1, True)
     with pytest.raises(SystemExit):
         run(capsys, "erase", "--body", "cluster", *there)
     assert SAID in looked_up(database)[0]

@@ -91,7 +91,7 @@ async def test_without_a_public_address_nothing_is_made_and_it_says_what_to_set(
 
 async def test_a_stranger_is_told_why_and_gets_no_address(world):
     (view,) = (await pressed(world, person=STRANGER)).views
-    assert "You belong to no body here" in json.dumps(view)
+    assert "not on a committee yet" in json.dumps(view)
     assert (await pressed(world, person=STRANGER, value=world.body)).views == []
     (refusal,) = await world.parcels("refusal")
     assert (refusal["to"], refusal["data"]["finding"]["code"]) == (STRANGER, "no-calendar-here")

@@ -67,7 +67,7 @@ def test_the_empty_workbook_is_written_filled_in_and_taken_in(tmp_path, known, l
     assert "stays as it is" in run(tmp_path, "adopt", file, "--workbook", DATABASE_URL=known)[1]
     status, out, err = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=known)
     assert (status, out) == (1, "")
-    said = "Nobody here is called “Sian Madocks”; perhaps one of these is meant: Siân Maddocks."
+    said = "Correct the name. No one in this workspace is called “Sian Madocks”. Similar names: Siân Maddocks."
     assert f"allotments: {path}: {sheet}, row 6: {said}\n" in re.sub("[\u2066-\u2069]", "", err)
 
     book = load_workbook(path)

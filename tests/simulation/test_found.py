@@ -36,7 +36,7 @@ async def test_a_register_comes_as_a_workbook_though_the_form_still_offered_word
 
 async def test_the_notice_of_no_decision_is_refused_in_whole_sentences(demo, caplog):
     await demo.slack.command(LEAD, CHANNEL, "/quorate file cluster-2026-99")
-    assert "is not a decision here" in str(demo.slack.view(LEAD))
+    assert "No decision here has the reference" in str(demo.slack.view(LEAD))
     assert "lacks a fact" not in caplog.text
 
 

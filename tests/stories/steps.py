@@ -24,7 +24,7 @@ async def open_decision(window, now):
     await window.picture("form-empty")
     await window.fill(**{"class": "Financial"})
     await window.fill(date=_day(now, 0), time="23:59")
-    await expect(window.dialog).to_contain_text("at least one day")
+    await expect(window.dialog).to_contain_text("at least 1 day")
     await window.picture("form-too-early")
     await window.fill(
         title=TITLE,
@@ -32,7 +32,7 @@ async def open_decision(window, now):
         amount="lots",
     )
     await window.send()
-    await expect(window.field("amount").locator(".field-error")).to_contain_text("pounds and pence")
+    await expect(window.field("amount").locator(".field-error")).to_contain_text("Enter an amount like 12,500")
     await window.picture("form-wrong-amount")
     await window.fill(amount="8,400", date=_day(now, 6), time="17:00")
     await window.picture("form-ready")
@@ -151,7 +151,7 @@ async def turn_outsiders_away(window):
         await window.go("cluster")
         await window.tap(card(window), "vote.for")
         await window.go(MESSAGES)
-        await window.sees("Nothing was recorded", "2.2")
+        await window.sees("Your vote was not recorded", "2.2")
         await window.picture(f"refused-{name.split()[0].lower()}")
     await window.go("cluster")
     await window.tap(card(window), "decision.needed")

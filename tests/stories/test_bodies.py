@@ -18,7 +18,7 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     name, seen = shown(workspace, user)
     assert name == "setup.list"
     assert "3 rows of your list are not clear to me" in seen
-    assert "Row 6: there is no place “dentl”; perhaps “Dental Collaborative Lead” is meant." in seen
+    assert "Row 6: there’s no role called “dentl”. The closest is “Dental Collaborative Lead”." in seen
     assert "Carys Llewellyn, since Wednesday 1 April 2026" in seen
     said = {"place.6": "nobody", "person.7": "nobody", "person.8": "U0NURSING"}
     assert (await slack.submit(user, said)).result == "update"
@@ -30,7 +30,7 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     assert (await slack.submit(user, {"outside.signatory": "Ann Lee <ann@example.org>", **above})).result == "update"
     assert shown(workspace, user)[0] == "setup.days"
     late = (await workspace.demo.bot.store.now()).date() + timedelta(days=2)
-    assert "is still to come" in (await slack.submit(user, {"since.all": late.isoformat()})).errors["since.all"]
+    assert "isn’t in the future" in (await slack.submit(user, {"since.all": late.isoformat()})).errors["since.all"]
     assert (await slack.submit(user, {"since.all": "2026-05-05"})).result == "update"
     assert shown(workspace, user)[0] == "setup.review"
     assert "Written in the channel: Welsh and English" in shown(workspace, user)[1]
@@ -132,7 +132,7 @@ async def test_somebody_outside_slack_is_entered_changed_and_ended(workspace):
         return await slack.submit(user, {"agreed": "Minute 3", **values})
 
     entered = {"contact": "new", "office": "signatory", "name": "Ann Lee"}
-    assert "has no e-mail address" in (await outside(**entered, email="ann")).errors["email"]
+    assert "has no email address" in (await outside(**entered, email="ann")).errors["email"]
     await slack.close(user)
     await outside(**entered, email="ann@example.org")
     assert "Recorded. Authorised signatory: Ann Lee (ann@example.org)." in shown(workspace, user)[1]
@@ -160,7 +160,7 @@ async def test_terms_of_ones_own_are_pasted_in_parts_and_what_is_wrong_is_said_w
     assert (await slack.submit(user, first)).result == "update"
     lines = OWN.read_text(encoding="utf-8").split("\n")
     wrong = await slack.submit(user, {"own.1": "\n".join(lines[:20]).replace("id:", "ident:", 1)})
-    assert "(4 problems in all). Line 2: id is missing." in wrong.errors["own.1"]
+    assert "Correct 4 problems in the terms of reference. Line 2: id is missing." in wrong.errors["own.1"]
     parts, part = [], []
     for line in lines:
         if sum(len(one) + 1 for one in [*part, line]) > 2900:

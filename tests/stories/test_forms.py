@@ -110,7 +110,7 @@ async def test_marks_in_a_title_stay_words(workspace, title):
 @pytest.mark.parametrize("title", ["<!channel> everybody", "Now @here: pay", "<!subteam^S1|board>"])
 async def test_whoever_calls_everybody_in_a_title_is_answered_at_the_field(workspace, title):
     outcome = await _send(workspace, title=title)
-    assert "calls everybody" in outcome.errors["title"]
+    assert "notify a whole channel" in outcome.errors["title"]
     assert workspace.slack.view("U0LEAD") is not None
 
 

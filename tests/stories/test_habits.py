@@ -106,7 +106,7 @@ async def test_a_ruling_tapped_by_mistake_is_put_right_in_the_same_message(demo,
     await expect(asked).to_contain_text("take part and vote. You can change your ruling")
     await window.tap(asked, "conflict.rule.speak")
     await expect(asked).to_contain_text("has been ruled on: speak, but not vote")
-    await demo.told("U0DENTAL", "You may speak on")
+    await demo.told("U0DENTAL", "you can speak but not vote")
     await window.tap(asked, "conflict.rule.withdraw")
     await expect(asked).to_contain_text("has been ruled on: take no part")
     await demo.told("U0DENTAL", "You may not vote on")

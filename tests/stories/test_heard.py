@@ -20,7 +20,7 @@ async def test_whoever_presides_is_told_who_has_not_voted_and_closes_the_vote_on
     await workspace.said("one vote so far")
     await workspace.slack.press_view(LEAD, "meeting.close-vote")
     shown = words(workspace.slack.view(LEAD))
-    assert "Here, and not voted yet" in shown
+    assert "Present but yet to vote" in shown
     assert "Huw Bevan" in shown
     await workspace.slack.submit(LEAD, {})
     await workspace.said("Not carried")

@@ -51,7 +51,7 @@ async def test_the_register_is_read_by_members_and_brought_up_to_date_from_it(wo
     await workspace.until(lambda: "Nothing to declare; recorded on" in page(workspace, "U0GP"), "the record of nothing")
     await workspace.slack.press_view("U0GP", "interest.declare")
     outcome = await workspace.fill_in("U0GP", kind="personal", open_votes="none")
-    assert outcome.errors == {"nature": "Please say what the interest is."}
+    assert outcome.errors == {"nature": "Describe your interest."}
     await workspace.fill_in("U0GP", kind="personal", nature="My brother is its caretaker", open_votes="none")
     await workspace.slack.close("U0GP")
     await workspace.slack.close("U0GP")
@@ -72,7 +72,7 @@ async def test_the_register_is_read_by_members_and_brought_up_to_date_from_it(wo
 async def test_a_guest_is_told_which_clause_stands_in_the_way_and_whom_to_ask(workspace):
     shown = await register(workspace, "U0GUEST")
     assert "(clause 3.2.7)" in shown
-    assert "ask its secretariat" in shown
+    assert "tell the secretary" in shown
 
 
 async def test_a_conflict_on_one_decision_is_declared_by_its_reference(workspace):

@@ -37,8 +37,8 @@ async def test_whoever_chooses_welsh_reads_welsh_and_nobody_else_does(workspace)
 async def test_a_refusal_is_in_the_language_of_whoever_tapped(workspace):
     await workspace.slack.command(GUEST, CHANNEL, "/quorate iaith cymraeg")
     await workspace.tap(GUEST, "vote.for")
-    told = await workspace.told(GUEST, "Nid ydych yn aelod o’r corff hwn, felly nid oes gennych bleidlais")
-    assert "Ni chofnodwyd dim." in told["text"]
+    told = await workspace.told(GUEST, "Dim ond aelodau all bleidleisio")
+    assert "Nid yw eich pleidlais wedi’i chofnodi." in told["text"]
     assert "(cymal " in told["text"]
 
 

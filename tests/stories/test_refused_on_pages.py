@@ -10,7 +10,7 @@ from bot.handlers.core.context import HandlerContext
 from tests.stories.meetings.running import LEAD, begun, fill_in, words
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
-WHY = "You have just said that the rule for money does not apply"
+WHY = "You’ve just said the spending rule doesn’t apply"
 
 
 @pytest.fixture

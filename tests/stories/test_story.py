@@ -66,7 +66,7 @@ async def _conflict(workspace):
     card = await workspace.card_says("of 11")
     assert "Huw Bevan may not vote, because of a conflict." in card["text"]
     await workspace.tap("U0DENTAL", "vote.for")
-    refused = await workspace.told("U0DENTAL", "Nothing was recorded")
+    refused = await workspace.told("U0DENTAL", "Your vote was not recorded")
     assert "3.2.7" in refused["text"]
 
 
@@ -107,7 +107,7 @@ async def _outsiders(workspace):
     before = (await workspace.card_says("7 of 11"))["text"]
     for outsider, clause in (("U0FINANCE", "2.2"), ("U0GUEST", "2.2"), ("U0STRANGER", "2.2")):
         await workspace.tap(outsider, "vote.for")
-        refused = await workspace.told(outsider, "Nothing was recorded")
+        refused = await workspace.told(outsider, "Your vote was not recorded")
         assert clause in refused["text"]
     assert workspace.card()["text"] == before
 
@@ -166,7 +166,7 @@ async def _sign_and_ratify(workspace):
     await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), prompt["ts"], "ratification.ratified")
     alone = await workspace.fill_in("U0LEAD", present=["lead"], note="Minute 7")
     assert alone.errors == {
-        "present": "One took part, and 6 are needed for a quorum: half of 12 is 6 (clause 3.1.1).",
+        "present": "1 took part. Half of 12 is 6, so 6 were needed for a quorum (clause 3.1.1).",
     }
     there = ["lead", "gp", "pharmacy", "nursing", "ahp", "medicines", "development-manager"]
     await workspace.fill_in("U0LEAD", present=there, note="Minute 7")

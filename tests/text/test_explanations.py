@@ -25,8 +25,8 @@ FILES = sorted(
 )
 FILES = [path for path in FILES if re.search(r"^cases:", path.read_text(), re.MULTILINE)]
 UNTRUE = re.compile(
-    r"\b(of|o) 0\b|(?<![\d,.])(?<!of )1 (of \d+ )?(were|are) needed|all 1 with|whom the quorum names|this clause counts"
-    r"|yn eu henwi|yn eu cyfrif|more than [a-z ]+ of \d+, which is|A rule of the terms applies|[{}]"
+    r"\b(of|o) 0\b|(?<![\d,.])1 were needed|All 1 were|whom the quorum names|this clause counts"
+    r"|yn eu henwi|yn eu cyfrif|more than [a-z ]+ of \d+, which is|A rule in the terms of reference|[{}]"
 )
 
 
@@ -61,7 +61,11 @@ def test_no_explanation_is_absurd_or_leaves_a_group_unnamed(path, language):
     for record in (*records, *map(with_all_abstaining, records)):
         text = explain(terms, record, language)
         assert UNTRUE.search(text) is None, text
-        for needed, base in re.findall(r"(\d+) of (\d+) (?:was|were) needed", text):
+        for in_favour, base in re.findall(r"(\d+) of (\d+) (?:organisations? )?in favour", text):
+            assert int(in_favour) <= int(base), text
+        for base, needed in re.findall(
+            r"\d+ of (\d+) (?:organisations? )?in favour\. [^(\x0a]*?(\d+) w\w+ needed", text
+        ):
             assert int(needed) <= int(base), text
 
 
@@ -77,10 +81,14 @@ def test_at_least_is_never_told_as_more_than(path):
     ("name", "language", "expected"),
     [
         ("un-security-council", "en", "One vote against from the “permanent” members is enough to defeat it"),
-        ("un-security-council", "cy", "Rhoddwyd feto gan "),
-        ("ppg", "en", "From the “practice” members, 0 took part, and 1 is needed for a quorum"),
+        ("un-security-council", "cy", " feto. Mae un bleidlais yn erbyn o blith"),
+        ("ppg", "en", "From the “practice” members, 0 took part. 1 was needed for a quorum"),
         ("ppg", "cy", "O blith aelodau’r grŵp “practice”, cymerodd 0 ran"),
-        ("allotments", "en", "From the “plot” members, 2 voted for, and 3 were needed"),
+        (
+            "allotments",
+            "en",
+            "From the “plot” members, 2 voted in favour. The rule is more than half of 4, so 3 were needed",
+        ),
         ("pmg", "en", "No vote in favour came from City Council"),
     ],
 )
@@ -107,7 +115,7 @@ def test_a_secret_ballot_names_the_group_but_not_who_vetoed():
     terms, record = veto_by("russia")
     secret = replace(terms, ballots=terms.ballots.model_copy(update={"shown": "never"}))
     assert "russia" not in repr(outcome_of(secret, record).findings)
-    assert "Votes against: 1; the most allowed is 0, counting only the “permanent” members" in explain(secret, record)
+    assert "Votes against: 1. The maximum is 0, counting only the “permanent” members" in explain(secret, record)
 
 
 def test_an_earlier_decision_is_recounted_without_the_names():
@@ -119,9 +127,9 @@ def test_an_earlier_decision_is_recounted_without_the_names():
 @pytest.mark.parametrize(
     ("exact", "needed", "expected"),
     [
-        ("50", 50, "half of 100 is 50."),
-        ("50", 51, "half of 100 is 50, and it takes more than that."),
-        ("51", 51, "half of 100 plus 1 is 51."),
+        ("50", 50, "Half of 100 is 50, so 50 were needed for a quorum."),
+        ("50", 51, "The rule is more than half of 100, so 51 were needed for a quorum."),
+        ("51", 51, "Half of 100 plus 1 is 51, so 51 were needed for a quorum."),
     ],
 )
 def test_the_arithmetic_leads_to_the_number_needed(exact, needed, expected):

@@ -24,10 +24,14 @@ CASES = sorted((Path(__file__).parent.parent / "rules" / "cases").glob("*.yaml")
 DERIVED = {"sets", "alternate", "chair", "may_change", "has_proxies", "met", "sum", *DEFAULT_WHO_COUNTS}
 ENDINGS = ("-together", "-sum", "-seated", "-yours", "-presided")
 NAMES = [name for name, _ in catalogue("en").beginning("finding-")]
-AT_A_FIELD = re.compile(
-    r"-(empty|too-long|unknown|unreadable|unsaid|taken|missing|needed)$|^(amount|deadline|class|title|zone|blank|row|channel|day|calls|agreed|sum|budget|erase|earlier)-"
-)
-"""Said at the field of a form or of a file: there the sentence itself says what to do."""
+FIXES = "Add Change Check Choose Complete Copy Correct Describe End Enter Fill Give List Make Name Remove Replace Row Say Shorten Split Type Use Write"
+STARTS_WITH_THE_FIX = re.compile(rf"= (\{{ \$\w+ ->\s+\[\w+\] )?({FIXES.replace(' ', '|')})\b")
+NOTHING_TO_DO = re.compile(r"= Only |\balready\b|\bno longer\b|isn’t waiting for")
+"""A reason that names who can act instead, or says that there is nothing left to do."""
+NO_NEXT_STEP = {
+    *("no-such-body", "decision-closed", "no-money-said", "no-recorded-vote", "no-objection", "no-letterhead"),
+    *("no-confirmation-wanted", "seat-unknown", "attendee-unknown", "office-unknown", "terms-line-unreadable"),
+}
 
 
 class _Variables(Visitor):
@@ -80,11 +84,16 @@ def test_the_catalogue_has_no_sentence_for_a_code_that_nobody_gives():
     assert not {name for name in spare if not name.endswith(ENDINGS)}
 
 
-@pytest.mark.parametrize("code", sorted(code for code in SERVICES if not AT_A_FIELD.search(code)))
-def test_every_refusal_says_what_can_be_done_instead(code):
-    if code in {"no-such-body", "no-such-offer", "zone-unknown", "kind-unknown"}:
-        return
-    assert words().has(f"finding-{code}.next")
+def test_every_refusal_says_what_can_be_done_instead():
+    written = {name.removeprefix("finding-"): text for name, text in catalogue("en").beginning("finding-")}
+    unhelpful = {
+        code
+        for code in SERVICES
+        if not code.startswith("asked-")
+        and not (".next =" in written[code] or STARTS_WITH_THE_FIX.search(written[code]))
+        and not NOTHING_TO_DO.search(written[code])
+    }
+    assert unhelpful - NO_NEXT_STEP == set()
 
 
 def test_a_seat_can_be_called_by_the_name_of_whoever_sits_there():

@@ -51,7 +51,7 @@ def test_what_is_filled_in_stays_as_it_was_written():
 def test_pasted_terms_get_each_problem_with_its_line_at_the_field_in_either_language():
     english, welsh = told(BROKEN, "en"), told(BROKEN, "cy")
     assert english.keys() == welsh.keys() == {"own.1"}
-    assert "3 problems in all" in english["own.1"]
+    assert "Correct 3 problems" in english["own.1"]
     assert "Line 4: is here twice (“quorum”)" in english["own.1"]
     assert "Llinell 4: mae yma ddwywaith (“quorum”)" in welsh["own.1"]
     assert "must" not in welsh["own.1"]

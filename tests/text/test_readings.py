@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from bot.rules.conduct.votes import may_open
@@ -25,7 +27,10 @@ def test_the_reading_stands_in_the_refusal_with_its_clause(language, how):
         code="proxy-over-limit", clause="3.2.2", met=False, facts={"holder": "gp", "most": 1}, reading=reading.name
     )
     said = words(language).reason(finding, TERMS)
-    assert said.endswith(f"{how}{reading.words.removesuffix('.')}{words(language).cited('3.2.2')}.")
+    assert said.endswith(f"{how}{reading.words.removesuffix('.')}.")
+    assert said.count("3.2.2") == 1
+    elsewhere = words(language).reason(replace(finding, clause="9"), TERMS)
+    assert elsewhere.endswith(f"{reading.words.removesuffix('.')}{words(language).cited('3.2.2')}.")
 
 
 @pytest.mark.parametrize("reading", ["", "entry", "state", "a-reading-of-other-terms"])
@@ -67,4 +72,4 @@ def test_that_the_terms_know_no_decision_outside_a_meeting_is_said_once():
     terms = read_terms(terms_data("pcpg"), PCPG_FILL)
     refused = may_open(terms, by="county-director", decision_class="ordinary", channel=Channel.REMOTE)
     assert refused.code == "channel-not-allowed"
-    assert words().reason(refused, terms).count("no power to decide") == 1
+    assert words().reason(refused, terms).count("votes between meetings") == 1

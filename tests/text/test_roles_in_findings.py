@@ -33,4 +33,4 @@ def test_a_sentence_about_a_role_gives_its_title(code, language):
 
 
 def test_a_sentence_about_a_member_gives_their_name():
-    assert render("principal-has-voted", "en").startswith("Priya Raman has voted already")
+    assert render("principal-has-voted", "en").startswith("Priya Raman has already voted")

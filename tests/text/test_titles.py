@@ -31,7 +31,7 @@ def test_a_seat_a_place_and_a_class_stand_in_a_sentence_in_its_language(name, en
 def test_a_finding_names_an_organisation_in_its_language():
     found = Finding(code="organisation-absent", facts={"organisation": "health-board"})
     assert "Health Board" in EN.finding(found, terms("pcpg"))
-    assert "y sefydliad Bwrdd Iechyd," in CY.finding(found, terms("pcpg"))
+    assert "ar ran Bwrdd Iechyd," in CY.finding(found, terms("pcpg"))
 
 
 def test_what_has_no_other_name_is_called_as_the_terms_call_it():

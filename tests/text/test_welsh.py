@@ -52,23 +52,19 @@ def test_labels_fit_where_slack_shows_them(language):
 
 
 def test_a_refusal_in_welsh_gives_the_clause_what_was_recorded_and_the_next_step():
-    said = SAY.reason(Finding(code="not-a-voting-member", clause="2.2", met=False), terms())
+    said = SAY.reason(Finding(code="not-a-voting-member", clause="2.2", met=False), terms(), act="ballot")
     assert said == (
-        "Nid oes gennych bleidlais ar y penderfyniad hwn: dim ond aelodau mewn seddi â phleidlais sy’n pleidleisio (cymal 2.2). "
-        "Ni chofnodwyd dim. Os dylech bleidleisio yn lle aelod, gofynnwch i’r aelod ddewis “Anfon dirprwy” ar y "
-        "cerdyn."
+        "Nid yw eich pleidlais wedi’i chofnodi. Dim ond aelodau all bleidleisio (cymal 2.2). "
+        "I ddirprwyo dros aelod, gofynnwch i’r aelod ddewis “Rwy’n absennol”."
     )
 
 
 def test_a_sum_in_welsh_mutates_what_follows_than():
     facts = {"present": 5, "needed": 9, "base": 12, "share": "2/3", "exact": "8", "of": "in_post"}
     said = SAY.finding(Finding(code="quorum-heads", facts=facts), terms())
-    assert (
-        said
-        == "Cymerodd 5 ran, ac mae angen 9 ar gyfer cworwm: dwy ran o dair o 12 yw 8, ac mae angen mwy na dwy ran o dair."
-    )
+    assert said == "Cymerodd 5 ran. Y rheol yw mwy na dwy ran o dair o 12, felly roedd angen 9 ar gyfer cworwm."
     facts |= {"share": "1/3", "exact": "4", "needed": 5}
-    assert "o 12 yw 4, ac mae angen mwy na thraean." in SAY.finding(Finding(code="quorum-heads", facts=facts), terms())
+    assert "mwy na thraean o 12, felly roedd angen 5" in SAY.finding(Finding(code="quorum-heads", facts=facts), terms())
 
 
 @pytest.mark.parametrize("result", list(Result))
@@ -183,7 +179,7 @@ def test_a_channel_that_reads_both_is_told_in_welsh_first():
 
 def test_a_person_in_a_sentence_stays_a_person():
     said = SAY.finding(Finding(code="already-a-member", facts={"person": "U0NOBODY", "seat": "gp"}), terms())
-    assert plainly(said) == ("Mae gan y person hwnnw sedd yn y corff hwn eisoes.")
+    assert plainly(said) == ("Eisoes yn aelod o’r pwyllgor hwn: y person hwnnw.")
 
 
 @pytest.mark.parametrize(("word", "said"), [("wythnos", "yr wythnos"), ("wyneb", "yr wyneb"), ("ward", "y ward")])

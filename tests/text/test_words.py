@@ -71,15 +71,15 @@ def test_an_unknown_sentence_or_a_missing_fact_is_a_fault():
 @pytest.mark.provokes("a finding of vacancies lacks a fact")
 def test_a_finding_that_lacks_a_fact_still_gives_its_clause(caplog):
     said = SAY.finding(Finding(code="vacancies", clause="5.2"), terms())
-    assert said == "A rule of the terms applies here (clause 5.2)."
+    assert said == "A rule in the terms of reference applies here (clause 5.2)."
     assert "vacancies" in caplog.text
 
 
 def test_a_refusal_says_why_that_nothing_was_recorded_and_what_to_do():
     said = SAY.reason(Finding(code="not-a-voting-member", clause="2.2", met=False), terms())
     assert said == (
-        "You have no vote on this decision: only members in voting seats do (clause 2.2). Nothing was recorded. "
-        "If you should be voting for a member, ask them to choose “Send a deputy” on the card."
+        "Nothing was recorded. Only voting members can do this (clause 2.2). "
+        "To deputise for a member, ask them to choose “I’m away”."
     )
 
 
@@ -89,35 +89,42 @@ def test_a_finding_names_seats_by_their_titles_and_shows_the_sum():
         "exact": "8.25", "of": "eligible",
     }  # fmt: skip
     said = SAY.finding(Finding(code="share", clause="3.2.4", met=False, facts=facts), terms())
-    assert said == "8 voted for, and 9 of 11 were needed: three quarters of 11 is 8.25, rounded up (clause 3.2.4)."
+    assert said == "8 of 11 in favour. 75% of 11 is 8.25, so 9 were needed (clause 3.2.4)."
 
 
 @pytest.mark.parametrize(
     ("exact", "needed", "said"),
     [
-        ("6", 6, "half of 12 is 6"),
-        ("6", 7, "half of 12 is 6, and it takes more than that"),
-        ("5.5", 6, "half of 12 is 5.5, rounded up"),
-        ("11/3", 4, "half of 12 is 3 2/3, rounded up"),
+        ("6", 6, "Half of 12 is 6"),
+        ("6", 7, "The rule is more than half of 12"),
+        ("5.5", 6, "Half of 12 is 5.5"),
+        ("11/3", 4, "Half of 12 is 3 2/3"),
     ],
 )
 def test_a_sum_is_written_as_people_write_it(exact, needed, said):
     facts = {"present": 5, "needed": needed, "base": 12, "share": "1/2", "exact": exact, "of": "in_post"}
-    assert SAY.finding(Finding(code="quorum-heads", facts=facts), terms()).endswith(f"for a quorum: {said}.")
+    assert SAY.finding(Finding(code="quorum-heads", facts=facts), terms()).endswith(
+        f"{said}, so {needed} were needed for a quorum."
+    )
 
 
 def test_titles_with_commas_are_parted_by_semicolons():
     facts = {"seats": ("gp", "senior-manager"), "count": 2}
     said = SAY.finding(Finding(code="recusals", facts=facts), terms())
-    assert "General Practice Collaborative Lead; Primary, Community & Therapies Services Senior Manager." in said
+    assert (
+        "General Practice Collaborative Lead; Primary, Community & Therapies Services Senior Manager could not" in said
+    )
 
 
 def test_at_a_field_a_person_is_never_an_id():
     facts = {"person": "U0NOBODY", "seat": "gp"}
     said = SAY.finding(Finding(code="already-a-member", facts=facts), terms())
-    assert said == "That person is a member of this body already."
+    assert said == "That person is already a member of this committee."
 
 
 def test_on_a_terminal_a_refusal_and_errors_at_fields_are_one_line():
     finding = Finding(code="key-taken", facts={"key": "cluster", "free": "cluster-2"})
-    assert SAY.refused(Refusal(finding=finding)) == "The key cluster is taken; cluster-2 is free."
+    assert (
+        SAY.refused(Refusal(finding=finding))
+        == "Choose another short name, such as cluster-2. Another committee uses cluster."
+    )

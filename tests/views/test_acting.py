@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import re
 
 import pytest
 
@@ -164,13 +165,13 @@ def test_whoever_has_no_seat_gets_the_clause_and_no_form(draw_form):
     barred = Finding(code="not-a-voting-member", clause="2.2", met=False)
     view = draw_form(a.brief(barred=barred, seats=()), SAY)
     assert "submit" not in view
-    assert "(clause 2.2). Nothing was recorded." in read(view["blocks"])[0]
+    assert re.match(r"Nothing was recorded\. [^.]+ \(clause 2\.2\)\.", read(view["blocks"])[0])
 
 
 def test_where_the_terms_give_no_proxies_there_is_no_form_for_one():
     view = acting.proxy_for_a_time(a.brief(terms="pcpg"), SAY)
     assert "submit" not in view
-    assert read(view["blocks"])[0].endswith("Nothing was recorded. Please vote yourself, or send an alternate.")
+    assert read(view["blocks"])[0].endswith("Vote yourself, or ask an alternate if your rules allow one.")
 
 
 def test_who_acts_for_whom_is_listed_with_each_ones_own_buttons():

@@ -44,7 +44,7 @@ def test_a_receipt_names_the_vacant_seat_for_which_an_alternate_voted():
 def test_a_refusal_names_the_seat():
     finding = Finding(code="not-your-seat", met=False, facts={"seat": "dental"})
     said = " ".join(read(pages_views.refusal(finding, b.terms(), CY)["blocks"]))
-    assert "Arweinydd Cydweithredol Deintyddol sydd â’r bleidlais hon" in said
+    assert "Nid ydych yn dirprwyo ar ran Arweinydd Cydweithredol Deintyddol" in said
 
 
 def test_a_result_gives_each_seat_with_its_vote():

@@ -113,5 +113,5 @@ async def respond_to_form(desk: HandlerContext, tap: Interaction, result: object
         return {"response_action": "errors", "errors": errors}
     field = FIELD_BY_REFUSAL.get(result.finding.code, "")
     if field in tap.all_entered:
-        return {"response_action": "errors", "errors": {field: words_with_names.finding(result.finding, terms)}}
+        return {"response_action": "errors", "errors": {field: words_with_names.field_error(result.finding, terms)}}
     return {"response_action": "update", "view": await render_refusal_page(desk, tap, result.finding)}

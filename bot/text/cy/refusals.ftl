@@ -1,1185 +1,1053 @@
-### What a rule found, and why an action was refused.
+### Why an action was refused, what is wrong with a form, and what each rule found.
+###
+### finding-CODE has no final full stop, because its clause follows. If it only ever appears on a field, it starts with
+### the fix. Otherwise it gives the reason, and .next gives the fix: last in a refusal, first on a field.
+### .vote replaces the reason when the refused action was a vote, and .field replaces both on a field.
 
-finding-without-authority = Rydych yn gweithredu dros { $seat } heb awdurdod i bleidleisio, felly gallwch fod yno a siarad, ond nid pleidleisio
-    .next = Gall yr aelod roi’r awdurdod hwnnw i chi: mae’n teipio /quorate alternate.
-finding-proxy-must-be-instructed = Mae’r cylch gorchwyl yn gofyn i chi ddweud sut dylid bwrw eich pleidlais
-    .next = Dewiswch o blaid, yn erbyn neu ymatal.
-finding-proxy-not-accepted = Nid ydych wedi derbyn y procsi hwn eto
-    .next = Derbyniwch ef yn gyntaf: mae’r cais yn eich negeseuon gennyf.
-finding-carrier-left = Nid ydych yn aelod o’r corff hwn mwyach, felly ni allwch bleidleisio dros { $seat }
-    .next = Rhowch wybod i’r aelod: nes i’r bleidlais gau gall bleidleisio ei hun, neu ofyn i aelod arall.
-finding-already-named = Mae { $person } eisoes wedi cael cais, neu wedi’i enwi, ar gyfer y cyfnod hwnnw
-    .next = Teipiwch /quorate acting i weld pwy sy’n gweithredu dros bwy, ac i ddod â hynny i ben.
-finding-not-the-mandate = Dim ond y ddau berson dan sylw all ddod â hyn i ben
-    .next = Gofynnwch i un ohonynt.
-finding-other-alternate-has-voted = Mae rhywun arall ({ $alternate }) eisoes wedi pleidleisio dros { $seat }, ac mae’r bleidlais honno’n cyfrif
-    .next = Os yw’n anghywir, siaradwch â’r person hwnnw: gall ei newid nes i’r bleidlais gau.
-finding-predecessor-has-voted = Mae’r un a oedd yn y sedd o’ch blaen ({ $seat }) eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
-    .next = Gallwch bleidleisio ar benderfyniadau sy’n agor o hyn ymlaen.
-finding-seat-left = Nid chi sydd yn y sedd hon bellach ({ $seat }), felly ni allwch bleidleisio ar hyn
-    .next = Gall yr un sydd yno nawr bleidleisio. Os ydych eisoes wedi pleidleisio, mae eich pleidlais yn cyfrif.
-finding-no-meeting-now = Nid oes cyfarfod yn cael ei gynnal
-    .next = Y tu allan i gyfarfod gallwch bleidleisio: y bleidlais gyntaf sy’n cyfrif dros y sedd.
-finding-nobody-in-your-seat = Nid oes neb wedi’i nodi yn y cyfarfod fel un sy’n gweithredu dros { $seat }
-    .next = Os ydych yno dros yr aelod, gofynnwch yn y cyfarfod am gael eich nodi.
-finding-item-still-open = Mae pleidlais ar { $ref } ar hyn o bryd, a dim ond rhwng eitemau y gall sedd newid dwylo
-    .next = Gallwch gytuno ar ôl i’r bleidlais honno gau.
-finding-not-the-leave = Dim ond cadeirydd y cyfarfod all gytuno i hyn
-    .next = Mae’r cadeirydd eisoes wedi cael y cais.
-finding-authority-missing = Dywedwch a gaiff y person hwn bleidleisio drosoch
-finding-scope-unknown = Dewiswch am ba hyd
-finding-meeting-unknown = Dewiswch un o’r cyfarfodydd sydd i ddod
-finding-last-day-missing = Dewiswch y diwrnod olaf
-finding-not-inviting = Dim ond y cadeirydd a’r rhai sy’n pennu’r agenda sy’n gwahodd rhywun ar gyfer eitem
-    .next = Gofynnwch i un ohonynt.
-finding-needs-no-invitation = Mae { $person } yn perthyn i’r corff hwn, neu wedi cael gwahoddiad ar gyfer yr eitem hon eisoes
-    .next = Nid oes angen i chi wneud dim; neu dewiswch rywun arall.
-finding-invitee-unknown = Nid yw’r person a ddewiswyd gennych yn aelod nac yn westai gweithredol yn y man gwaith Slack hwn
-    .next = Dewiswch rywun sydd, neu gofynnwch i’r ysgrifenyddiaeth ei wahodd i’r man gwaith.
-finding-moved-nowhere = Mae’r cyfarfod ar y diwrnod a’r amser hwnnw eisoes
-    .next = Dewiswch ddiwrnod arall neu amser arall.
-finding-not-invited-now = Mae gwahoddiad { $person } wedi’i dynnu’n ôl eisoes
-    .next = Nid oes angen i chi wneud dim.
-finding-inquorate-on-item = Nid oes cworwm i benderfynu’r eitem hon heb y rhai sydd â gwrthdaro buddiannau ({ $seats }): { $present } yn bresennol, angen { $needed }
-    .next = Gohiriwch yr eitem, neu nodwch pwy arall sydd yma, ac yna rhowch hi eto.
-finding-item-unruled = Mae gwrthdaro buddiannau wedi’i ddatgan ar yr eitem hon, heb ddyfarniad eto: { $seats }
-    .next = Cadeirydd y cyfarfod sy’n dyfarnu arno yn gyntaf: mae’r botymau yn ei negeseuon.
-finding-declared-something = Mae gwrthdaro buddiannau wedi’i ddatgan yn y cyfarfod hwn ar gyfer: { $seat }
-    .next = Mae’n dal i gyfrif, a chadeirydd y cyfarfod sy’n dyfarnu arno. Os camgymeriad oedd, rhowch wybod i’r cadeirydd.
-finding-declared-nothing-already = Mae wedi’i gofnodi eisoes nad oes dim i’w ddatgan ar gyfer: { $seat }
-    .next = Nid oes angen i chi wneud dim; os daw rhywbeth i’r amlwg, datganwch ef ar yr eitem.
-finding-not-naming-a-stand-in = Dim ond y cadeirydd arferol ({ $chair }) sy’n enwi’r aelod a fydd yn cadeirio
-    .next = Gofynnwch i’r person hwnnw wneud hynny.
-finding-no-stand-in = Nid yw’r cylch gorchwyl yn gadael i aelod arall gadeirio yn lle’r cadeirydd arferol ({ $chair })
-    .next = Enwch rywun heb sedd.
-finding-stand-in-is-a-member = Dim ond aelod arall all gadeirio’r cyfarfod, ac nid yw { $person } yn aelod
-    .next = Dewiswch aelod sydd â’i sedd ei hun.
-finding-stand-in-is-away = Mae { $person } wedi anfon ymddiheuriadau ar gyfer y cyfarfod hwnnw
-    .next = Dewiswch aelod arall.
-finding-not-named-before = Nid oedd { $person } wedi’i enwi ({ $alternate }) cyn i’r cyfarfod ddechrau, ar gyfer: { $seat }
-    .next = Yn ôl y cylch gorchwyl hwn, dim ond rhywun a enwyd cyn hynny all weithredu yno.
-finding-stand-in-for-a-meeting = Mae aelod yn cadeirio un cyfarfod ar y tro
-    .next = Dewiswch “un cyfarfod”, a pha un.
-finding-no-seat-here = Dim ond rhywun sydd â sedd sy’n rhannu barn drosti
-    .next = Os ydych yn bresennol, dywedwch hi yn y cyfarfod.
-finding-no-copies-wanted = Nid yw’r cylch gorchwyl yn gofyn am gopïau o’r cofnodion: dim ond at yr aelodau y maent yn mynd
-    .next = Gallwch anfon y drafft at yr aelodau.
-finding-nobody-to-copy-to = Nid oes neb wedi’i enwi i gael y cofnodion
-    .next = Enwch rywun yn gyntaf: teipiwch /quorate appoint.
-finding-copied-already = Mae’r cofnodion gan bawb y mae’r cylch gorchwyl yn eu henwi
-    .next = Nid oes angen i chi wneud dim.
-finding-recipient-missing = Dewiswch gan bwy y maent
-finding-copy-way-missing = Dywedwch sut yr anfonwyd hwy
-finding-minutes-not-approved = Nid yw’r cofnodion wedi’u cymeradwyo eto
-    .next = Mae cofnodion yn cael eu rhyddhau i’r aelodau ar ôl i gyfarfod eu cymeradwyo.
-finding-minutes-released-already = Mae’r cofnodion wedi’u rhyddhau i’r aelodau eisoes
-    .next = Nid oes angen i chi wneud dim.
-finding-not-your-item = Dim ond y sawl a ddaeth â’r eitem, neu sy’n cynnal y cyfarfod, all ddweud a yw’n gyfrinachol
-    .next = Gofynnwch i un ohonynt.
-finding-still-discussed = Mae { $ref } yn dal i gael ei drafod. Bydd y bleidlais yn dechrau: { $earliest }
-    .next = Byddwch yn cael cais bryd hynny.
-finding-closes-in-discussion = Rhaid ei drafod yn gyntaf. Bydd y bleidlais yn dechrau: { $earliest }
-    .next = Dewiswch ddyddiad cau diweddarach.
-finding-consultation-needed = Rhaid ymgynghori â’r canlynol yn gyntaf: { $whom }. Nodwch â phwy yr ymgynghorwyd
-finding-veto = { $met ->
-    [yes] Ni roddodd neb feto mewn pryd
-    [no] Rhoddwyd feto arno
-   *[other] Gellir rhoi feto arno o hyd
+## What did not happen. One of these starts every refusal.
+
+refused = Ni chofnodwyd dim.
+refused-vote = Nid yw eich pleidlais wedi’i chofnodi.
+refused-vote-change = Nid yw eich pleidlais wedi’i newid.
+refused-vote-for-member = Nid yw pleidlais yr aelod wedi’i chofnodi.
+refused-response = Nid yw eich ymateb wedi’i gofnodi.
+refused-declaration = Nid yw eich datganiad wedi’i gofnodi.
+refused-ruling = Nid yw eich dyfarniad wedi’i gofnodi.
+refused-request = Nid yw eich cais wedi’i anfon.
+refused-reminder = Ni anfonwyd nodyn atgoffa.
+refusal-reading = Sut mae hyn yn cael ei ddarllen: { $said }{ $cited }.
+day-at-time = { $day } am { $time }
+finding-unknown = Mae rheol yn y cylch gorchwyl yn berthnasol yma
+finding-in-order = Mae hyn yn unol â’r rheolau
+
+## Finding a decision
+
+finding-no-such-decision = Nid yw’r penderfyniad hwnnw yn y man gwaith Slack hwn
+    .next = Teipiwch /quorate decisions i weld y log penderfyniadau.
+finding-no-such-reference = Nid oes penderfyniad yma â’r cyfeirnod “{ $typed }”
+    .next = { $near ->
+        [none] Mae cyfeirnod yn edrych fel cluster-2026-1. Teipiwch /quorate decisions i’w gweld i gyd.
+       *[other] Ai { $near } oedd gennych mewn golwg? Teipiwch /quorate decisions i’w gweld i gyd.
+     }
+finding-no-such-body = Nid yw’r pwyllgor hwnnw yn y man gwaith Slack hwn
+finding-no-such-offer = Nid yw’r cais hwnnw’n bodoli bellach
+finding-which-decision = Mae mwy nag un penderfyniad yn cyfateb: { $refs }
+    .next = Dewiswch un, neu teipiwch ei gyfeirnod ar ôl y gorchymyn.
+finding-decision-elsewhere = Nid sianel pwyllgor yw hon
+    .next = Dewiswch benderfyniad, neu teipiwch ei gyfeirnod ar ôl y gorchymyn.
+finding-no-decision-here = Nid oes pleidlais ar agor yma
+    .next = Ar gyfer hen benderfyniad, teipiwch ei gyfeirnod ar ôl y gorchymyn.
+finding-none-closed-here = Nid oes pleidlais wedi cau yma eto
+    .next = Ar gyfer penderfyniad pwyllgor arall, teipiwch ei gyfeirnod ar ôl y gorchymyn.
+finding-nothing-closed-here = Nid oes pleidlais wedi cau yma eto
+    .next = { $refs_count ->
+        [one] Dewiswch y bleidlais agored i weld ei manylion.
+       *[other] Dewiswch bleidlais agored i weld ei manylion.
+     }
+
+## Voting
+
+finding-no-seat = Nid ydych yn aelod o’r pwyllgor hwn
+    .next = Os dylech fod, dywedwch wrth yr ysgrifennydd.
+    .vote = Dim ond aelodau all bleidleisio
+finding-not-entitled = Dim ond aelodau â phleidlais all wneud hyn
+    .next = I ddirprwyo dros aelod, gofynnwch i’r aelod ddewis “Rwy’n absennol”.
+    .vote = Dim ond aelodau all bleidleisio
+finding-not-entitled-seated = Mae { $seat } yn cael siarad, ond nid pleidleisio
+finding-not-entitled-yours = Yn eich rôl chi, cewch siarad ond nid pleidleisio
+finding-not-a-voting-member = Dim ond aelodau â phleidlais all wneud hyn
+    .next = I ddirprwyo dros aelod, gofynnwch i’r aelod ddewis “Rwy’n absennol”.
+    .vote = Dim ond aelodau all bleidleisio
+finding-not-your-seat = Nid ydych yn dirprwyo ar ran { $seat }
+    .next = Os dylech fod, gofynnwch i’r aelod ddewis “Rwy’n absennol”.
+finding-seat-left = Nid yw’r rôl hon gennych bellach: { $seat }
+    .next = Os gwnaethoch bleidleisio cyn gadael y rôl, mae’r bleidlais honno’n dal i gyfrif.
+finding-predecessor-has-voted = Mae eich rhagflaenydd ({ $seat }) eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
+    .next = Gallwch gymryd rhan ym mhob pleidlais sy’n dechrau o hyn ymlaen.
+finding-several-seats = Un bleidlais sydd gennych, yn y gyntaf o’ch rolau: { $seats }
+    .next = Defnyddiwch y botymau pleidleisio.
+finding-one-person-one-vote = Rydych eisoes wedi pleidleisio fel { $seat }, ac ni all neb bleidleisio ddwywaith
+    .next = Mae’r bleidlais honno’n cyfrif.
+finding-already-voted = Mae { $seat } eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
+finding-already-voted-yours = Rydych eisoes wedi pleidleisio, felly ni all neb arall bleidleisio drosoch
+    .next = { $may_change ->
+        [yes] Gallwch newid eich pleidlais nes i’r bleidlais gau.
+       *[other] Mae eich pleidlais yn cyfrif, ac ni allwch ei newid.
+     }
+finding-principal-has-voted = Mae { $seat } eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
+finding-alternate-has-voted = Mae { $alternate } { $seat } eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
+finding-alternate-has-voted-yours = Mae eich { $alternate } eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
+    .next = { $may_change ->
+        [yes] Os yw’n anghywir, gofynnwch am ei newid cyn i’r bleidlais gau.
+       *[other] Ni ellir ei newid.
+     }
+finding-other-alternate-has-voted = Mae { $alternate } arall eisoes wedi pleidleisio ar ran { $seat }, ac mae’r bleidlais honno’n cyfrif
+    .next = { $may_change ->
+        [yes] Os yw’n anghywir, gofynnwch am ei newid cyn i’r bleidlais gau.
+       *[other] Ni ellir ei newid.
+     }
+finding-alternate-acting = Mae { $alternate } yn gweithredu ar ran { $seat } yn y bleidlais hon
+    .next = Dywedwch eich barn wrth { Y($alternate) } cyn i’r bleidlais gau.
+finding-alternate-acting-yours = Mae eich { $alternate } yn gweithredu yn eich lle yn y bleidlais hon
+    .next = Rhannwch eich barn cyn i’r bleidlais gau.
+finding-ballot-stands = Ni allwch newid pleidlais ar ôl ei bwrw
+finding-vote-lost = Ni allwch bleidleisio, am i chi golli { $what ->
+    [votes] { $number ->
+        [one] pleidlais
+        [two] { $number } bleidlais yn olynol
+        [many] { $number } phleidlais yn olynol
+       *[other] { $number } pleidlais yn olynol
+     }
+   *[other] { $number ->
+        [one] cyfarfod
+        [two] { $number } gyfarfod yn olynol
+        [few] { $number } chyfarfod yn olynol
+        [many] { $number } chyfarfod yn olynol
+       *[other] { $number } cyfarfod yn olynol
+     }
  }
-finding-veto-too-late = Mae’r cyfnod feto ar ben, felly mae { $ref } yn sefyll
-    .next = Os oes gennych bryderon, siaradwch â’r sawl a’i hagorodd.
-finding-supporter-not-there = Enwch aelodau sydd yma ac sy’n cymryd rhan yn yr eitem hon
-    .next = Os ydyn nhw wedi cyrraedd, nodwch eu bod yn bresennol yn gyntaf.
-finding-class-not-at-this-meeting = Mae angen math arall o gyfarfod ar benderfyniad o’r math “{ $class }”
-finding-matter-not-notified = Mae angen rhybudd o hyn, ac nid oedd yn hysbysiad y cyfarfod nac ar yr agenda a anfonwyd
-finding-matter-notice-short = Cafodd yr aelodau wybod am hyn yn rhy hwyr. Ni ellir penderfynu arno cyn { $earliest }
-finding-first-round-missing = Ar gyfer ail bleidlais y mae hyn. Rhaid rhoi’r mater gerbron fel “{ $class }” yn gyntaf
-finding-lost-too-lately = Rhoddwyd hyn gerbron o’r blaen ac ni chafodd ei dderbyn. Ni ellir ei roi gerbron eto cyn { $earliest }
-finding-notice-too-early = Mae’n rhy gynnar i roi rhybudd. Ar gyfer y diwrnod hwnnw, ni ellir ei roi cyn { $earliest }
-finding-day-ahead = Mae’r diwrnod cyntaf hwn ({ $day }) eto i ddod. Gellir penodi rhywun sy’n dechrau wedyn ar ôl i’r corff ddechrau
-finding-budget-unnamed = Dewiswch y gyllideb
-finding-budget-ends-first = Daw’r diwrnod olaf cyn y cyntaf
-finding-same-matter-unanswered = Dywedwch ai’r un mater yw hwn
-    .next = Dewiswch ateb ar frig y ffurflen.
-finding-recused-on-agenda-item = Cawsoch eich eithrio o’r mater hwn pan oedd ar agenda, felly ni allwch ei benderfynu ar eich pen eich hun
-    .next = Gall yr aelodau ei benderfynu drwy bleidlais neu mewn cyfarfod.
-finding-no-one-to-confirm = Ni phenderfynwyd hyn. Mae gennych wrthdaro mewn mater tebyg, ac ni all neb arall gadarnhau bod hwn yn wahanol
-    .next = Gall yr aelodau ei benderfynu drwy bleidlais neu mewn cyfarfod.
-finding-not-the-reviewer = Ni chofnodwyd eich ateb. Dim ond rhywun sy’n dyfarnu ar fuddiannau, heb wrthdaro yn y naill fater na’r llall, all ateb
-    .next = Dywedwch wrth yr ysgrifennydd beth rydych yn ei wybod.
-finding-matter-answered = Ni chofnodwyd eich ateb. Mae’r cwestiwn hwn eisoes wedi’i ateb
-    .next = Mae’r neges gyda’r cwestiwn yn dangos yr ateb.
-finding-no-consensus-sought = Nid oes cwestiwn i’r aelodau ar hyn o bryd ynghylch a ydynt yn cytuno â { $ref }
-    .next = Os yw ar agor, pleidleisiwch â’r botymau ar ei gerdyn.
-finding-vote-already-open = Mae’r aelodau eisoes yn cael eu holi am { $ref }
+    .next = Gallwch bleidleisio eto ar ôl dod i gyfarfod.
+finding-alone-no-ballots = Penderfyniad brys gan y cadeirydd yw hwn, felly nid oes pleidlais
+finding-still-discussed = Ni fydd y bleidlais yn agor tan { MEDDAL($earliest) }
+    .next = Byddwch yn cael cais i bleidleisio bryd hynny.
+finding-closed = Mae’r bleidlais wedi cau
+finding-decision-closed = Mae’r bleidlais wedi cau: { $closed_at }
+finding-decision-withdrawn = Mae’r cynnig hwn wedi’i dynnu’n ôl
+    .next = Os oes angen penderfyniad o hyd, dechreuwch bleidlais newydd.
+finding-decision-still-open = Mae’r bleidlais ar agor o hyd
+    .next = Rhowch gynnig arall arni ar ôl iddi gau: { $closes_at }.
+finding-never-extended = Ni allwch newid y dyddiad cau ar ôl i’r bleidlais ddechrau
+    .next = Tynnwch y cynnig yn ôl neu gadewch iddo gau, yna dechreuwch bleidlais newydd.
+finding-not-the-opener = Dim ond { Y($chair) } neu’r person a ddechreuodd y bleidlais all wneud hyn
+finding-answers-are-in = Ni allwch gywiro’r cynnig, am fod rhywun eisoes wedi pleidleisio, ymateb neu eilio
+    .next = Tynnwch ef yn ôl, yna dechreuwch bleidlais newydd.
+finding-mistake-at-meeting = Ni allwch gywiro cynnig ar ôl ei roi gerbron y cyfarfod
+    .next = Tynnwch ef yn ôl, yna rhowch y cynnig cywir gerbron.
+finding-not-reminding = Dim ond { Y($chair) }, yr ysgrifennydd neu’r person a ddechreuodd y bleidlais all anfon nodyn atgoffa
+finding-reminded-already = Mae’r aelodau eisoes wedi cael nodyn atgoffa: { $reminded_at }
+    .next = Gallwch anfon un arall ar ôl { $again_at }.
+finding-nobody-to-remind = Mae pawb arall eisoes wedi pleidleisio neu ymateb
+finding-early-close = { $why ->
+    [all-answered] Mae pawb sydd â hawl wedi pleidleisio, felly gall y bleidlais gau’n gynnar
+    [outcome-certain] Ni all dim newid y canlyniad, felly gall y bleidlais gau’n gynnar
+    [too-soon] Nid yw’r bleidlais wedi bod ar agor yn ddigon hir
+    [ruling-pending] Mae buddiant yn aros am ddyfarniad
+    [money] Mae pleidlais ar wariant yn aros ar agor tan y dyddiad cau
+    [not-in-terms] Nid yw’r rheolau’n caniatáu cau’r bleidlais yn gynnar
+   *[other] Mae’r bleidlais yn aros ar agor tan y dyddiad cau
+ }
+finding-practice-elsewhere = Mae pleidlais ymarfer yn digwydd yn sianel pwyllgor
+    .next = Teipiwch /quorate practice yno.
+finding-practice-held = Mae pleidlais ymarfer eisoes ar agor yn y sianel hon
+finding-practice-over = Mae’r bleidlais ymarfer hon wedi dod i ben
+    .next = Teipiwch /quorate practice i ddechrau un arall.
+finding-not-your-practice = Dim ond { $by } all orffen y bleidlais ymarfer hon yn gynnar
+    .next = Bydd yn cau { MEDDAL($ends_at) }.
+
+## Consensus, spending and members' statements
+
+finding-no-consensus-sought = Nid yw’r cynnig hwn ar y cam consensws
+    .next = Os yw’r bleidlais ar agor, defnyddiwch y botymau pleidleisio.
+finding-vote-already-open = Mae’r cynnig hwn eisoes gerbron yr aelodau
     .next = Defnyddiwch y botymau ar ei gerdyn.
-finding-no-block = Nid yw’r cylch gorchwyl yn caniatáu rhwystro: mae pryder yn ddigon
-    .next = Dewiswch “Mae gennyf bryder”.
-finding-vote-comes-later = Nid oes pleidlais ar { $ref } eto: yn gyntaf, mae aelodau’n dweud a ydynt yn cytuno
-    .next = Atebwch â’r botymau ar ei gerdyn. Os bydd pleidlais, byddwch yn cael cais i bleidleisio.
-finding-seat-has-answered = Mae rhywun arall eisoes wedi ateb ar ran { $seat }, a’r ateb hwnnw sy’n cyfrif
-    .next = Siaradwch â’r person hwnnw: gall newid yr ateb nes i’r bleidlais gau.
-finding-not-moving-on = Dim ond cadeirydd y cyfarfod all symud ymlaen i’r bleidlais
-    .next = Os nad ydych yn cytuno, dewiswch “Mae gennyf bryder”.
-finding-too-late-to-vote = Nid oes digon o amser ar ôl ar gyfer pleidlais ar { $ref }, sy’n cau { MEDDAL($closes_at) }
-    .next = Gadewch iddo gau. Yna dewiswch “Ailagor y mater” yn ei esboniad: mae’r penderfyniad newydd yn dechrau â’r bleidlais.
-finding-words-empty = Ysgrifennwch ychydig eiriau
-finding-words-too-long = Mae hyn yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-no-deferral = Nid yw’r cylch gorchwyl yn gohirio mater am fod angen awdurdod ar aelod
+finding-vote-comes-later = Nid oes pleidlais eto, am fod yr aelodau’n dweud yn gyntaf a ydynt yn cytuno
+    .next = Dewiswch “Cytuno” neu “Codi pryder”.
+finding-no-block = Nid yw eich rheolau’n caniatáu rhwystro
+    .next = Dewiswch “Codi pryder” yn lle hynny.
+finding-seat-has-answered = Mae rhywun arall eisoes wedi ymateb ar ran { $seat }, a’r ymateb hwnnw sy’n cyfrif
+    .next = Os yw’n anghywir, siaradwch â’r person hwnnw.
+finding-not-moving-on = Dim ond y cadeirydd all symud i bleidlais
+    .next = Os nad ydych yn cytuno, dewiswch “Codi pryder”.
+finding-too-late-to-vote = Nid oes digon o amser i bleidleisio cyn { $closes_at }
+    .next = Gadewch i’r cynnig gau, yna dechreuwch bleidlais newydd.
+finding-consensus-first = Rhaid i’r aelodau geisio consensws cyn pleidlais
+    .next = Trafodwch y cynnig yn gyntaf.
+finding-no-deferral = Nid yw eich rheolau’n gohirio cynnig pan fydd angen awdurdod ar aelod
     .next = Gallwch ymatal, neu ddweud wrth { Y($chair) } beth sydd ei angen arnoch.
-finding-money-by-members = Dim ond aelodau sydd â phleidlais ar hyn all ddweud ei fod yn gwario arian
-    .next = Dywedwch wrth { Y($chair) } neu unrhyw aelod: gall pob un ohonynt ei ddweud.
-finding-not-your-word = Dim ond y person a ddywedodd ei fod yn gwario arian all dynnu hynny’n ôl
-    .next = Siaradwch â’r person hwnnw, neu dywedwch wrth { Y($chair) }.
-finding-no-money-said = Nid oes neb yn dweud bod y penderfyniad hwn yn gwario arian
-    .next = Nid oes angen i chi wneud dim.
-finding-money-said-before = Rydych wedi dweud hynny o’r blaen, ac mae wedi’i dynnu’n ôl
-    .next = Gall unrhyw aelod arall ddweud ei fod yn gwario arian.
+finding-nothing-to-take-back = Nid oes cofnod bod angen awdurdod: { $seat }
+    .next = Gallwch bleidleisio.
+finding-no-position-wanted = Nid yw eich rheolau’n darparu ar gyfer safbwynt ysgrifenedig
+    .next = Gallwch rannu eich barn yn lle hynny.
+finding-no-organisation = Nid ydych yn cynrychioli sefydliad ar y pwyllgor hwn
+    .next = Gallwch rannu eich barn yn lle hynny.
+finding-organisation-unknown = Dewiswch sefydliad rydych yn ei gynrychioli
+finding-no-approval-wanted = Nid yw eich rheolau’n gofyn i sefydliad gymeradwyo pleidlais ei aelod
+    .next = Codwch hyn yn y drafodaeth, neu pleidleisiwch yn erbyn.
+finding-approval-too-late = Mae’r cyfnod i ofyn am gymeradwyaeth eich sefydliad wedi dod i ben
+    .next = Codwch hyn yn y cyfarfod nesaf.
+finding-money-by-members = Dim ond aelodau â phleidlais ar hyn all ddweud ei fod yn golygu gwariant
+    .next = Dywedwch wrth { Y($chair) } neu aelod arall.
+finding-not-your-word = Dim ond yr aelod a nododd y gwariant all dynnu hynny’n ôl
+    .next = Siaradwch â’r aelod, neu dywedwch wrth { Y($chair) }.
+finding-no-money-said = Nid oes neb wedi dweud bod hyn yn golygu gwariant
+finding-money-said-before = Rydych eisoes wedi nodi gwariant yma, a chafodd hynny ei dynnu’n ôl
+    .next = Gall aelod arall ei nodi o hyd.
 finding-money-taken-back = { $planned ->
-    [yes] Mae { $by } yn dweud bod hyn yn y cynllun wedi’r cyfan, felly nid yw’n cael ei benderfynu fel gwariant arall bellach
-   *[no] Mae { $by } yn dweud nad yw hyn yn gwario arian wedi’r cyfan, felly nid yw’r rheol ar gyfer arian yn berthnasol bellach
+    [yes] Mae { $by } nawr yn dweud bod hyn yn y cynllun, felly nid yw’r rheol wariant arferol yn berthnasol
+   *[no] Mae { $by } nawr yn dweud nad oes gwariant, felly nid yw’r rheol wariant yn berthnasol
  }
-    .next = Gofynnwch i bawb sydd yma a yw hynny’n wir. Gall unrhyw un sy’n anghytuno ddweud hynny ar y cerdyn.
-finding-money-just-taken-back = Rydych newydd ddweud nad yw’r rheol ar gyfer arian yn berthnasol, felly mae gan eraill { $minutes ->
+    .next = Holwch bawb sy’n bresennol. Gall unrhyw un sy’n anghytuno ddweud hynny ar y cerdyn.
+finding-money-just-taken-back = Rydych newydd ddweud nad yw’r rheol wariant yn berthnasol, ac mae gan yr aelodau { $minutes ->
     [two] { $minutes } funud
    *[other] { $minutes } munud
  } i anghytuno
-    .next = Gofynnwch i bawb sydd yma, ac yna caewch y bleidlais.
-finding-money-stands = Gallwch ddyfarnu’n wahanol dim ond os cafodd y mater ei ailagor oherwydd hyn, os un aelod yn unig sy’n ei ddweud, ac os nad oes swm wedi’i enwi
-    .next = Gofynnwch i’r person a’i dywedodd ei dynnu’n ôl, neu gadewch i’r bleidlais fynd ymlaen fel un am arian.
-finding-judged-as-money = Mae eisoes yn cael ei benderfynu fel “{ $class }”, sydd ar gyfer arian
-    .next = Nid oes angen i chi wneud dim.
-finding-no-money-class = Nid oes rheol ar wahân ar gyfer arian yn y cylch gorchwyl, felly ni fyddai dim yn newid
-    .next = Gallwch bleidleisio yn ei erbyn, neu ddewis “Rhannu eich barn”.
-finding-nothing-to-take-back = Nid yw’r cofnod yn dweud bod angen awdurdod yma: { $seat }
-    .next = Gallwch bleidleisio.
-finding-no-position-wanted = Nid yw’r cylch gorchwyl yn rhoi pwys ar safbwynt ysgrifenedig
-    .next = Gallwch ddewis “Rhannu eich barn” yn lle hynny.
-finding-no-organisation = Nid yw eich sedd yn siarad dros unrhyw sefydliad
-    .next = Gallwch ddewis “Rhannu eich barn” yn lle hynny.
-finding-organisation-unknown = Nid yw eich sedd yn siarad dros y sefydliad hwnnw
-    .next = Dewiswch un y mae’n siarad drosto.
-finding-not-the-secretariat = Dim ond yr ysgrifenyddiaeth all gofnodi pleidlais a ddaeth dros y ffôn, drwy e-bost neu drwy lythyr
-    .next = Anfonwch hi ymlaen i’r ysgrifenyddiaeth, neu gofynnwch i’r aelod bleidleisio yma.
+    .next = Holwch bawb sy’n bresennol, yna caewch y bleidlais.
+finding-money-stands = Gallwch wrthod nodyn gwariant dim ond os achosodd bleidlais newydd, os daeth gan un aelod ac os nad oes swm
+    .next = Gofynnwch i’r aelod ei dynnu’n ôl, neu ewch ymlaen o dan y rheol wariant.
+finding-judged-as-money = Mae’r rheol wariant eisoes yn berthnasol, am mai’r math o benderfyniad yw “{ $class }”
+finding-no-money-class = Nid oes gan eich pwyllgor reol ar wahân ar gyfer gwariant, felly ni fyddai dim yn newid
+    .next = Gallwch bleidleisio yn erbyn, neu rannu eich barn.
+finding-no-stop = Nid yw eich rheolau’n gadael i aelodau atal pleidlais
+    .next = Gofynnwch i’r person a’i dechreuodd dynnu’r cynnig yn ôl.
+finding-no-meeting-on-request = Nid yw eich rheolau’n gadael i aelodau fynnu cyfarfod
+    .next = Holwch { Y($chair) } am alw un.
+finding-too-few-ask = { $needed ->
+    [0] Nid oes gan hyn y gefnogaeth y mae’r rheolau’n gofyn amdani
+   *[other] Aelodau sy’n cefnogi hyn: { $count }. Mae angen { $needed }
+ }
+    .next = Gofynnwch i ragor o aelodau ei gefnogi.
+finding-petition-over = Mae’r cais hwn eisoes wedi’i fodloni neu ei dynnu’n ôl
+finding-joined-already = Rydych eisoes yn cefnogi’r cais hwn
+
+## Votes recorded by the secretary
+
+finding-not-the-secretariat = Dim ond yr ysgrifennydd all gofnodi pleidlais ar ran aelod
+    .next = Anfonwch hi at yr ysgrifennydd, neu gofynnwch i’r aelod bleidleisio yn Slack.
 finding-own-vote-recorded = Ni allwch gofnodi eich pleidlais eich hun fel hyn
-    .next = Pleidleisiwch â’r botymau ar y cerdyn.
-finding-nobody-in-seat = Nid oedd neb yn y sedd honno pan gafodd y penderfyniad ei agor
-    .next = Dim ond y rhai a oedd mewn sedd bryd hynny all bleidleisio arno.
-finding-no-recorded-vote = Nid yw’r ysgrifenyddiaeth wedi cofnodi pleidlais ar eich rhan ar y penderfyniad hwn
-    .next = Nid oes angen i chi wneud dim.
-finding-votes-themselves = Mae { $seat } wedi gwrthwynebu pleidlais a gofnodwyd ar ran yr aelod, felly ni allwch gofnodi un arall
-    .next = Gofynnwch i’r aelod bleidleisio’n bersonol cyn i’r bleidlais gau.
-finding-already-objected = Rydych eisoes wedi gwrthwynebu’r bleidlais { $ballot }
-    .next = Nid oes angen i chi wneud dim. Os oedd yn gamgymeriad a’r bleidlais wedi cau, gallwch dynnu’r gwrthwynebiad yn ôl yn y neges gyda’ch derbynneb.
-finding-no-objection = Nid oes gennych wrthwynebiad yma i’w dynnu’n ôl
-    .next = Nid oes angen i chi wneud dim.
-finding-opened-again = Mae’r mater wedi’i ailagor fel { $ref }, felly ni allwch dynnu’r gwrthwynebiad yn ôl bellach
-    .next = { $ref } sy’n cyfrif.
-finding-counted-in-minutes = Mae cofnodion y cyfarfod hwnnw wedi’u cymeradwyo, ac maent yn dweud pwy oedd yno ar gyfer { $ref }
-    .next = I benderfynu’r mater eto, gellir ei ailagor.
-finding-still-in-dispute = Ni chytunwyd ar { $ref } am yr eildro, felly’r weithdrefn anghydfod sy’n ymdrin â’r mater hwn
-    .next = Pan fydd honno wedi dod i ben, dywedwch hynny o dan /quorate done. Yna gellir pleidleisio arno eto.
-finding-overtaken = Mae’r mater wedi’i ailagor fel { $ref }, felly nid oes dim mwy yn dilyn o’r penderfyniad hwn
-    .next = { $ref } sy’n cyfrif. Os cafodd hwnnw ei agor drwy gamgymeriad, gellir ei dynnu’n ôl tra bydd ar agor.
-finding-not-the-casting-voter = Dim ond cadeirydd y cyfarfod all roi’r bleidlais fwrw
-    .next = Mae’r cadeirydd eisoes wedi cael y cais.
+    .next = Defnyddiwch y botymau pleidleisio.
+finding-nobody-in-seat = Roedd y rôl honno’n wag pan ddechreuodd y bleidlais
+    .next = Dewiswch rywun a oedd yn aelod bryd hynny.
+finding-no-recorded-vote = Nid oes neb wedi cofnodi pleidlais ar eich rhan ar y cynnig hwn
+finding-votes-themselves = Mae { $seat } wedi gwrthwynebu pleidlais a gofnodwyd, felly ni allwch gofnodi un arall
+    .next = Gofynnwch i’r aelod bleidleisio yn Slack cyn i’r bleidlais gau.
+finding-already-objected = Rydych eisoes wedi gwrthwynebu’r bleidlais hon
+    .next = Ar ôl i’r bleidlais gau, gallwch dynnu’r gwrthwynebiad yn ôl o’ch derbynneb.
+finding-no-objection = Nid oes gennych wrthwynebiad i’w dynnu’n ôl
+finding-opened-again = Ni allwch dynnu eich gwrthwynebiad yn ôl, am fod y cynnig eisoes gerbron eto fel { $ref }
+finding-counted-in-minutes = Mae’r presenoldeb yn derfynol, am fod y cofnodion wedi’u cymeradwyo
+    .next = Gall y cynnig fynd i bleidlais newydd.
+
+## Deputies and proxies
+
+finding-no-alternates = Nid yw eich rheolau’n caniatáu { $alternate }
+    .next = Pleidleisiwch eich hun os gallwch.
+finding-no-proxies = Nid yw eich rheolau’n caniatáu pleidleisio drwy brocsi
+    .next = Pleidleisiwch eich hun, neu gallwch anfon { $alternate } os yw’r rheolau’n caniatáu.
+finding-nobody-to-stand-in-for = Dim ond aelodau all ofyn i rywun weithredu yn eu lle
+    .next = Os dylech fod yn aelod, dywedwch wrth yr ysgrifennydd.
+finding-person-needed = Dewiswch berson
+finding-not-in-workspace = Nid yw’r person hwnnw’n aelod llawn o’r man gwaith Slack hwn
+    .next = Dewiswch rywun arall, neu gofynnwch i’r ysgrifennydd anfon gwahoddiad.
+finding-already-a-member = Eisoes yn aelod o’r pwyllgor hwn: { $person }
+    .next = { $has_proxies ->
+        [yes] Dewiswch rywun nad yw’n aelod, neu gofynnwch am brocsi yn lle hynny.
+       *[no] Dewiswch rywun nad yw’n aelod. Dim ond dros aelod â phleidlais o’i sefydliad ei hun y gall aelod heb bleidlais ddirprwyo.
+     }
+finding-acts-for-another = { $person } sydd eisoes yn dirprwyo ar ran { $seats }
+    .next = Dewiswch rywun arall.
+finding-already-named = Mae { $person } eisoes wedi cael cais ar gyfer y cyfnod hwnnw
+    .next = Teipiwch /quorate acting i weld y trefniant neu ddod ag ef i ben.
+finding-rules-on-the-seat = { $person } sydd i ddyfarnu ar fuddiant { $seat }, felly ni all ddirprwyo dros yr aelod
+    .next = Dewiswch rywun arall.
+finding-rules-on-the-seat-yours = { $person } sydd i ddyfarnu ar eich buddiant, felly ni all ddirprwyo drosoch
+    .next = Dewiswch rywun arall.
+finding-alternate-of-an-alternate = Ni all { $alternate } benodi { $alternate } arall
+    .next = Dywedwch wrth yr aelod, a all ofyn i rywun arall.
+finding-alternate-too-late = Y dyddiad cau i enwi { $alternate } ar gyfer y cyfarfod hwn oedd { $until }
+    .next = Dewch eich hun, neu anfonwch ymddiheuriadau.
+finding-alternate-too-often = Uchafswm y cyfarfodydd y gall { $alternate } fynd iddynt yn lle aelod mewn blwyddyn yw { $number }
+    .next = Dewch eich hun, neu anfonwch ymddiheuriadau.
+finding-not-notified = Nid oedd { $alternate } wedi’i enwi ymlaen llaw ar gyfer { $seat }
+    .next = Dywedwch wrth yr ysgrifennydd cyn y bleidlais nesaf.
+finding-not-named-before = Nid oedd { $person } wedi’i enwi fel { $alternate } ar gyfer { $seat } cyn i’r cyfarfod ddechrau
+    .next = Dim ond rhywun a enwyd ymlaen llaw all ddirprwyo.
+finding-without-authority = Rydych yn dirprwyo ar ran { $seat } heb awdurdod i bleidleisio
+    .next = Cewch fod yn bresennol a siarad. I bleidleisio, gofynnwch i’r aelod am awdurdod.
+finding-not-in-person = Ni all { $alternate } ddefnyddio’r pŵer hwn
+    .next = Gofynnwch i’r aelod wneud hyn.
+finding-not-confirmed = Nes bydd { $seat } yn cadarnhau eich bod yn dirprwyo, dim ond pleidleisio y gallwch
+    .next = Gofynnwch i’r aelod edrych ar y negeseuon gan Quorate.
+finding-not-sent = Mae { $seat } yn dweud nad yw wedi anfon { $person }
+    .next = Os camgymeriad oedd hynny, gall yr aelod ei gywiro gyda /quorate away.
+finding-not-the-member = Dim ond yr aelod all gadarnhau pwy oedd yn dirprwyo
+finding-not-the-nominee = Dim ond y person a gafodd y cais all dderbyn neu wrthod
+finding-not-the-mandate = Dim ond yr aelod neu’r person sy’n gweithredu yn lle’r aelod all ddod â hyn i ben
+finding-already-answered = Mae’r cais hwn eisoes wedi’i ateb
+    .next = Os camgymeriad oedd hynny, siaradwch â’r person a ofynnodd.
+finding-offer-ended = Mae’r cais hwn wedi’i ganslo neu ei ddisodli, neu nid oes ei angen bellach
+finding-authority-missing = Dewiswch a gaiff y person hwn bleidleisio drosoch
+finding-scope-unknown = Dewiswch beth y byddwch yn ei golli
+finding-meeting-unknown = Dewiswch gyfarfod sydd i ddod
+finding-last-day-missing = Dewiswch y diwrnod olaf
+finding-proxy-must-be-instructed = Yn ôl eich rheolau, rhaid i chi ddweud wrth eich procsi sut i bleidleisio
+    .next = Dewiswch O blaid, Yn erbyn neu Ymatal.
+finding-proxy-to-oneself = Ni allwch fod yn brocsi i chi’ch hun
+    .next = Dewiswch aelod arall.
+finding-proxy-over-limit = Mae { $holder } eisoes yn dal y nifer mwyaf o brocsïau, sef { $most }
+    .next = Dewiswch aelod arall.
+finding-holder-not-entitled = Ni all { $holder } ddal procsi heb hawl i bleidleisio
+    .next = Dewiswch aelod arall.
+finding-holder-has-no-seat = Dim ond aelod â phleidlais all ddal procsi
+    .next = Dewiswch aelod arall.
+finding-holder-recused = Ni all { $holder } ddal procsi ar hyn, oherwydd buddiant
+    .next = Dewiswch aelod arall.
+finding-proxy-chain = Mae { $seat } wedi rhoi procsi neu’n dal un, ac ni all neb wneud y ddau
+    .next = Dewiswch aelod arall, neu pleidleisiwch eich hun.
+finding-proxy-chain-yours = Rydych wedi rhoi procsi neu’n dal un, ac ni all neb wneud y ddau
+    .next = Gallwch bleidleisio eich hun o hyd.
+finding-alternate-acts = Mae { $alternate } eisoes yn gweithredu ar ran { $seat }, felly nid oes angen procsi
+finding-alternate-acts-yours = Mae eich { $alternate } yn pleidleisio drosoch, felly nid oes angen procsi arnoch
+finding-proxy-not-accepted = Nid ydych wedi derbyn y procsi hwn eto
+    .next = Derbyniwch y cais yn eich negeseuon gan Quorate, yna pleidleisiwch.
+finding-proxy-is-instructed = Mae { $seat } eisoes wedi dewis sut mae’r procsi hwn yn pleidleisio
+    .next = Bydd yn cyfrif pan fydd y bleidlais yn cau.
+finding-carrier-left = Nid ydych yn aelod bellach, felly ni allwch ddal procsi ar ran { $seat }
+    .next = Dywedwch wrth yr aelod, a all bleidleisio neu ofyn i aelod arall.
+finding-not-the-proxy-holder = Dim ond yr aelod a gafodd gais i ddal y procsi hwn all wneud hyn
+finding-not-the-grantor = Dim ond yr aelod a roddodd y procsi hwn all ei ganslo
+finding-no-meeting-now = Nid oes cyfarfod ar y gweill
+    .next = Rhwng cyfarfodydd, gallwch bleidleisio’n syth. Os bydd eich { $alternate } yn pleidleisio hefyd, y bleidlais gyntaf sy’n cyfrif.
+finding-nobody-in-your-seat = Nid oes cofnod bod { $alternate } { $seat } yn bresennol
+    .next = Gofynnwch i’r ysgrifennydd wirio’r presenoldeb.
+finding-item-still-open = Ni all aelod gymryd lle { $alternate } yn ystod pleidlais
+    .next = Rhowch gynnig arall arni ar ôl i’r bleidlais gau ({ $ref }).
+finding-not-the-leave = Dim ond cadeirydd y cyfarfod all gytuno i hyn
+finding-no-seat-here = Dim ond aelodau all anfon barn ymlaen llaw
+    .next = Os byddwch yno, gallwch roi eich barn yn y cyfarfod.
+finding-not-naming-a-stand-in = Dim ond { Y($chair) } all ofyn i aelod gadeirio’r cyfarfod
+finding-no-stand-in = Nid yw eich rheolau’n gadael i aelod arall weithredu ar ran { Y($chair) }
+    .next = Dewiswch rywun nad yw’n aelod.
+finding-stand-in-is-a-member = Nid yw { $person } yn aelod arall, felly ni all gadeirio’r cyfarfod
+    .next = Dewiswch aelod arall.
+finding-stand-in-is-away = Mae { $person } wedi anfon ymddiheuriadau ar gyfer y cyfarfod hwnnw
+    .next = Dewiswch aelod arall.
+finding-stand-in-for-a-meeting = Dim ond mewn un cyfarfod ar y tro y gall aelod weithredu fel { $chair }
+    .next = Dewiswch gyfarfod.
+
+## Interests and rulings
+
+finding-recused = Ni allwch bleidleisio ar hyn, oherwydd dyfarniad ar fuddiant
+    .next = Os yw’r dyfarniad yn anghywir yn eich barn chi, siaradwch â’r person a’i gwnaeth.
+finding-ruled-to-leave = Rhaid i chi ymneilltuo, oherwydd dyfarniad ar fuddiant
+    .next = Os yw’r dyfarniad yn anghywir yn eich barn chi, siaradwch â’r person a’i gwnaeth.
+finding-not-presiding = Dim ond y person a gafodd gais i ddyfarnu ar hyn all wneud hynny
+finding-not-presiding-presided = Dim ond { $presiding } all ddyfarnu ar hyn
+finding-own-conflict = Ni allwch ddyfarnu ar eich buddiant eich hun
+    .next = Mae rhywun arall wedi cael cais i ddyfarnu.
+finding-ruling-own-conflict = Ni allwch ddyfarnu ar eich buddiant eich hun
+    .next = Mae rhywun arall wedi cael cais i ddyfarnu.
+finding-members-decide = Yn ôl eich rheolau, { $seat } sy’n penderfynu a yw’r buddiant yn rhwystr i bleidleisio
+    .next = Gofynnwch i’r aelod ei ddatgan.
+finding-ruling-needs-reason = Mae’r dyfarniad hwn eisoes wedi bod mewn grym mewn pleidlais neu gyfarfod
+    .next = Defnyddiwch Newid y dyfarniad, a rhowch reswm.
+finding-ruling-unchanged = Mae’r dyfarniad hwn eisoes mewn grym
+    .next = Dewiswch ddyfarniad gwahanol.
+finding-nothing-to-rule-on = Nid oes pleidlais nac eitem agenda ar agor ar hyn
+    .next = Gallwch newid y dyfarniad pan ddaw’n ôl.
+finding-nobody-to-abstain = Dewiswch aelod sydd â phleidlais
+finding-abstains-already = Dewiswch aelod arall. Mae { $seat } eisoes heb bleidlais ar hyn
+finding-item-unruled = Mae angen dyfarniad o hyd ar fuddiant: { $seats }
+    .next = Rhaid i gadeirydd y cyfarfod ddyfarnu yn gyntaf, o’r neges gan Quorate.
+finding-declared-something = Mae buddiant eisoes wedi’i ddatgan ar gyfer { $seat } yn y cyfarfod hwn
+    .next = Os camgymeriad oedd hynny, dywedwch wrth gadeirydd y cyfarfod.
+finding-declared-nothing-already = Mae cofnod eisoes nad oes dim i’w ddatgan: { $seat }
+    .next = Os daw buddiant i’r amlwg, datganwch ef ar yr eitem.
+finding-declarations-unasked = Aelodau sy’n bresennol heb ddweud a oes ganddynt fuddiant: { $count }
+    .next = Gofynnwch am ddatganiadau o fuddiant yn gyntaf, neu nodwch sut y gwnaethoch ofyn.
+finding-not-of-this-body = Dim ond pobl ar y pwyllgor hwn all ddatgan neu ddarllen buddiannau
+    .next = Os dylech fod arno, dywedwch wrth yr ysgrifennydd.
+finding-no-seat-to-declare-for = Dim ond aelodau a’u dirprwyon sy’n datgan buddiannau mewn cyfarfod
+    .next = I ychwanegu at y gofrestr buddiannau, teipiwch /quorate declare.
+finding-not-your-interest = Dim ond y person a ddatganodd fuddiant all ei newid neu ddod ag ef i ben
+finding-no-such-interest = Nid yw’r buddiant hwnnw yn y gofrestr bellach
+    .next = Teipiwch /quorate interests i weld y gofrestr.
+finding-interest-ended = Mae’r buddiant hwnnw eisoes wedi dod i ben neu wedi newid
+    .next = Teipiwch /quorate interests i weld y gofrestr.
+finding-interests-stand = Mae gennych { $count ->
+    [two] { $count } fuddiant
+   *[other] { $count } buddiant
+ } yn y gofrestr o hyd
+    .next = Teipiwch /quorate interests a dewch â’r rhai nad ydynt yn berthnasol i ben.
+finding-kind-unknown = Dewiswch y math o fuddiant
+finding-nature-empty = Disgrifiwch eich buddiant
+finding-last-day-before-first = Dewiswch { MEDDAL($first) } neu wedyn. Ni all y diwedd fod cyn y dechrau
+finding-change-before-first = Dewiswch { MEDDAL($first) } neu wedyn, neu gadewch hwn yn wag. Ni all y newid fod cyn i’r buddiant ddechrau
+finding-last-day-ahead = Dewiswch { MEDDAL($today) } neu’n gynharach. I roi dyddiad gorffen yn y dyfodol, newidiwch y datganiad
+finding-same-matter-unanswered = Dewiswch a yw hyn yn parhau â’r cynnig blaenorol
+finding-recused-on-matter = Ni allwch wneud penderfyniad brys ar hyn, oherwydd y dyfarniad ar eich buddiant ({ $ref })
+    .next = Gall yr aelodau benderfynu drwy bleidlais neu mewn cyfarfod.
+finding-recused-on-agenda-item = Ni allwch wneud penderfyniad brys ar hyn, am i chi gael eich eithrio pan oedd ar agenda
+    .next = Gall yr aelodau benderfynu drwy bleidlais neu mewn cyfarfod.
+finding-no-one-to-confirm = Mae gennych fuddiant mewn cynnig tebyg, ac ni all neb arall gadarnhau bod hwn yn wahanol
+    .next = Gall yr aelodau benderfynu drwy bleidlais neu mewn cyfarfod.
+finding-not-the-reviewer = Dim ond rhywun sy’n dyfarnu ar fuddiannau, heb fuddiant yn y naill gynnig na’r llall, all ateb
+    .next = Dywedwch wrth yr ysgrifennydd beth rydych yn ei wybod.
+finding-matter-answered = Mae’r cwestiwn hwn eisoes wedi’i ateb
+
+## Starting a vote or taking chair's action
+
+finding-may-not-open = Dim ond { $who } all { $channel ->
+    [remote] ddechrau pleidlais rhwng cyfarfodydd
+    [urgent] wneud penderfyniad brys
+   *[other] roi cynnig gerbron
+ }
+finding-channel-not-allowed = Nid yw’r rheolau’n caniatáu { $channel ->
+    [remote] pleidleisio rhwng cyfarfodydd
+    [urgent] penderfyniad brys gan y cadeirydd
+   *[other] penderfynu fel hyn
+ }
+    .next = Ewch ag ef i’r cyfarfod nesaf.
+finding-nobody-to-open = Nid oes neb mewn swydd a all ddechrau pleidlais rhwng cyfarfodydd
+    .next = Ewch â’ch cynnig i’r cyfarfod nesaf.
+finding-proposal-answered = Mae’r cynnig hwn eisoes wedi’i dderbyn neu ei wrthod
+finding-not-a-member-here = Dim ond aelodau’r pwyllgor hwn all wneud hyn
+finding-class-not-here = Ni ellir gwneud penderfyniad o’r math “{ $class }” fel hyn
+    .next = Dewiswch fath arall, neu teipiwch /quorate clauses i weld y rheol.
+finding-class-not-at-this-meeting = Mae angen math arall o gyfarfod ar gyfer penderfyniad o’r math “{ $class }”
+finding-plan-not-alone = Cyfarfod sy’n cadarnhau eitemau yn y cynllun, nid penderfyniad brys
+    .next = Rhowch ef gerbron yr aelodau yn lle hynny.
+finding-first-round-missing = Ar gyfer ail bleidlais y mae’r math hwn
+    .next = Rhowch y cynnig gerbron fel “{ $class }” yn gyntaf.
+finding-lost-too-lately = Gwrthodwyd y cynnig hwn, ac ni allwch ei roi gerbron eto cyn { $earliest }
+finding-still-in-dispute = Mae hyn yn y weithdrefn anghydfod, am na chafwyd cytundeb am yr eildro ({ $ref })
+    .next = Pan ddaw’r weithdrefn i ben, nodwch hynny yn /quorate todo. Yna gall pleidlais newydd ddechrau.
+finding-reason-needed = Dywedwch pam na all hyn aros am gyfarfod
+finding-consultation-needed = Dywedwch â phwy y buoch yn ymgynghori. Rhaid ymgynghori â’r rhain yn gyntaf: { $whom }
+finding-title-empty = Rhowch deitl
+finding-text-empty = Rhowch y cynnig
+finding-reason-empty = Rhowch reswm
+finding-words-empty = Rhowch ychydig eiriau
+finding-plan-line-empty = Rhowch y llinell o’r cynllun y cytunwyd arno
+finding-calls-everybody = Tynnwch “{ $mention }”. Byddai’n hysbysu sianel neu grŵp cyfan
+finding-sum-not-in-both = Defnyddiwch yr un symiau yn y ddwy iaith. Dim ond mewn un y mae { $named }
+finding-class-unknown = Dewiswch y math o benderfyniad
+finding-class-has-no-money = Dewiswch fath ar gyfer gwariant, neu tynnwch y gost. Mae’r math hwn ar gyfer penderfyniadau heb wariant
+finding-class-names-money = Dewiswch fath ar gyfer gwariant. Mae “{ $named }” yn eich cynnig, ac nid oes neb arall yn gwirio gwariant penderfyniad brys
+finding-class-earlier-money = Dewiswch fath ar gyfer gwariant, neu rhowch hyn i bleidlais. Mae “{ $named }” mewn penderfyniad blaenorol arno
+finding-class-said-money = Dewiswch fath ar gyfer gwariant, neu rhowch hyn i bleidlais. Dywedodd aelod fod { $ref } yn golygu gwariant
+finding-class-agreed-names-money = Dewiswch fath ar gyfer gwariant, neu rhowch hyn i bleidlais. Mae “{ $named }” yn y cynnig, ac ni all neb nodi gwariant ar ôl consensws
+finding-class-agreed-said-money = Dewiswch fath ar gyfer gwariant, neu rhowch hyn i bleidlais. Dywedodd aelod fod { $ref } yn golygu gwariant
+finding-class-replaces-spending = Dewiswch fath ar gyfer gwariant a rhowch y swm llawn, hyd yn oed os nad yw wedi newid. Mae hyn yn disodli { $ref } a’i swm
+finding-replaced-not-in-force = Dewiswch benderfyniad arall, neu gadewch hwn yn wag. Nid yw hwnnw mewn grym ar yr eitem hon
+finding-money-unsaid = Dewiswch a yw hyn yn golygu gwariant
+finding-budget-unnamed = Dewiswch gyllideb
+finding-budget-ends-first = Dewiswch ddiwrnod olaf nad yw cyn y cyntaf
+finding-amount-missing = Rhowch y gost. Mae ei hangen ar gyfer y math hwn o benderfyniad
+finding-amount-zero = Rhowch swm sy’n fwy na £0. Os nad yw’n hysbys eto, rhowch y mwyaf y gallai fod
+finding-amount-negative = Rhowch swm nad yw’n negatif
+finding-amount-too-large = Rhowch swm llai, gyda hyd at { $digits } digid gan gynnwys ceiniogau
+finding-amount-not-a-number = Rhowch swm fel 12,500 neu 1,234.50. Ni all Quorate ddarllen “{ $typed }”
+finding-amount-garbled = Ysgrifennwch “{ $named }” fel £50,000 neu £1,234.50
+finding-amount-unclear = Ysgrifennwch y swm mewn ffigurau. Gallai “{ $named }” olygu { $less } neu { $more }
+finding-amount-not-in-words = Gwnewch i’r symiau gyfateb. Mae’r cynnig yn dweud “{ $named }”, ond y gost yw “{ $typed }”. Os cyfanswm yw’r gost, ychwanegwch hi at y cynnig
+finding-amount-not-the-largest = Rhowch y swm mwyaf yn y cynnig, neu tynnwch unrhyw swm na fydd yn cael ei wario. Mae “{ $named }” ynddo, ond y gost yw “{ $typed }”
+
+## Deadlines and dates
+
+finding-open-too-short = Rhaid i bleidlais aros ar agor am o leiaf { $days ->
+    [two] { $days } ddiwrnod
+   *[other] { $days } diwrnod
+ }
+    .next = Dewiswch { MEDDAL($earliest) } neu wedyn.
+finding-open-few-hours = Rhaid i bleidlais aros ar agor am o leiaf { $hours } awr
+    .next = Dewiswch { MEDDAL($earliest) } neu wedyn.
+finding-open-too-long = Gall pleidlais aros ar agor am { $days ->
+    [two] { $days } ddiwrnod
+   *[other] { $days } diwrnod
+ } ar y mwyaf
+    .next = Dewiswch { MEDDAL($latest) } neu’n gynharach.
+finding-open-many-hours = Gall pleidlais aros ar agor am { $hours } awr ar y mwyaf
+    .next = Dewiswch { MEDDAL($latest) } neu’n gynharach.
+finding-closes-in-discussion = Dewiswch ddyddiad cau diweddarach. Mae’r cyfnod trafod yn para tan { MEDDAL($earliest) }
+finding-closes-in-the-past = Dewiswch ddyddiad cau yn y dyfodol
+finding-deadline-past = Dewiswch ddyddiad cau yn y dyfodol
+finding-deadline-missing = Dewiswch y dyddiad a’r amser y bydd y bleidlais yn cau
+finding-deadline-too-far = Dewiswch ddyddiad o fewn { $days } diwrnod
+finding-deadline-unreadable = Dewiswch y dyddiad a’r amser eto
+finding-deadline-does-not-exist = Dewiswch { MEDDAL($first) } neu { MEDDAL($second) }. Mae’r clociau’n mynd ymlaen y noson honno, felly nid yw’r amser hwnnw’n bodoli
+finding-deadline-happens-twice = Dewiswch { MEDDAL($first) } neu { MEDDAL($second) }. Mae’r clociau’n mynd yn ôl y noson honno, felly daw’r amser hwnnw ddwywaith
+finding-deadline-at-midnight = Dewiswch 23:59 { MEDDAL($before) } neu { MEDDAL($day) }. Dechrau’r dydd yw 00:00, nid ei ddiwedd
+finding-zone-unknown = Dewiswch gylchfa amser fel Europe/London
+finding-day-missing = Dewiswch ddyddiad
+finding-day-unreadable = Dewiswch y dyddiad eto
+finding-due-unreadable = Dewiswch y dyddiad eto
+finding-day-past = Dewiswch ddyddiad diweddarach. Mae { $day } wedi mynd heibio
+finding-day-order = Dewiswch ddiwrnod olaf nad yw cyn y cyntaf
+
+## Text that is too long
+
+finding-title-too-long = Byrhewch y teitl. Nodau i’w tynnu: { $over }
+finding-text-too-long = Byrhewch y testun. Nodau i’w tynnu: { $over }
+finding-reason-too-long = Byrhewch y rheswm. Nodau i’w tynnu: { $over }
+finding-name-too-long = Byrhewch yr enw. Nodau i’w tynnu: { $over }
+finding-note-too-long = Byrhewch y nodyn. Nodau i’w tynnu: { $over }
+finding-words-too-long = Byrhewch hwn. Nodau i’w tynnu: { $over }
+finding-nature-too-long = Byrhewch hwn. Nodau i’w tynnu: { $over }
+finding-organisation-too-long = Byrhewch hwn. Nodau i’w tynnu: { $over }
+finding-plan-line-too-long = Byrhewch hwn. Nodau i’w tynnu: { $over }
+finding-agreed-too-long = Byrhewch hwn. Nodau i’w tynnu: { $over }
+finding-matter-too-long = Byrhewch “{ $title } …”. Nodau i’w tynnu: { $over }
+
+## Casting votes, signatures and ratification
+
+finding-not-the-casting-voter = Dim ond gan y cadeirydd y mae’r bleidlais fwrw
+finding-no-casting-vote = Nid yw eich rheolau’n rhoi pleidlais fwrw i neb
+finding-no-tie = Nid yw’r bleidlais yn gyfartal, felly nid oes angen pleidlais fwrw
+finding-no-tie-to-break = Nid yw’r cynnig hwn yn aros am bleidlais fwrw
 finding-casting-given = Mae’r bleidlais fwrw eisoes wedi’i rhoi: { $choice }
-    .next = Ni ellir ei newid. Gellir ailagor y mater fel penderfyniad newydd.
+    .next = Ni ellir ei newid, ond gall y cynnig fynd i bleidlais newydd.
 finding-casting-ended = { $why ->
     [declined] Gwrthodwyd rhoi’r bleidlais fwrw
     [lapsed] Mae’r bleidlais fwrw wedi dod i ben
    *[other] Nid oes neb ar ôl a all roi’r bleidlais fwrw
  }
-    .next = Nid yw’r cynnig wedi’i dderbyn. Gellir ei gyflwyno eto fel cynnig newydd.
-finding-casting-vote-first = Mae { $ref } ar yr un mater, ac mae’n gyfartal ac yn aros am bleidlais fwrw
-    .next = Rhaid i’r sawl sydd â’r bleidlais fwrw ei rhoi neu ei gwrthod yn gyntaf. Neu rhowch y cynnig cyfartal eto yn yr un geiriau.
+    .next = Nid yw’r cynnig wedi’i dderbyn. Gall fynd i bleidlais newydd.
+finding-casting-vote-first = Mae pleidlais flaenorol ar hyn, { $ref }, yn gyfartal ac yn aros am bleidlais fwrw
+    .next = Rhaid ei rhoi neu ei gwrthod yn gyntaf. Neu rhowch y cynnig cyfartal gerbron eto, heb ei newid.
 finding-casting-awaits-ruling = Rydych wedi datgan buddiant yn yr eitem hon, ac nid oes dyfarniad arno eto
     .next = Os bydd y dyfarniad yn caniatáu i chi bleidleisio, gallwch roi neu wrthod y bleidlais fwrw bryd hynny.
-finding-no-tie-to-break = Nid yw { $ref } yn gyfartal ac yn aros am bleidlais fwrw
-    .next = Nid oes angen i chi wneud dim.
-finding-not-the-confirmer = Dim ond cadeirydd y cyfarfod all gadarnhau bod pleidlais yn unol â’r rheolau
-    .next = Mae’r cadeirydd eisoes wedi cael y cais. Os oes rhywbeth o’i le, rhowch wybod i’r cadeirydd neu i’r ysgrifenyddiaeth.
-finding-no-confirmation-wanted = Nid oes angen i neb gadarnhau’r bleidlais ar { $ref }
-    .next = Nid oes angen i chi wneud dim.
-finding-already-confirmed = Mae hyn eisoes wedi’i gadarnhau
-    .next = Nid oes angen i chi wneud dim.
-finding-never-extended = Ni ellir symud dyddiad cau ar ôl i benderfyniad agor, felly mae { $ref } yn cadw’r un sydd ar ei gerdyn
-    .next = Ar ôl iddo gau neu gael ei dynnu’n ôl, dewiswch “Ailagor y mater”: bydd y ffurflen wedi’i llenwi, heblaw am y dyddiad cau.
-finding-which-decision = Gallech fod yn golygu mwy nag un penderfyniad: { $refs }
-    .next = Dewiswch un yma, neu teipiwch ei gyfeirnod ar ôl y gorchymyn.
-finding-no-decision-here = Nid oes penderfyniad ar agor yma
-    .next = Teipiwch ei gyfeirnod ar ôl y gorchymyn; mae /quorate decisions yn eu rhestru.
-finding-none-closed-here = Nid oes penderfyniad wedi cau yma eto
-    .next = Teipiwch ei gyfeirnod ar ôl y gorchymyn; mae /quorate decisions yn eu rhestru.
-finding-no-approval-wanted = Nid yw’r cylch gorchwyl yn gofyn i sefydliadau gytuno â’r hyn y mae eu haelodau wedi cytuno arno
-    .next = Dywedwch hynny yn y drafodaeth, neu pleidleisiwch yn erbyn.
-finding-approval-too-late = Mae’n rhy hwyr i ddweud hynny am { $ref }
-    .next = Dewch â’r mater i’r cyfarfod nesaf.
-finding-nobody-to-open = Nid oes neb mewn swydd sy’n gallu agor penderfyniad y tu allan i gyfarfod
-    .next = Dewch â’r mater i’r cyfarfod nesaf.
-finding-proposal-answered = Mae’r cynnig hwn eisoes wedi cael ateb
-    .next = Gofynnwch i’r person a’i hatebodd.
-finding-parent-missing = Dewiswch y corff uwch; ni all corff sy’n adrodd i’ch un chi fod uwch ei ben
-finding-no-parent = Nid oes neb wedi dweud eto i ba gorff y mae eich corff chi’n adrodd
-    .next = Gall y sawl sy’n ei redeg ddweud: teipiwch `/quorate parent`.
-finding-asks-missing = Dewiswch beth dylent ei wneud ag ef
-finding-not-reminding = Dim ond { Y($chair) }, yr un a agorodd y bleidlais a’r ysgrifenyddiaeth all anfon negeseuon atgoffa
-    .next = Gofynnwch i un ohonynt.
-finding-reminded-already = Mae pawb sydd heb ateb eisoes wedi cael neges atgoffa: { $reminded_at }
-    .next = Gallwch eu hatgoffa eto ar ôl { $again_at }.
-finding-nobody-to-remind = Mae pawb arall eisoes wedi ateb, felly nid oes neb i’w atgoffa
-    .next = Nid oes angen i chi wneud dim.
-finding-answers-are-in = Mae rhywun eisoes wedi pleidleisio, ateb neu eilio, felly ni ellir cywiro { $ref } bellach
-    .next = Gallwch ei dynnu’n ôl. Yna dewiswch “Ei agor eto”: bydd pawb yn pleidleisio ar y geiriau cywir.
-finding-mistake-at-meeting = Mae pleidlais ar { $ref } mewn cyfarfod, felly ni ellir ei gywiro yma
-    .next = Gallwch ei dynnu’n ôl. Yna gall { Y($chair) } roi’r geiriau cywir gerbron y cyfarfod.
-finding-practice-elsewhere = Cynhelir pleidlais ymarfer yn y sianel lle mae’ch grŵp yn cyfarfod
-    .next = Teipiwch `/quorate practice` yno.
-finding-practice-held = Mae pleidlais ymarfer eisoes ar agor yn y sianel hon
-    .next = Defnyddiwch honno.
-finding-practice-over = Mae’r bleidlais ymarfer hon wedi dod i ben
-    .next = Teipiwch `/quorate practice` i gynnal un arall.
-finding-not-your-practice = Dim ond { $by } all orffen y bleidlais ymarfer hon yn gynnar
-    .next = Daw i ben ohoni’i hun { MEDDAL($ends_at) }.
-finding-sum-not-in-both = Nid yw’r geiriau yn yr iaith arall yn dweud { $named }: enwch yr un symiau yn y ddwy iaith
-finding-no-calendar-here = Dim ond y rhai sydd â rhan yn y corff hwn sy’n cael ei galendr
-    .next = Mae /quorate calendar yn dangos y cyrff yr ydych yn perthyn iddynt.
-finding-not-of-any-body = Nid ydych yn perthyn i gorff yma, felly nid oes calendr i danysgrifio iddo
-    .next = Gall ysgrifenyddiaeth y corff eich penodi.
-finding-not-your-duty = Dim ond y rhai sydd i’w wneud, y { $chair } a’r ysgrifenyddiaeth all ddweud beth ddigwyddodd
-    .next = Gofynnwch iddynt.
-finding-duty-not-owed = Nid oes dim i’w ddweud am hynny nawr: mae rhywun wedi dweud beth ddigwyddodd, neu nid yw i’w wneud o fewn blwyddyn
-    .next = Mae `/quorate duties` yn dangos beth sydd i’w wneud.
-finding-duty-is-needed = Rhaid gwneud hyn: mae’r cam nesaf yn dibynnu arno
-    .next = Dywedwch hynny pan fydd wedi’i wneud.
-finding-duty-taken-back = Tynnwyd hyn yn ôl eisoes
-    .next = Nid oes angen i chi wneud dim.
-finding-no-such-duty = Nid oes neb wedi dweud dim o’r fath yma
-    .next = Mae `/quorate duties` yn dangos beth sydd i’w wneud.
-finding-earlier-no-sheet = Nid oes dalen yma o’r enw Penderfyniadau, Cofnodion, Camau gweithredu, Buddiannau neu Gyllidebau. Defnyddiwch y llyfr gwaith gwag
-finding-earlier-sheet-long = Mae gan y ddalen hon fwy na { $most } o resi. Rhannwch nhw rhwng sawl llyfr gwaith
-finding-earlier-column-missing = Ni allaf ddod o hyd i’r golofn “{ $column }”. Cadwch benawdau’r llyfr gwaith gwag
-finding-earlier-cell-missing = Rhaid llenwi’r golofn “{ $column }”
-finding-earlier-overspent = Penderfynwyd ar fwy nag a roddwyd. Gwiriwch y ddau swm
-finding-earlier-day-unreadable = Nid yw “{ $name }” yn ddyddiad y gallaf ei ddarllen. Ysgrifennwch ef fel 1 Ebrill 2026
-finding-earlier-day-ahead = Mae { $day } eto i ddod, a dim ond yr hyn a ddigwyddodd cyn Quorate sydd yma. Gwiriwch y dyddiad
-finding-earlier-person-unknown = Nid oes neb yma o’r enw “{ $name }”{ $near ->
-    [none] . Gadewch y rhes allan, neu enwch rywun sydd yn y Slack hwn
-   *[other] ; efallai mai un o’r rhain sydd dan sylw: { $near }
- }
-finding-earlier-person-several = Mae sawl person yma o’r enw “{ $name }”. Ysgrifennwch ddynodydd yr aelod yn lle hynny, fel U0123ABCD
-finding-earlier-kind-unknown = Nid yw “{ $name }” yn fath o fuddiant. Ysgrifennwch ariannol, proffesiynol, personol neu anuniongyrchol
-finding-quorum-fallback = { $met ->
-    [yes] Nid oedd cworwm, ond mae’r cylch gorchwyl yn derbyn llai yma
-   *[other] Nid oedd cworwm, na hyd yn oed y nifer llai y mae’r cylch gorchwyl yn ei dderbyn yn lle hynny
- }
-finding-quorum-missed = { $then ->
-    [extended] Heb gworwm, rhoddir rhagor o amser i bleidlais, unwaith
-    [above] Heb gworwm, y corff uwch sy’n penderfynu
-    [again] Heb gworwm, cynhelir pleidlais eto, unwaith
-   *[other] Heb gworwm, nid yw’n cael ei dderbyn na’i wrthod, a gellir ei gynnig eto
- }
-finding-too-many-recused = Ni all { $recused } o { $in_post } bleidleisio oherwydd gwrthdaro buddiannau, ac nid yw’r cylch gorchwyl yn caniatáu penderfyniad os oes mwy na hyn: { $most }
-finding-votes-of-some = Pleidleisiau o blaid, o’r rhai y mae’r cymal hwn yn eu cyfrif: { $count }. Roedd angen { $needed }
-finding-votes-of-some-sum = Pleidleisiau o blaid, o’r rhai y mae’r cymal hwn yn eu cyfrif: { $count }. Roedd angen { $needed }: { $sum }
-finding-votes-weighed = Mae’r pleidleisiau o blaid yn dod i { $count } { $by ->
-    [organisation] o fewn y terfyn i bob sefydliad
-   *[other] yn ôl { $by }
- }, ac roedd angen { $needed }
-finding-votes-weighed-sum = Mae’r pleidleisiau o blaid yn dod i { $count } { $by ->
-    [organisation] o fewn y terfyn i bob sefydliad
-   *[other] yn ôl { $by }
- }, ac roedd angen { $needed }: { $sum }
-finding-floor = { $of ->
-    [for] Pleidleisiau o blaid
-    [against] Pleidleisiau yn erbyn
-    [abstain] Ymataliadau
-    [silent] Aelodau na phleidleisiodd
-    [absent] Aelodau a oedd yn absennol
-    [recused] Aelodau â gwrthdaro buddiannau
-    [vacant] Seddi gwag
-    [present] Aelodau a gymerodd ran
-    [responded] Aelodau a bleidleisiodd
-    [votes_cast] Pleidleisiau o blaid ac yn erbyn
-   *[other] Aelodau
- }: { $count }; y nifer lleiaf sydd ei angen yw { $needed }
-finding-floor-together = { CAP($sets) } gyda’i gilydd: { $count }; y nifer lleiaf sydd ei angen yw { $needed }
-finding-ceiling-together = { CAP($sets) } gyda’i gilydd: { $count }; y nifer mwyaf a ganiateir yw { $needed }
-finding-open-too-long = { $days ->
-    [one] Gall aros ar agor am un diwrnod ar y mwyaf, hyd { MEDDAL($latest) }
-    [two] Gall aros ar agor am { $days } ddiwrnod ar y mwyaf, hyd { MEDDAL($latest) }
-   *[other] Gall aros ar agor am { $days } diwrnod ar y mwyaf, hyd { MEDDAL($latest) }
- }
-finding-ballot-stands = Ni allwch newid pleidlais ar ôl ei bwrw
-finding-not-ratified-yet = Gall cyfarfod diweddarach gadarnhau hyn dim ond ar y diwrnodau sydd yn y cylch gorchwyl. Y cyntaf yw: { $earliest }
-finding-early-close = { $why ->
-    [all-answered] Mae pawb sydd â hawl i bleidleisio wedi ateb, felly gall gau
-    [outcome-certain] Ni all dim newid y canlyniad bellach, felly gall gau
-    [too-soon] Nid yw wedi bod ar agor cyhyd ag y mae’r cylch gorchwyl yn gofyn
-    [ruling-pending] Nid oes neb wedi dyfarnu eto ar fuddiant a gafodd ei ddatgan
-    [money] Mae penderfyniad ynghylch arian yn aros ar agor tan ei ddyddiad cau
-    [not-in-terms] Nid yw’r cylch gorchwyl yn gadael iddo gau’n gynnar
-   *[other] Mae’n aros ar agor tan ei ddyddiad cau
- }
-finding-votes-in-each = { $met ->
-    [yes] Pleidleisiodd digon o blaid ym mhob sefydliad
-   *[other] Rhaid cael digon o bleidleisiau o blaid ym mhob sefydliad. Nid oedd digon yn y rhain: { $lacking }
- }
-finding-class-not-here = Ni ellir gwneud penderfyniad o’r math “{ $class }” fel hyn
-    .next = Teipiwch /quorate clauses i weld sut mae ei wneud.
-finding-not-of-this-body = Dim ond pobl sy’n perthyn i’r corff hwn sy’n datgan buddiannau yma ac yn darllen yr hyn a ddatganwyd
-    .next = Os dylech berthyn iddo, gofynnwch i’w ysgrifenyddiaeth.
-finding-not-a-member-here = Dim ond aelodau sy’n cael cwestiwn am barhau, ac nid oes gennych sedd yma
-    .next = Nid oes angen i chi wneud dim.
-finding-no-seat-to-declare-for = Nid oes gennych sedd yma ac nid ydych yn gweithredu dros neb, felly nid oes angen i chi ddatgan dim
-    .next = I roi’r buddiant yn y gofrestr beth bynnag, teipiwch /quorate declare.
-finding-not-your-interest = Dim ond yr un a ddatganodd fuddiant all ei newid neu ddod ag ef i ben
-    .next = Gofynnwch i’r person hwnnw wneud hynny.
-finding-no-such-interest = Nid yw’r buddiant hwnnw yn y gofrestr mwyach
-    .next = Teipiwch /quorate interests i weld beth sydd wedi’i ddatgan.
-finding-interest-ended = Mae’r buddiant hwnnw wedi dod i ben, neu wedi newid ers hynny
-    .next = Teipiwch /quorate interests i weld beth sydd wedi’i ddatgan nawr.
-finding-interests-stand = Rydych wedi datgan { $count ->
-    [one] buddiant
-    [two] { $count } fuddiant
-    [many] { $count } buddiant
-   *[other] { $count } buddiant
- }, felly ni allwch ddweud nad oes gennych ddim i’w ddatgan
-    .next = Teipiwch /quorate interests, a dewch â’r hyn nad yw’n wir mwyach i ben.
-finding-organisation-too-long = Mae hyn yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-last-day-before-first = Mae hynny cyn iddo ddechrau ({ $first })
-    .next = Dewiswch ddiwrnod diweddarach.
-finding-change-before-first = Mae hynny cyn iddo ddechrau ({ $first })
-    .next = Dewiswch ddiwrnod diweddarach, neu gadewch yn wag.
-finding-last-day-ahead = Mae buddiant sydd wedi dod i ben eisoes wedi cael ei ddiwrnod olaf; heddiw yw { $today }
-    .next = Os daw i ben yn ddiweddarach, dewiswch “Newid y datganiad hwn” a rhowch ei ddiwrnod olaf yno.
-finding-copy-address-unknown = Dim ond cyfeiriadau e-bost pobl y tu allan i Slack sydd gan Quorate
-    .next = Anfonwch y testun isod at y lleill eich hun, a’u dewis ar wahân.
-finding-no-letterhead = Nid oes gan y corff hwn ffeil Word ei hun
-    .next = Nid oes angen i chi wneud dim.
-finding-length-unknown = Nid yw’r hyd hwnnw ar y rhestr
-    .next = Dewiswch un, neu gadewch ef yn wag.
-finding-minutes-not-sent = Nid yw’r cofnodion hyn gan yr aelodau eto
-    .next = Gallwch eu hanfon nawr: agorwch y cofnodion.
-finding-minutes-next-meeting = Y cyfarfod nesaf sy’n cymeradwyo’r cofnodion hyn, tra bydd yn cael ei gynnal
-    .next = Bydd “Cymeradwywyd y cofnodion” o dan yr eitem honno: “Cynnal y cyfarfod”.
-finding-correction-answered = Mae’r cywiriad hwn wedi’i ateb eisoes
-    .next = Nid oes angen i chi wneud dim.
-finding-committed-above-cost = Swm y penderfyniad oedd { $named }
-    .next = Rhowch y swm hwnnw neu lai.
-finding-spending-not-refused = Dim ond pan fydd cyfarfod yn gwrthod cadarnhau gwariant y mae angen y swm
-    .next = Gwiriwch y canlyniad ar gerdyn y penderfyniad.
-finding-replaced-not-in-force = Nid yw’r penderfyniad hwnnw mewn grym ar yr eitem hon
-    .next = Dewiswch benderfyniad arall, neu gadewch hwn yn wag.
-finding-no-such-meeting-here = Nid oes cyfarfod o’r fath yn y man gwaith Slack hwn
-    .next = I weld eich rhai chi, teipiwch /quorate meeting.
-finding-not-at-the-meeting = Dim ond y rhai sydd wedi’u nodi yn bresennol sy’n pleidleisio mewn cyfarfod, ac nid ydych chi
-    .next = Os ydych yma, tapiwch “Rwyf yma” ar neges y cyfarfod yn y sianel, ac yna pleidleisiwch eto. Neu gofynnwch i’r sawl sy’n cynnal y cyfarfod nodi hynny.
-finding-meeting-over = { $state ->
-    [stood-down] Mae’r cyfarfod hwn wedi’i ganslo: { $held_at }
-   *[closed] Mae’r cyfarfod hwn wedi dod i ben: { $held_at }
- }
-    .next = Ar gyfer y cyfarfod nesaf, teipiwch /quorate meeting.
-finding-meeting-not-begun = Nid yw’r cyfarfod wedi dechrau
-    .next = Gall y sawl sy’n ei gynnal ei ddechrau ar ei ddiwrnod: “Cynnal y cyfarfod”.
-finding-meeting-begun = Mae’r cyfarfod wedi dechrau eisoes
-    .next = Mae ei neges yn y sianel.
-finding-meeting-not-yet = Mae’r cyfarfod hwn wedi’i alw ar gyfer yr amser hwn: { $held_at }. Gall ddechrau o’r amser hwn ymlaen: { $begins_at }
-    .next = Dechreuwch ef bryd hynny: bydd pobl yn dod ar yr amser a roddwyd iddynt.
-finding-before-its-time = Mae’r cyfarfod yn dechrau ar yr amser hwn, ac nid yw’n trafod dim cyn hynny: { $held_at }
-    .next = Tan hynny gallwch nodi pwy sydd yma.
-finding-meeting-long-past = Roedd y cyfarfod hwn wedi’i alw ar gyfer yr amser hwn: { $held_at }. Mae hynny’n rhy bell yn ôl i benderfynu dim ynddo
-    .next = Os yw i’w gynnal o hyd, symudwch ef i ddiwrnod arall: yna rhoddir rhybudd eto. Os nad yw, cansliwch ef, neu caewch ef os yw wedi dechrau.
-finding-meeting-dispersed = Amser y cyfarfod hwn oedd { $held_at }, ac nid oes neb yn yr ystafell nawr
-    .next = Mae’r pleidleisiau a fwriwyd yno’n cyfrif. Gall cadeirydd y cyfarfod gau’r bleidlais; bydd yr hyn sydd ar ôl ar yr agenda nesaf.
-finding-not-in-the-notice = Nid oedd “{ $title }” yn hysbysiad y cyfarfod hwn, a rhaid i’r hysbysiad enwi’r hyn a benderfynir
-    .next = Gallwch ei drafod yma, a phenderfynu arno yn y cyfarfod nesaf.
-finding-not-the-caller = Dim ond yr aelod a alwodd y cyfarfod hwn all ei symud
-    .next = Gofynnwch i’r aelod hwnnw; neu galwch gyfarfod arall.
-finding-meeting-has-answered = Mae ar gofnod beth a ddywedodd y cyfarfod hwn pan ofynnwyd iddo gadarnhau, felly cafodd ei gynnal: { $held_at }
-    .next = Os digwyddodd mwy yno, dechreuwch ef a chofnodwch hynny. Os na chafodd ei gynnal, gall y rhai a gyfrifwyd yno ddweud hynny (“Nid yw hynny’n gywir”).
-finding-another-meeting = Mae cyfarfod arall yn dal i gael ei gynnal: { $held_at }
-    .next = Caewch hwnnw yn gyntaf.
-finding-not-running-it = Dim ond y cadeirydd arferol ({ $chair }), is-gadeirydd neu’r ysgrifenyddiaeth all wneud hynny
-    .next = Gofynnwch i un ohonynt.
-finding-not-the-presider = Dim ond cadeirydd y cyfarfod sy’n cau pleidlais
-    .next = Gofynnwch i’r cadeirydd; neu nodwch pwy sy’n cadeirio nawr.
-finding-not-with-this-body = Dim ond aelodau’r corff hwn, y rhai sydd hefyd yn bresennol a’i swyddogion all wneud hynny
-    .next = Os dylech berthyn iddo, rhowch wybod i’r ysgrifenyddiaeth.
-finding-presider-not-there = Rhaid i gadeirydd y cyfarfod fod yma, ac nid yw’r sedd hon wedi’i nodi yn bresennol: { $seat }
-    .next = Nodwch pwy sydd yma, ac yna pwy sy’n cadeirio.
-finding-not-to-preside = Pan fydd y swyddog hwn i ffwrdd ({ $chair }), ni chaiff yr aelod hwn gadeirio: { $seat }
-    .next = Dewiswch aelod arall sydd yma.
-finding-seat-vacant = Nid oes neb yn y sedd hon: { $seat }
-    .next = Dewiswch sedd arall.
-finding-alternate-at-the-meeting = Mae rhywun yn gweithredu yn y sedd hon yn y cyfarfod ({ $alternate }): { $seat }
-    .next = Teipiwch /quorate acting a thapio “Rwy’n ôl”, i ofyn am eich sedd; neu gall y sawl sy’n cynnal y cyfarfod ei rhoi’n ôl rhwng dwy eitem (“Pwy sydd yma”).
-finding-alternate-is-there = Mae { $person } yma ar ran { $seat }
-    .next = Os yw’r person hwn wedi gadael, nodwch hynny yn gyntaf (“Pwy sydd yma”).
-finding-member-is-there = Mae { $seat } wedi’i nodi yn bresennol, ac yn cadw’r sedd
-    .next = Os yw’r aelod wedi gadael, nodwch hynny yn gyntaf (“Pwy sydd yma”).
-finding-presides-over-a-vote = Mae { $seat } yn cadeirio, ac mae pleidlais ar agor
-    .next = Gall y cadeirydd ddweud ei fod yn gadael, neu gau’r bleidlais yn gyntaf. Os na chlywir mwy, gallwch nodi hynny o’r amser hwn ymlaen: { $begins_at }.
-finding-chair-presides = Mae { $seat } yma ac yn cadeirio
-    .next = Gall y cadeirydd drosglwyddo’r gadair: “Cynnal y cyfarfod”. Os yw wedi gadael, nodwch hynny yn gyntaf.
-finding-not-confirmed = Nid yw { $seat } wedi cadarnhau eto pwy a’ch anfonodd: gallwch bleidleisio, ac mae hyn yn aros tan hynny
-    .next = Mae’r cwestiwn yn negeseuon yr aelod. Gall unrhyw aelod ei ddweud hefyd.
-finding-not-sent = Mae { $seat } yn dweud nad anfonwyd { $person }
-    .next = Gall yr aelod enwi’r person hwn gyda /quorate alternate, os camgymeriad oedd hynny.
-finding-not-the-member = Dim ond yr aelod y gweithredodd rhywun ar ei ran sy’n dweud a anfonwyd y person hwnnw
-    .next = Os bydd rhywun yn gweithredu yn eich sedd chi, byddwch yn cael neges eich hun.
-finding-vote-still-open = Mae’r bleidlais ar { $ref } ar agor o hyd
-    .next = Gall cadeirydd y cyfarfod ei chau: “Cynnal y cyfarfod”.
-finding-item-settled = Mae “{ $title }” wedi’i thrafod, neu ni ellir rhoi dim odani
-    .next = Trafodwch eitem arall, neu ychwanegwch un newydd.
-finding-agenda-still-empty = Nid oes dim ar yr agenda eto, felly nid oes dim i gytuno arno
-    .next = Ychwanegwch eitem, neu arhoswch nes i rywun wneud hynny.
-finding-not-your-papers = Mae papurau ar gyfer “{ $title }” yn cael eu hychwanegu gan y sawl a ddaeth â’r eitem, a chan yr ysgrifenyddiaeth, nes ei thrafod
-    .next = Anfonwch eich un chi at yr ysgrifenyddiaeth.
-finding-link-unreadable = Rhowch ddolen sy’n dechrau â https://
-    .next = Copïwch hi o’r man lle cedwir y papur.
-finding-papers-too-many = Nid oes lle i ragor o bapurau ar yr eitem hon
-    .next = Rhowch nhw mewn ffolder, a rhowch y ddolen i honno.
-finding-agenda-not-agreed = Nid yw’r agenda wedi’i phennu eto, felly ni all fod allan
-    .next = Gofynnwch yn gyntaf i’r rhai sy’n ei phennu gytuno arni.
-finding-papers-sent-already = Mae rhywun wedi dweud eisoes fod yr agenda a’r papurau allan
-    .next = Nid oes angen i chi wneud dim.
-finding-agenda-already-set = Mae’r agenda wedi’i phennu, ac nid oes dim wedi’i ychwanegu ers hynny
-    .next = Nid oes angen i chi wneud dim.
-finding-minutes-sent-already = Mae drafft y cofnodion hyn gan yr aelodau eisoes
-    .next = Os oes rhywbeth yn anghywir, gofynnwch am gywiriad. Bydd o dan y cofnodion.
-finding-minutes-not-due = Nid oes cofnodion o’r cyfarfod hwn i’w hanfon, eu cywiro na’u cymeradwyo nawr
-    .next = Maent yn cael eu drafftio pan gaeir y cyfarfod, eu hanfon at yr aelodau, a’u cymeradwyo yn y cyfarfod nesaf.
-finding-action-done = Mae hyn wedi’i wneud eisoes
-    .next = Nid oes angen i chi wneud dim.
-finding-not-your-action = Dim ond y sawl sydd i’w wneud, a’r rhai sy’n cynnal y cyfarfodydd, all ddweud ei fod wedi’i wneud
-    .next = Gofynnwch i un ohonynt.
-finding-meeting-date-missing = Dewiswch ddiwrnod ac amser
-finding-declarations-unasked = Cymerwch y datganiadau o fuddiant yn gyntaf, neu ysgrifennwch yma sut y gofynnwyd amdanynt; aelodau sydd yma a heb ateb: { $count }
-    .next = Mae eitem ar eu cyfer ar yr agenda, y gellir ei thrafod nawr.
-finding-recused-on-matter = Yn ôl dyfarniad mae gennych wrthdaro buddiannau ar y mater hwn, yn { $ref }, felly nid ydych yn ei benderfynu ar eich pen eich hun
-    .next = Gadewch i’r aelodau bleidleisio arno: teipiwch /quorate open.
-finding-not-all-voted = Yma, a heb bleidleisio eto: { $seats }
-    .next = Gofynnwch iddynt nawr. Yna gallwch gau’r bleidlais hebddynt; mae’r canlyniad yn eu henwi.
-finding-proxy-not-cast = Nid yw’r bleidlais drwy brocsi wedi’i bwrw eto ar ran: { $seats }
-    .next = Gofynnwch nawr i’r aelod sy’n dal y procsi. Yna gallwch gau’r bleidlais hebddi.
-finding-chair-ruled-out = Dyfarnwyd na chaiff y sawl sydd yn y gadair gymryd rhan yn yr eitem hon: { $seat }
-    .next = Agorwch “Cynnal y cyfarfod” a throsglwyddwch y gadair ar gyfer yr eitem hon yn gyntaf.
-finding-recorder-ruled-out = Rydych wedi’ch eithrio o’r mater hwn, felly ni chewch roi cynnig arno na chofnodi ei gadarnhau
-    .next = Gofynnwch i’r sawl sy’n cadeirio’r eitem hon, neu i’r ysgrifennydd, wneud hynny.
-finding-new-chair-ruled-out = Ni chaiff rhywun sydd wedi’i eithrio o’r eitem hon ei chadeirio: { $seat }
-    .next = Dewiswch aelod arall sy’n bresennol.
-finding-others-chair-first = Ar gyfer yr eitem hon, mae’r gadair yn mynd yn gyntaf i: { $seats }
-    .next = Dewiswch o blith y rhai a enwir.
-finding-proxy-against = Nid yw pawb yn cytuno. Mae rhywun nad yw yma yn pleidleisio yn erbyn drwy brocsi
-    .next = Dewiswch ei fod yn mynd i bleidlais: mae’r procsi’n cyfrif yno.
-finding-consensus-unsaid = Dywedwch a geisiwyd consensws, ac a gafwyd un
-finding-due-unreadable = Ni ellir darllen y diwrnod hwn. Dewiswch ef eto
-finding-partner-absent = Nid yw { $organisation } yma ac nid yw wedi anfon safbwynt, felly nid oes cam gweithredu i neb o’r partner hwnnw
-    .next = Gofynnwch ar ôl y cyfarfod, neu trafodwch y mater eto pan fydd y partner yno.
-finding-partner-wrote = Nid yw { $organisation } yma: rhaid i gam gweithredu ar gyfer y partner gadw at yr hyn a ysgrifennwyd
-    .next = Os yw’n gwneud hynny, dywedwch hynny isod.
-finding-owner-missing = Dewiswch pwy sydd i’w wneud
-finding-file-not-closed = Bydd y cofnodion yn cael eu hysgrifennu pan fydd y cyfarfod wedi dod i ben
-    .next = Gofynnwch amdanynt eto ar ôl hynny.
-finding-file-not-for-you = Mae’r ddogfen hon ar gyfer y rhai sy’n perthyn i’r corff, a drafft cyntaf ar gyfer y rhai sy’n cynnal ei gyfarfodydd
-    .next = Gofynnwch i’r ysgrifenyddiaeth.
-finding-file-kept-from-you = Mae’n cynnwys y cofnod cyfan, gan gynnwys rhywbeth cyfrinachol sy’n cael ei gadw oddi wrthych
-    .next = Gofynnwch i rywun arall sy’n gyfrifol am y corff, neu i bwy bynnag sy’n rhedeg Quorate.
-finding-contact-missing = Dewiswch y person; efallai fod y cofnod hwnnw wedi newid
-finding-office-missing = Dewiswch y swydd
-finding-contact-taken = Mae rhywun â’r cyfeiriad { $email } eisoes yn y swydd honno
-finding-calls-missing = Dewiswch beth yw hwn
-finding-no-such-matter = Nid oes risg na mater o’r fath yma
-    .next = Teipiwch `/quorate risks` i weld beth sydd ar agor.
-finding-matter-closed = Mae hwn eisoes wedi’i gau
-    .next = Nid oes angen i chi wneud dim.
-finding-no-such-sub-group = Nid oes is-grŵp o’r fath yma
-    .next = Teipiwch `/quorate groups` i weld y rhai sydd.
-finding-sub-group-ended = Mae’r is-grŵp hwn eisoes wedi dod i ben
-    .next = Nid oes angen i chi wneud dim.
-finding-unknown = Mae un o reolau’r cylch gorchwyl yn berthnasol yma
-finding-no-such-decision = Nid oes penderfyniad o’r fath yn y man gwaith Slack hwn
-    .next = Efallai iddo gael ei agor mewn man gwaith arall. Teipiwch /quorate decisions i weld y penderfyniadau sydd yma.
-finding-no-such-reference = Nid yw “{ $typed }” yn benderfyniad yma
-    .next = { $near ->
-    [none] Mae cyfeirnod yn edrych fel cluster-2026-1. Teipiwch /quorate decisions i’w gweld i gyd.
-   *[other] Ai { $near } oedd gennych mewn golwg? Teipiwch /quorate decisions i’w gweld i gyd.
- }
-finding-nothing-closed-here = Nid oes penderfyniad wedi cau yma eto
-    .next = { $refs_count ->
-    [one] Mae hwn ar agor o hyd. Tapiwch ef i weld beth sydd ei angen.
-   *[other] Mae’r rhain ar agor o hyd. Tapiwch un i weld beth sydd ei angen.
- }
-finding-decision-elsewhere = Nid sianel corff yw hon, felly dywedwch pa benderfyniad sydd gennych mewn golwg
-    .next = Dewiswch ef yma, neu teipiwch ei gyfeirnod ar ôl y gorchymyn.
-finding-no-such-body = Nid oes corff o’r fath yn y man gwaith Slack hwn
-finding-no-such-offer = Nid yw’r cais hwnnw yno bellach
-finding-decision-closed = Mae’r bleidlais ar { $ref } wedi cau: { $closed_at }
-    .next = Mae’r canlyniad yn y sianel. I benderfynu’r mater eto, rhaid i rywun agor penderfyniad newydd.
-finding-decision-withdrawn = Mae { $ref } wedi’i dynnu’n ôl, felly nid oes pleidlais arno
-    .next = Os oes angen ei benderfynu o hyd, gall y person a’i hagorodd ei agor eto fel penderfyniad newydd.
-finding-decision-still-open = Mae’r bleidlais ar { $ref } ar agor o hyd, tan { MEDDAL($closes_at) }
-    .next = Gallwch wneud hyn ar ôl i’r bleidlais gau.
-finding-not-your-seat = { $seat } sydd â’r bleidlais hon, ac nid ydych yn gweithredu yn lle’r aelod
-    .next = Os dylech bleidleisio yn lle’r aelod, gofynnwch i’r aelod ddewis “Anfon { $alternate }” ar y cerdyn.
-finding-several-seats = Mae gennych fwy nag un sedd yma ({ $seats }), ac un bleidlais: yn y sedd gyntaf
-    .next = Gallwch bleidleisio â’r botymau ar y cerdyn.
-finding-not-a-voting-member = Nid oes gennych bleidlais ar y penderfyniad hwn: dim ond aelodau mewn seddi â phleidlais sy’n pleidleisio
-    .next = Os dylech bleidleisio yn lle aelod, gofynnwch i’r aelod ddewis “Anfon { $alternate }” ar y cerdyn.
-finding-nobody-to-stand-in-for = Nid ydych yn aelod o’r corff hwn, felly ni all neb weithredu yn eich lle
-    .next = Os ydych yn aelod, rhowch wybod i’r ysgrifenyddiaeth.
-finding-not-presiding = Dim ond y person a gafodd gais i ddyfarnu all ddyfarnu ar y gwrthdaro buddiannau hwn
-    .next = Nid oes angen i chi wneud dim.
-finding-not-presiding-presided = { $presiding } yn unig sy’n cael dyfarnu ar y gwrthdaro buddiannau hwn
-finding-not-the-nominee = Dim ond y person a gafodd y cais hwn all ei ateb
-    .next = Os oedd y cais i fod i chi, siaradwch â’r aelod.
-finding-not-the-proxy-holder = Dim ond yr aelod a gafodd gais i ddal y procsi hwn all ateb
-    .next = Os oedd y cais i fod i chi, siaradwch â’r aelod sy’n rhoi’r procsi.
-finding-not-the-grantor = Dim ond yr aelod a roddodd y procsi hwn all ei gymryd yn ôl
-    .next = Os dylai ddod i ben, siaradwch â’r aelod.
-finding-not-the-signatory = Dim ond llofnodwr awdurdodedig all lofnodi’r penderfyniad hwn
-    .next = Mae’r llofnodwyr wedi cael cais eisoes. Os ydych yn un ohonynt, rhowch wybod i’r ysgrifenyddiaeth: nid yw’r gofrestr yn dweud hynny.
-finding-not-the-recorder = Dim ond cadeirydd y cyfarfod neu’r ysgrifenyddiaeth all gofnodi penderfyniad cyfarfod
-    .next = Gofynnwch i un ohonynt.
-finding-not-the-opener = Dim ond { Y($chair) }, neu’r person a agorodd y penderfyniad hwn, all ei dynnu’n ôl
-    .next = Gofynnwch i un ohonynt.
-finding-alternate-has-voted = Mae rhywun ({ $alternate }) wedi pleidleisio eisoes yn lle { $seat }, ac mae’r bleidlais honno’n cyfrif
-    .next = Dim ond y person hwnnw all ei newid, cyn i’r bleidlais gau.
-finding-alternate-has-voted-yours = Mae eich { $alternate } wedi pleidleisio eisoes, ac mae’r bleidlais honno’n cyfrif
-    .next = Siaradwch â’r person hwnnw, sy’n gallu ei newid cyn i’r bleidlais gau.
-finding-principal-has-voted = Mae { $seat } wedi pleidleisio eisoes, ac mae’r bleidlais honno’n cyfrif
-    .next = Dim ond yr aelod all ei newid, cyn i’r bleidlais gau.
-finding-one-person-one-vote = Rydych wedi pleidleisio eisoes, yn sedd { $seat }, ac nid oes neb yn pleidleisio ddwywaith
-    .next = Mae’r bleidlais honno’n cyfrif.
-finding-proxy-is-instructed = Mae { $seat } eisoes wedi dewis sut mae’r procsi hwn yn pleidleisio, felly nid oes dewis i chi ei wneud
-    .next = Nid oes angen i chi wneud dim: bydd yn cyfrif pan fydd y bleidlais yn cau.
-finding-ruled-to-leave = Nid ydych yn cymryd rhan yn y penderfyniad hwn: dyfarnwyd bod gennych wrthdaro buddiannau
-    .next = Os ydych yn credu bod y dyfarniad yn anghywir, siaradwch â’r person a’i gwnaeth cyn i’r bleidlais gau.
-finding-ruling-needs-reason = Mae’r dyfarniad hwn eisoes wedi bod yn berthnasol i bleidlais neu gyfarfod
-    .next = Defnyddiwch Newid y dyfarniad, a rhowch reswm.
-finding-ruling-unchanged = Mae’r dyfarniad hwn eisoes yn berthnasol
-    .next = Dewiswch ddyfarniad gwahanol.
-finding-nothing-to-rule-on = Nid oes pleidlais nac eitem agenda ar agor ar hyn
-    .next = Cewch newid y dyfarniad pan ddaw’r mater yn ôl.
-finding-ruling-own-conflict = Nid oes neb yn dyfarnu ar ei wrthdaro buddiannau ei hun
-    .next = Mae rhywun arall wedi cael cais i ddyfarnu.
-finding-not-in-workspace = Nid yw’r person a ddewisoch yn aelod llawn o’r man gwaith Slack hwn
-    .next = Dewiswch rywun arall, neu gofynnwch i’r ysgrifenyddiaeth wahodd y person hwn.
-finding-already-voted = Mae { $seat } wedi pleidleisio eisoes, ac mae’r bleidlais honno’n cyfrif
-    .next = Dim ond yr aelod all ei newid, cyn i’r bleidlais gau.
-finding-already-voted-yours = Rydych wedi pleidleisio eisoes, felly ni all neb arall bleidleisio yn eich lle
-    .next = { $may_change ->
-    [yes] Gallwch newid eich pleidlais o hyd, nes i’r bleidlais gau.
-   *[other] Mae eich pleidlais yn cyfrif, ac ni allwch ei newid.
- }
-finding-already-answered = Mae’r cais hwn wedi’i ateb eisoes
-    .next = Os oedd yr ateb yn gamgymeriad, siaradwch â’r person a ofynnodd.
-finding-offer-ended = Mae’r cais hwn wedi dod i ben: cafodd ei dynnu’n ôl neu ei ddisodli, neu nid oes ei angen bellach
-    .next = Nid oes angen i chi wneud dim.
-finding-alternate-acts = Mae rhywun ({ $alternate }) yn gweithredu yn lle { $seat }, felly nid oes angen procsi
-    .next = Y person hwnnw ({ $alternate }) sy’n pleidleisio.
-finding-alternate-acts-yours = Mae rhywun ({ $alternate }) yn gweithredu yn eich lle, felly nid oes angen procsi arnoch
-    .next = Eich { $alternate } sy’n pleidleisio yn eich lle.
-finding-holder-has-no-seat = Nid oes gan y person a ddewisoch bleidlais yma, felly ni all ddal procsi
-    .next = Dewiswch aelod arall.
-finding-proxy-to-oneself = Ni allwch roi procsi i chi’ch hun
-    .next = Dewiswch aelod arall, neu pleidleisiwch eich hun.
-finding-proxy-chain = Mae { $seat } wedi rhoi procsi neu’n dal un, ac ni all neb wneud y ddau
-    .next = Dewiswch aelod arall, neu pleidleisiwch eich hun.
-finding-proxy-chain-yours = Rydych wedi rhoi procsi neu’n dal un, ac ni all neb wneud y ddau
-    .next = Gallwch bleidleisio eich hun o hyd.
-finding-no-signature-wanted = Nid yw { $ref } yn aros am lofnod
-    .next = Nid oes angen i chi wneud dim.
-finding-count-disputed = { $count ->
-    [one] Mae aelod a gyfrifwyd yn y cyfarfod yn dweud bod hynny’n anghywir, a heb yr aelod byddai canlyniad { $ref } wedi bod yn wahanol: mae anghydfod yn ei gylch
-   *[other] Mae { $count } aelod a gyfrifwyd yn y cyfarfod yn dweud bod hynny’n anghywir, a hebddynt byddai canlyniad { $ref } wedi bod yn wahanol: mae anghydfod yn ei gylch
-}
-    .next = Rhaid ei benderfynu eto. Gall { Y($chair) }, neu’r person a’i hagorodd, ei agor fel penderfyniad newydd.
-finding-votes-disputed = { $count ->
-    [one] Mae aelod wedi gwrthwynebu’r bleidlais a gofnodwyd yn ei enw, a hebddi byddai canlyniad { $ref } wedi bod yn wahanol: mae anghydfod yn ei gylch
-   *[other] Mae { $count } aelod wedi gwrthwynebu’r pleidleisiau a gofnodwyd yn eu henwau, a hebddynt byddai canlyniad { $ref } wedi bod yn wahanol: mae anghydfod yn ei gylch
-}
-    .next = Os bydd cyfarfod yn ei wrthod, gellir cofnodi hynny. Fel arall gall { Y($chair) }, neu’r person a’i hagorodd, ei agor eto fel penderfyniad newydd.
-finding-signatory-named-elsewhere = { $body } sy’n enwi’r llofnodwyr awdurdodedig, nid y corff y maent yn llofnodi ar ei ran
-    .next = Pwy all wneud hyn nawr, gyda /quorate appoint: { $people }.
-finding-not-the-seconder = Rhaid i rywun arall gytuno i’r newid swydd hwn
-    .next = Pwy all wneud hyn nawr: { $people }.
-finding-own-signatory = Ni allwch eich enwi eich hun yn llofnodwr awdurdodedig
-    .next = Pwy all wneud hyn nawr, gyda /quorate appoint: { $people }.
-finding-opener-names-signatory = Chi a agorodd benderfyniad sydd eto i’w lofnodi, felly nid chi sy’n dewis pwy sy’n ei lofnodi
-    .next = Pwy all wneud hyn nawr, gyda /quorate appoint: { $people }.
-finding-already-signed = Mae’r penderfyniad hwn wedi’i lofnodi eisoes
-    .next = Nid oes angen i chi wneud dim.
-finding-denied-before = Mae’r rhain yn dweud nad yw’r cofnod o ateb cynharach y cyfarfod yn gywir, ac nid yw’r ateb hwn yn ddilys hebddynt chwaith: { $seats }
-    .next = Gall unrhyw un sy’n cytuno nawr newid yr hyn a ddywedodd. Neu cofnodwch eu bod yn erbyn, neu gadewch hyn i’r cyfarfod nesaf.
-finding-vote-unclear = Edrychwch eto ar y rhain, nad oeddent yno neu a enwyd o dan y ddau ateb: { $seats }
-    .next = Dywedwch eto pwy oedd yno, a sut y pleidleisiodd pawb.
-finding-no-ratification-wanted = Nid yw { $ref } yn aros i gael ei gadarnhau
-    .next = Nid oes angen i chi wneud dim.
-finding-no-meeting-yet = Nid yw hyn wedi bod gerbron cyfarfod eto
-    .next = Cofnodwch yr ateb ar ôl i’r cyfarfod gael ei gynnal.
-finding-calls-everybody = Tynnwch “{ $mention }” allan: mae’n galw pawb neu grŵp cyfan
-finding-title-empty = Rhowch deitl iddo
-finding-title-too-long = Mae’r teitl yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-text-empty = Ysgrifennwch beth sydd i’w benderfynu
-finding-text-too-long = Mae’r testun yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-reason-empty = Rhowch reswm
-finding-reason-too-long = Mae’r rheswm yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-nobody-to-abstain = Dewiswch aelod sydd â phleidlais
-    .next = Nid oes angen i neb arall ymatal.
-finding-abstains-already = Heb bleidlais ar hyn eisoes: { $seat }
-    .next = Nid oes angen i chi wneud dim.
-finding-nature-empty = Dywedwch beth yw’r buddiant
-finding-nature-too-long = Mae hyn yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-note-too-long = Mae’r nodyn yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-matter-too-long = Mae “{ $title } …” yn rhy hir i’r agenda: rhowch y gweddill ar yr eitem, neu tynnwch gymaint â hyn o nodau allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-matters-too-many = Nifer mwyaf y materion mewn un hysbysiad: { $most }
-    .next = Ychwanegwch y lleill at yr agenda wedyn.
-finding-kind-unknown = Dewiswch un o’r pedwar math o fuddiant
-finding-plan-line-empty = Enwch y llinell yn y cynllun y cytunwyd arno
-finding-plan-line-too-long = Mae llinell y cynllun yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-class-unknown = Dewiswch pa fath o benderfyniad yw hwn
-finding-class-has-no-money = Mae’r hyn a roesoch yn gwario arian, ond mae’r math hwn o benderfyniad ar gyfer materion heb arian. Dewiswch fath ariannol, neu cywirwch yr hyn a roesoch
-finding-class-names-money = Mae eich geiriau’n enwi “{ $named }”. Chi yn unig sy’n penderfynu, felly ni allai neb arall ddweud bod hyn yn gwario arian. Dewiswch fath ariannol
-finding-class-earlier-money = Roedd penderfyniad cynharach ar y mater hwn yn ymwneud â “{ $named }”. Chi yn unig sy’n penderfynu, felly ni allai neb arall ddweud bod hyn yn gwario arian. Dewiswch fath ariannol
-    .next = Os nad yw’n gwario arian, rhowch ef i bleidlais.
-finding-class-replaces-spending = Byddai hwn yn disodli { $ref }, sy’n gwario arian. Dewiswch fath ariannol a rhowch y swm llawn, hyd yn oed os nad yw wedi newid. Mae’r swm a roddwch yn disodli’r swm cynharach
-    .next = I adael y penderfyniad hwnnw fel y mae, gwnewch gynnig ar wahân.
-finding-class-said-money = Dywedodd aelod fod { $ref } yn gwario arian. Chi yn unig sy’n penderfynu, felly ni allai neb arall ddweud hynny yma. Dewiswch fath ariannol
-finding-class-agreed-names-money = Mae eich geiriau’n enwi “{ $named }”, a lle mae pawb yn cytuno ar unwaith ni all neb ddweud wedyn ei fod yn gwario arian. Dewiswch fath ariannol, neu rhowch hyn i bleidlais
-finding-class-agreed-said-money = Dywedodd aelod fod { $ref } yn gwario arian, a lle mae pawb yn cytuno ar unwaith ni all neb ddweud hynny wedyn. Dewiswch fath ariannol, neu rhowch hyn i bleidlais
-finding-money-unsaid = Dywedwch a yw hyn yn gwario arian
-finding-amount-zero = Mae penderfyniad o’r math hwn yn gwario arian, felly ni all y swm fod yn 0. Os nad oes neb yn ei wybod eto, rhowch y mwyaf y gallai fod
-finding-amount-not-in-words = Mae eich geiriau’n dweud “{ $named }”, ond “{ $typed }” yw’r swm. Cywirwch un ohonynt. Os cyfanswm yw’r swm, ysgrifennwch ef yn y geiriau hefyd
-finding-amount-not-the-largest = Mae eich geiriau’n enwi “{ $named }” hefyd, ond “{ $typed }” yw’r swm. Mae’r llofnod ar gyfer y swm mwyaf yn y geiriau: rhowch hwnnw, neu tynnwch allan yr hyn na fydd yn cael ei wario
-finding-amount-garbled = Ni ellir darllen “{ $named }” fel swm. Ysgrifennwch ef fel £50,000 neu £1,234.50
-finding-amount-missing = Rhowch y swm: mae angen un ar y math hwn o benderfyniad
-finding-amount-unclear = Gall “{ $named }” olygu { $less } neu { $more }. Ysgrifennwch y swm mewn ffigurau
-finding-amount-not-a-number = Ni ellir darllen “{ $typed }” fel swm. Rhowch y swm mewn punnoedd a cheiniogau, er enghraifft 12,500 neu 1,234.50
-finding-amount-negative = Ni all y swm fod yn is na sero
-finding-amount-too-large = Mae’r swm yn rhy fawr. Gwiriwch ef. Nifer mwyaf y digidau, gan gynnwys y ceiniogau: { $digits }
-finding-zone-unknown = Nid oes cylchfa amser o’r fath
-finding-deadline-missing = Dewiswch y diwrnod olaf ar gyfer pleidleisiau, a’r amser
-finding-deadline-unreadable = Ni ellir darllen y dyddiad na’r amser hwn. Dewiswch nhw eto
-finding-deadline-does-not-exist = Mae’r clociau’n mynd ymlaen y noson honno, felly nid yw’r amser hwnnw’n bod. Y rhai agosaf yw { $first } a { $second }
-finding-deadline-happens-twice = Mae’r clociau’n mynd yn ôl y noson honno, felly daw’r amser hwnnw ddwywaith: { $first } a { $second }. Dywedwch pa un o’r ddau sydd gennych mewn golwg
-finding-deadline-at-midnight = 00:00 yw dechrau un { $day }. Am ddiwedd y diwrnod hwnnw, dewiswch 23:59; am ddiwedd y diwrnod cynt, dewiswch { $before }, 23:59
-finding-erase-nothing = Nid yw’r geiriau hyn yng nghofnod y corff hwn. Copïwch nhw yn union fel y maent i’w gweld
-finding-erase-too-short = Mae’r geiriau hyn yn rhy fyr: gallant fod mewn geiriau eraill. Copïwch o leiaf bedair llythyren
-finding-erase-repeated = Mae’r rheswm yn ailadrodd y geiriau sydd i’w dileu
-finding-erase-still-here = Mae’r person hwn yn dal i berthyn i grŵp yma. Cofnodwch yn gyntaf ei fod wedi gadael
-finding-deadline-past = Mae’r dyddiad cau hwn wedi mynd heibio. Dewiswch un diweddarach
-finding-deadline-too-far = Mae hynny’n rhy bell ymlaen. Y nifer mwyaf o ddiwrnodau o heddiw: { $days }
-finding-key-unreadable = Mae gan enw byr rhwng 2 ac 20 o lythrennau bach, digidau a chysylltnodau, ac mae’n dechrau â llythyren
-finding-key-taken = Mae’r enw byr { $key } wedi’i gymryd; mae { $free } yn rhydd
-finding-channel-taken = Mae corff arall yn cyfarfod yn y sianel honno. Dewiswch un arall
-finding-name-empty = Rhowch enw i’r corff
-finding-name-too-long = Mae’r enw’n rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-terms-unreadable = Ni ellir darllen y cylch gorchwyl: { $path }: { $problem } ({ $problems ->
-    [one] un broblem
-   *[other] { $problems } o broblemau
- } i gyd)
-finding-blank-open-asked = Mae bwlch i’w lenwi yn y cylch gorchwyl o hyd ({ $blank }): { $question }
-finding-seat-unknown = Nid oes gan y cylch gorchwyl sedd o’r enw { $name }
-finding-attendee-unknown = Nid oes gan y cylch gorchwyl le heb bleidlais o’r enw { $name }
-finding-office-unknown = Nid oes swydd o’r enw { $name }
-finding-meeting-kind-unknown = Nid oes cyfarfod o’r math “{ $name }” yn y cylch gorchwyl. Y rhai sydd ynddo: { $names }
-finding-meeting-unreadable = Ni ellir darllen dyddiad cyfarfod { $number } yn y rhestr
-finding-not-in-charge = Dim ond { Y($chair) }, yr is-gadeirydd neu’r ysgrifenyddiaeth all wneud hyn ar ran y corff
-    .next = Gofynnwch i un ohonynt.
-finding-no-such-draft = Nid yw’r drafft hwn yn y man gwaith Slack hwn
-    .next = Teipiwch /quorate setup i weld y drafftiau sydd ar agor.
-finding-not-your-draft = { $person } a ddechreuodd y drafft hwn, ac ni all neb arall ei newid
-    .next = Gofynnwch i’r person hwnnw, neu dechreuwch ddrafft eich hun gyda /quorate setup.
-finding-draft-submitted = { $person } sydd wedi anfon hwn at ail berson, a rhaid i hwnnw gytuno cyn iddo gael ei ddefnyddio
-    .next = I’w newid, teipiwch /quorate setup a’i gymryd yn ôl, os chi a’i hanfonodd. Neu gofynnwch i’r ail berson ei anfon yn ôl.
-finding-draft-ended = Mae’r drafft hwn ar waith eisoes, neu cafodd ei anfon yn ôl neu ei ollwng
-    .next = Teipiwch /quorate setup i weld beth sydd ar agor.
-finding-not-chair-or-secretariat = Dim ond { Y($chair) } neu ysgrifenyddiaeth y corff all ei anfon
-    .next = Mae’r drafft wedi’i gadw. Os ydych yn un o’r ddau, enwch eich hun yno. Fel arall, gofynnwch i un ohonynt sefydlu’r corff.
-finding-not-the-second-person = Dim ond y llall o’r ddau ({ $chair } neu ysgrifenyddiaeth) all roi hwn ar waith
-    .next = Mae’r cais wedi’i anfon at y person hwnnw eisoes.
-finding-terms-missing = Dewiswch gylch gorchwyl
-finding-terms-text-unreadable = Ni ellir darllen y cylch gorchwyl ({ $problems ->
-    [one] un broblem
-   *[other] { $problems } o broblemau
- } i gyd)
-finding-terms-line-unreadable = { $problem }
-finding-terms-faults-unreadable = Mae gan y cylch gorchwyl { $count ->
-    [one] un gwall
-    [two] { $count } wall
-   *[other] { $count } gwall
- } i’w gywiro yn gyntaf
-finding-chair-missing = Enwch rywun a all weithredu fel { $chair }: { $seats }
-finding-secretariat-missing = Enwch rywun yn ysgrifenyddiaeth
-finding-second-person-missing = Rhaid i’r { $chair } a’r ysgrifenyddiaeth fod yn ddau berson: nid oes corff yn dechrau ar air un person
-finding-blank-unfit = Y gwerth hwn: { $problem }
-finding-holder-unknown = Nid yw { $person } yn aelod gweithredol o’r man gwaith Slack hwn
-finding-row-place-unknown = Rhes { $row }: nid oes lle “{ $name }”{ $near ->
-    [none] { "" }
-   *[other] ; efallai mai “{ $near }” sydd gennych mewn golwg
- }
-finding-row-place-missing = Rhes { $row }: mae’n enwi person, ond nid lle
-finding-row-place-several = Rhes { $row }: mae mwy nag un lle o’r enw “{ $name }”
-finding-row-places-full = Rhes { $row }: mae pob lle o’r enw “{ $name }” wedi’i lenwi gan resi cynharach (nifer y lleoedd: { $count })
-finding-row-place-taken = Rhes { $row }: yn ôl rhes gynharach, deiliad y lle hwn yw { $name }
-finding-row-person-unknown = Rhes { $row }: nid oes neb yma o’r enw “{ $name }”{ $near ->
-    [none] { "" }
-   *[other] ; efallai mai un o’r rhain a olygir: { $near }
- }
-finding-row-person-several = Rhes { $row }: enw { $count } o bobl yw “{ $name }”
-finding-row-person-outside = Rhes { $row }: nid yw “{ $name }” yn y Slack hwn, a dim ond pobl sydd yma all gymryd sedd{ $near ->
-    [none] { "" }
-   *[other] ; efallai mai un o’r rhain a olygir: { $near }
- }
-finding-row-two-people = Rhes { $row }: un deiliad sydd i sedd, ond mae dau berson yno ({ $name }). Dewiswch un; gall y llall weithredu fel { $alternate }
-finding-row-day-unreadable = Rhes { $row }: ni allaf ddarllen y dyddiad “{ $name }”; ysgrifennwch ef fel 1 Ebrill 2025
-finding-row-day-ahead = Rhes { $row }: mae { $day } eto i ddod; gellir penodi pwy bynnag sy’n dechrau wedyn ar ôl i’r corff ddechrau
-finding-email-unreadable = Nid oes cyfeiriad e-bost yn “{ $line }”: ysgrifennwch Enw <enw@enghraifft.cymru>, un ar bob llinell
-finding-channel-missing = Dewiswch sianel
-finding-channel-not-joined = Nid yw Quorate yn y sianel honno eto: teipiwch /invite @Quorate yno, ac yna anfonwch hyn eto
-finding-channel-archived = Mae’r sianel honno wedi’i harchifo: dewiswch un arall, neu gofynnwch am ei hadfer yn gyntaf
-finding-channel-same = Mae’r corff yn cyfarfod yn y sianel honno eisoes
-finding-day-missing = Dewiswch ddiwrnod
-finding-day-unreadable = Ni ellir darllen y diwrnod hwnnw
-finding-day-past = Mae’r diwrnod hwnnw wedi mynd heibio ({ $day }): dewiswch heddiw neu ddiwrnod diweddarach
-finding-day-order = Ni all y diwrnod olaf ddod cyn y cyntaf
-finding-agreed-empty = Dywedwch pwy a gytunodd arno, a phryd
-finding-agreed-too-long = Mae hyn yn rhy hir; nifer y nodau i’w tynnu allan: { $over ->
-    [one] un
-   *[other] { $over }
- }
-finding-place-unknown = Nid oes gan y corff le o’r enw { $name }
-finding-place-empty = Nid oes neb yn y lle hwnnw
-finding-place-taken = { $person } sydd yn y lle hwnnw eisoes
-finding-record-incomplete = { $what ->
-    [open-for] Ysgrifennwch o dan `decision` pryd y cafodd y bleidlais ei hagor (`opened`) a’i chau (`closed`): heb hynny nid oes canlyniad eto
-    [decided-by] Ysgrifennwch o dan `decision` pwy benderfynodd, fel `by`: heb hynny nid oes canlyniad eto
-   *[other] Mae ffaith ar goll, neu’n groes i un arall ({ $what }: { $names }), felly nid oes canlyniad eto
- }
-finding-blank-open = Mae bwlch i’w lenwi yn y cylch gorchwyl o hyd ({ $blank }), felly nid oes canlyniad eto
-finding-still-open = Mae’r bleidlais ar agor o hyd, tan { MEDDAL($closes_at) }
-finding-quorum-heads = { $present ->
-    [0] Ni chymerodd neb ran
-    [one] Cymerodd un ran
-   *[other] Cymerodd { $present } ran
- }, ac mae’r cylch gorchwyl yn pennu cworwm o { $needed }
-finding-quorum-heads-sum = { $present ->
-    [0] Ni chymerodd neb ran
-    [one] Cymerodd un ran
-   *[other] Cymerodd { $present } ran
- }, ac mae angen { $needed } ar gyfer cworwm: { $sum }
-finding-quorum-some = O’r aelodau y mae’r cworwm yn eu henwi, cymerodd { $present } ran, ac mae angen { $needed }
-finding-quorum-some-sum = O’r aelodau y mae’r cworwm yn eu henwi, cymerodd { $present } ran, ac mae angen { $needed }: { $sum }
-finding-quorum-weighed = Mae’r rhai a gymerodd ran yn dod i { $present } { $by ->
-    [organisation] o fewn y terfyn i bob sefydliad
-   *[other] yn ôl { $by }
- }, ac mae angen { $needed } ar gyfer cworwm
-finding-quorum-weighed-sum = Mae’r rhai a gymerodd ran yn dod i { $present } { $by ->
-    [organisation] o fewn y terfyn i bob sefydliad
-   *[other] yn ôl { $by }
- }, ac mae angen { $needed } ar gyfer cworwm: { $sum }
-finding-quorum-office = Rhaid i un o’r canlynol gymryd rhan: { $seats } ({ $alternate } yn lle’r aelod); { $met ->
-    [yes] digwyddodd hynny
-   *[other] ni ddigwyddodd hynny
- }
-finding-quorum-stand-in = Rhaid i un o’r canlynol gymryd rhan: { $seats } ({ $alternate } yn lle’r aelod). Yn cadeirio yn lle’r aelod: { $standing_in }
-finding-quorum-organisations = Rhaid i bob sefydliad gael { $each ->
-    [one] un aelod â phleidlais
-   *[other] { $each } aelod â phleidlais
- } yn cymryd rhan, ac { $missing_count ->
-    [0] mae gan bob un
-    [one] nid oes gan un: { $missing }
-   *[other] nid oes gan y rhain: { $missing }
- }
-finding-inquorate = Nid oedd cworwm, felly ni ellid penderfynu dim
-finding-recusals = Dyfarnwyd bod gwrthdaro buddiannau, felly { $recused_in ->
-    [both] nid oes ganddynt bleidlais
-    [quorum] nid oes ganddynt bleidlais, ond maent yn cyfrif tuag at y cworwm
-    [majority] nid oes ganddynt bleidlais, ac nid ydynt yn cyfrif tuag at y cworwm
-   *[neither] nid ydynt yn cyfrif tuag at y cworwm na’r mwyafrif
- }: { $seats }
-finding-ruling-missing = Datganwyd gwrthdaro buddiannau heb ddyfarniad arno, ac nid yw’n newid dim yn y canlyniad: { $seats }
-finding-ruling-needed = Datganwyd gwrthdaro buddiannau heb ddyfarniad arno eto, ac mae’r canlyniad yn dibynnu ar y dyfarniad: { $seats }
-finding-many-recused = Dyfarnwyd bod gan fwy na thraean o’r aelodau wrthdaro buddiannau: { $recused } o { $in_post }
-finding-doubled = { $vacant_in ->
-    [yes] Un bleidlais yn llai
-   *[no] Heb eu cyfrif
- }, am fod gan y person sedd arall hefyd ac yn cyfrif unwaith: { $seats }
-finding-vacancies = Gwag, ac felly heb { $vacant_in ->
-    [yes] bleidlais
-   *[no] eu cyfrif ymhlith yr aelodau
- }: { $seats }
-finding-alternates-unconfirmed = Nodwyd bod rhywun yn gweithredu yn lle’r aelodau hyn, heb iddynt gadarnhau, ac nid yw’n newid dim yn y canlyniad: { $seats }
-finding-confirmation-needed = Nodwyd bod rhywun yn gweithredu yn lle’r aelodau hyn, heb iddynt gadarnhau, ac mae’r canlyniad yn dibynnu ar hynny: { $seats }
-finding-alternates-acting = Cymerodd rhywun arall ran ({ $alternate }) yn lle: { $seats }
-finding-presence-unconfirmed = Nodwyd gan rywun arall eu bod yno, ar ôl rhoi procsi, ac nid yw’n newid dim yn y canlyniad: { $seats }
-finding-presence-needed = Nodwyd gan rywun arall eu bod yno, ar ôl rhoi procsi, ac mae’r canlyniad yn dibynnu ar a oeddent yno: { $seats }
-finding-proxies-counted = Pleidleisiodd y rhain drwy brocsi, { $lodged_in ->
-    [yes] sydd hefyd yn cyfrif tuag at y cworwm
-   *[no] nad yw’n cyfrif tuag at y cworwm
- }: { $seats }
-finding-proxies-replaced = Pleidleisiodd y rhain wedi’r cyfan, felly nid oedd angen eu procsi: { $seats }
-finding-not-counted = Heb eu cyfrif ({ $why ->
-    [not-sent] mae’r aelod yn dweud nad anfonodd y person hwn fel { $alternate }
-    [not-entitled] dim hawl i bleidleisio yma
-    [no-seat] nid oedd neb yn y sedd
-    [lapsed] roedd yr aelod wedi colli gormod i bleidleisio
-    [not-notified] ni roddwyd gwybod ymlaen llaw: { $alternate }
-    [casting-only] dim ond pan fydd y bleidlais yn gyfartal y mae cadeirydd y cyfarfod yn pleidleisio
-    [alternate-over-limit] anfonwyd mwy yn lle aelodau nag y mae’r cylch gorchwyl yn eu caniatáu
-    [alternate-acting] mae rhywun arall yn gweithredu yn y sedd: { $alternate }
-    [attending] cymerodd yr aelod ran, felly nid oedd angen procsi
-    [proxy-over-limit] roedd y deiliad yn dal cynifer o brocsïau ag a ganiateir
-    [organisation-split] mae pleidleisiau’r sefydliad yn anghytuno
-    [not-the-lead] sedd arall sy’n bwrw pleidlais y sefydliad
-    [without-reason] dim ond gyda rheswm y mae pleidlais yn erbyn yn cyfrif, ac ni roddwyd un
-    [too-late] daeth ar ôl i’r bleidlais gau
-   *[other] nid yw’r cylch gorchwyl yn ei chyfrif
- }): { $seats }
-finding-position-noted = Ysgrifennodd { $organisation } ymlaen llaw ei fod { $position ->
-    [for] o blaid
-    [against] yn erbyn
-   *[other] heb fod o blaid nac yn erbyn
- }; nodwyd hynny, ac nid yw’n bleidlais
-finding-organisation-absent = Ni chymerodd neb â phleidlais ran ar ran y sefydliad { $organisation }, felly nid oes dim a benderfynir yma’n ei ymrwymo
-finding-lacks-authority = Gohiriwyd tan y cyfarfod nesaf, am nad oes gan yr aelodau hyn awdurdod i benderfynu: { $seats }
-finding-channel-not-allowed = Nid yw’r cylch gorchwyl yn caniatáu penderfyniad { $channel ->
-    [remote] y tu allan i gyfarfod
-    [urgent] brys gan un person
-   *[other] fel hyn
- }
-    .next = Dewch ag ef i’r cyfarfod nesaf.
-finding-decided-remotely = Penderfynwyd { $channel ->
-    [urgent] ar frys
-   *[other] y tu allan i gyfarfod
- }, fel y mae’r cylch gorchwyl yn ei ganiatáu
-finding-urgent-authority = { $why ->
-    [not-the-office] Nid { $by } sydd â’r pŵer i benderfynu heb neb arall mewn angen brys
-    [vacant] Nid oedd neb yn y swydd sy’n cael penderfynu heb neb arall mewn angen brys
-    [recused] Dyfarnwyd bod gwrthdaro buddiannau, felly ni all { $by } benderfynu heb neb arall
-    [not-in-person] Dim ond { $by } yn bersonol sy’n cael penderfynu heb neb arall, ac nid { $alternate }
-   *[other] Mae { $by } yn cael penderfynu heb neb arall mewn angen brys
- }
-finding-planned = Cytunwyd arno yn y cynllun eisoes, felly nid oes angen pleidlais: y cyfarfod nesaf sy’n ei gadarnhau
-finding-planned-asked = Cytunwyd arno yn y cynllun eisoes, a chafodd ei roi gerbron yr aelodau
-finding-commits-money = Dywedodd aelod ei fod yn gwario arian, felly mae’n cyfrif fel “{ $class }”; fel “{ $opened_as }” y cafodd ei agor
-finding-consensus = { $count ->
-    [0] Ni wrthwynebodd neb
-   *[other] Yn gwrthwynebu: { $objectors }
- }
-finding-vote-follows = Gellir ei roi i bleidlais nawr
-finding-failed-again = { $then ->
-    [disputed] Heb gytundeb pawb am yr eildro, felly mae’n mynd i’r weithdrefn anghydfod
-    [lost] Heb ei dderbyn y tro hwn chwaith, ac yno y daw i ben
-    [deferred] Heb ei dderbyn, felly mae’n cael ei ohirio
-   *[other] Heb gytundeb pawb, felly mae’n mynd i’r cyfarfod nesaf
- }
-finding-refused-unanimously = Gwrthodwyd yn unfrydol, felly nid oes anghytundeb i’w gyfeirio at gyfarfod arall
-finding-may-escalate = Gellir ei godi hefyd rhwng y sefydliadau eu hunain
-finding-ratification = { $met ->
-    [yes] Mae’r cyfarfod nesaf wedi’i gadarnhau
-    [no] Ni chadarnhaodd y cyfarfod nesaf ef, felly mae’r penderfyniad wedi dod i ben
-   *[other] Rhaid i’r cyfarfod nesaf ei gadarnhau
- }
-finding-signature = { $met ->
-    [yes] Mae llofnodwr awdurdodedig wedi’i lofnodi
-   *[other] Rhaid i lofnodwr awdurdodedig ei lofnodi
- }
-finding-signature-declined = Mae’r llofnodwr wedi gwrthod ei lofnodi
-finding-share = { $unit ->
-    [organisation] { $for ->
-        [one] Pleidleisiodd un sefydliad o blaid
-       *[other] Pleidleisiodd { $for } sefydliad o blaid
-     }
-   *[other] Pleidleisiodd { $for } o blaid
- }, ac roedd angen { $needed } o { $base }: { $sum }
-finding-majority = { $unit ->
-    [organisation] { $for ->
-        [one] Pleidleisiodd un sefydliad o blaid
-       *[other] Pleidleisiodd { $for } sefydliad o blaid
-     }
-   *[other] Pleidleisiodd { $for } o blaid
- }, ac roedd angen { $needed } o { $base }: { $sum }
-finding-unanimity = { $unit ->
-    [organisation] { $for ->
-        [one] Pleidleisiodd un sefydliad o blaid
-       *[other] Pleidleisiodd { $for } sefydliad o blaid
-     }
-   *[other] Pleidleisiodd { $for } o blaid
- }, ac roedd rhaid i bob un o’r { $needed } sydd â phleidlais wneud hynny
-finding-votes = { $unit ->
-    [organisation] { $for ->
-        [one] Pleidleisiodd un sefydliad o blaid
-       *[other] Pleidleisiodd { $for } sefydliad o blaid
-     }
-   *[other] Pleidleisiodd { $for } o blaid
- }, ac roedd angen { $needed }
-finding-ceiling = { $of ->
-    [for] Pleidleisiau o blaid
-    [against] Pleidleisiau yn erbyn
-    [abstain] Ymataliadau
-    [silent] Aelodau na phleidleisiodd
-    [absent] Aelodau a oedd yn absennol
-    [recused] Aelodau â gwrthdaro buddiannau
-    [vacant] Seddi gwag
-    [present] Aelodau a gymerodd ran
-    [responded] Aelodau a bleidleisiodd
-    [votes_cast] Pleidleisiau o blaid ac yn erbyn
-   *[other] Aelodau
- }: { $count }; y nifer mwyaf a ganiateir yw { $needed }
-finding-no-vote-for = Ni phleidleisiodd neb o’i blaid, felly ni chafodd ei dderbyn
-finding-tie = Roedd y bleidlais yn gyfartal: { $for } o blaid, { $for } yn erbyn{ $tie_is ->
-    [lost] , ac ni chaiff cynnig ei dderbyn ar bleidlais gyfartal
-    [carried] , ac yn ôl y cylch gorchwyl fe’i derbynnir felly
-    [referred] , felly mae’r cylch gorchwyl yn ei roi i rywun arall
-   *[other] { "" }
- }
-finding-tie-of-some = Fel y mae’r rheol yn cyfrif y pleidleisiau, roedd y bleidlais yn gyfartal: { $for } o blaid, { $for } yn erbyn{ $tie_is ->
-    [carried] , ac yn ôl y cylch gorchwyl fe’i derbynnir felly
-    [referred] , felly mae’r cylch gorchwyl yn ei roi i rywun arall
-   *[other] { "" }
- }
-finding-casting-vote = { $met ->
-    [unknown] Ymataliodd { $presiding } wrth lywyddu. Nid pleidlais fwrw yw ymatal, felly arhosodd y bleidlais yn gyfartal
-   *[other] Rhoddodd { $presiding } y bleidlais fwrw, wrth lywyddu: { $choice }
- }
-finding-casting-not-given = { $why ->
-    [declined] Gwrthodwyd rhoi’r bleidlais fwrw
-    [lapsed] Ni roddwyd y bleidlais fwrw mewn pryd, a daeth i ben
-   *[other] Ni allai neb roi’r bleidlais fwrw, sydd angen rhywun sy’n llywyddu, yn bresennol a heb ei eithrio
- }
-finding-casting-not-counted = Rhoddwyd pleidlais fwrw, ac nid yw’n cyfrif: { $why ->
-    [nobody-presides] nid oedd neb yn y gadair
-    [vacant] nid oes neb yn y sedd honno
-    [recused] dyfarnwyd bod gan y person a’i rhoddodd wrthdaro buddiannau
-    [not-notified] ni roddwyd gwybod ymlaen llaw: { $alternate }
-    [alternate-over-limit] anfonwyd mwy yn lle aelodau nag y mae’r cylch gorchwyl yn eu caniatáu
-    [no-tie] nid oedd pleidlais gyfartal y gallai ei datrys
-   *[other] nid yw’r cylch gorchwyl yn rhoi un i neb
- }
-finding-in-order = Mae hyn mewn trefn
-finding-not-entitled = Nid oes gennych bleidlais ar y penderfyniad hwn: mae’r rhai sydd hefyd yn bresennol yn cael siarad, ond nid pleidleisio
-    .next = Os dylech bleidleisio yn lle aelod, gofynnwch i’r aelod ddewis “Anfon { $alternate }” ar y cerdyn.
-finding-not-entitled-seated = Mae { $seat } yn cael siarad, heb bleidlais
-finding-not-entitled-yours = Cewch siarad am hyn, ond nid pleidleisio: nid oes pleidlais gan eich sedd
-    .next = Os dylech bleidleisio yn lle aelod arall, gofynnwch i’r aelod ddewis “Anfon { $alternate }” ar y cerdyn.
-finding-no-seat = Nid ydych yn aelod o’r corff hwn, felly nid oes gennych bleidlais ar y penderfyniad hwn
-    .next = Os dylech bleidleisio yn lle aelod, gofynnwch i’r aelod ddewis “Anfon { $alternate }” ar y cerdyn. Os ydych yn aelod, rhowch wybod i’r ysgrifenyddiaeth.
-finding-recused = Nid oes gennych bleidlais ar y penderfyniad hwn: dyfarnwyd bod gwrthdaro buddiannau
-    .next = Os ydych yn credu bod y dyfarniad yn anghywir, siaradwch â’r person a’i gwnaeth cyn i’r bleidlais gau.
-finding-closed = Mae’r bleidlais wedi cau
-    .next = Mae’r canlyniad yn y sianel. I benderfynu’r mater eto, rhaid i rywun agor penderfyniad newydd.
-finding-not-notified = Ni roddwyd gwybod ymlaen llaw pwy sy’n gweithredu yn lle { $seat }
-    .next = Rhowch wybod i’r ysgrifenyddiaeth cyn y penderfyniad nesaf.
-finding-alternate-acting = Mae rhywun ({ $alternate }) yn gweithredu yn lle { $seat } ar y penderfyniad hwn
-    .next = Siaradwch â’r person hwnnw, sy’n gallu newid y bleidlais cyn iddi gau.
-finding-alternate-acting-yours = Mae eich { $alternate } yn gweithredu yn eich lle ar y penderfyniad hwn
-    .next = Siaradwch â’r person hwnnw, sy’n gallu newid y bleidlais cyn iddi gau.
-finding-no-alternates = Nid yw cylch gorchwyl y corff hwn yn gadael i chi anfon { $alternate }
-    .next = Pleidleisiwch eich hun.
-finding-alone-no-ballots = Un person sy’n penderfynu hyn, felly nid oes neb yn pleidleisio arno
-    .next = Nid oes angen i chi wneud dim: bydd yr aelodau’n cael y canlyniad.
-finding-may-not-open = Dim ond { $who } all agor { $channel ->
-    [remote] penderfyniad y tu allan i gyfarfod
-    [urgent] penderfyniad brys
-   *[other] penderfyniad
- }
-    .next = Gofynnwch iddynt ei agor.
-finding-not-in-person = Ni all neb ddefnyddio’r pŵer hwn yn lle’r aelod ({ $alternate })
-    .next = Gofynnwch i’r aelod yn bersonol.
-finding-plan-not-alone = Y cyfarfod nesaf sy’n cadarnhau’r hyn y cytunwyd arno yn y cynllun, felly nid un person sy’n ei benderfynu
-    .next = Agorwch ef i’r aelodau yn lle hynny.
-finding-reason-needed = Dywedwch pam na all aros am gyfarfod
-finding-consensus-first = Rhaid ceisio cytundeb cyn cynnal pleidlais
-    .next = Ceisiwch gytundeb drwy drafod yn gyntaf.
-finding-closes-in-the-past = Mae’r dyddiad cau hwnnw wedi mynd heibio eisoes
-    .next = Dewiswch un diweddarach.
-finding-open-too-short = Rhaid i’r bleidlais aros ar agor am { $days ->
-    [one] o leiaf un diwrnod
-    [two] o leiaf { $days } ddiwrnod
-   *[other] o leiaf { $days } diwrnod
- }: y dyddiad cau cynharaf yw { $earliest }
-    .next = Dewiswch un diweddarach.
-finding-no-proxies = Nid yw cylch gorchwyl y corff hwn yn caniatáu pleidleisio drwy brocsi
-    .next = Pleidleisiwch eich hun, neu gallwch anfon { $alternate }.
-finding-proxy-over-limit = Mae { $holder } eisoes yn dal cynifer o brocsïau ag y mae’r cylch gorchwyl yn eu caniatáu ({ $most })
-    .next = Dewiswch aelod arall, neu pleidleisiwch eich hun.
-finding-holder-not-entitled = Heb bleidlais yma, ni all { $holder } ddal procsi
-    .next = Dewiswch aelod arall.
-finding-holder-recused = Ni all { $holder } ddal procsi: dyfarnwyd bod gwrthdaro buddiannau
-    .next = Dewiswch aelod arall.
-finding-person-needed = Dewiswch berson
-finding-already-a-member = Mae gan { $person } sedd yn y corff hwn eisoes
-    .next = { $has_proxies ->
-        [yes] Dewiswch rywun nad yw’n aelod, neu rhowch brocsi i’r aelod hwnnw.
-       *[no] Dewiswch rywun nad yw’n aelod. Dim ond dros aelod â phleidlais o’i sefydliad ei hun y gall aelod heb bleidlais ddirprwyo.
-     }
-finding-acts-for-another = { $person } sydd eisoes yn gweithredu yn lle aelod arall: { $seats }
-    .next = Dewiswch rywun arall.
-finding-rules-on-the-seat = { $person } sydd i ddyfarnu ar wrthdaro buddiannau { $seat }, felly ni all weithredu yn lle’r aelod
-    .next = Dewiswch rywun arall.
-finding-rules-on-the-seat-yours = { $person } sydd i ddyfarnu ar eich gwrthdaro buddiannau, felly ni all weithredu yn eich lle
-    .next = Dewiswch rywun arall.
-finding-alternate-of-an-alternate = Ni all { $alternate } anfon { $alternate } arall
-    .next = Rhowch wybod i’r aelod, a all ofyn i rywun arall.
-finding-no-casting-vote = Nid yw cylch gorchwyl y corff hwn yn rhoi pleidlais fwrw i neb
-    .next = Nid oes angen i chi wneud dim.
-finding-no-tie = Nid yw’r bleidlais yn gyfartal, felly nid oes angen pleidlais fwrw
-    .next = Nid oes angen i chi wneud dim.
-finding-own-conflict = Nid oes neb yn dyfarnu ar ei wrthdaro buddiannau ei hun
-    .next = Mae rhywun arall wedi cael cais i ddyfarnu.
-finding-no-signature = Nid yw cylch gorchwyl y corff hwn yn gofyn am lofnod
-    .next = Nid oes angen i chi wneud dim.
-finding-not-signatory = Dim ond llofnodwr awdurdodedig all lofnodi’r penderfyniad hwn
-    .next = Mae’r llofnodwyr wedi cael cais eisoes. Os ydych yn un ohonynt, rhowch wybod i’r ysgrifenyddiaeth: nid yw’r gofrestr yn dweud hynny.
-finding-signed-by-decider = Chi yn unig a benderfynodd hyn, felly ni allwch ei lofnodi hefyd
-    .next = Rhaid i lofnodwr arall ei lofnodi.
-finding-signatory-voted = Roedd gennych ran yn y penderfyniad hwn, felly ni allwch ei lofnodi hefyd
-    .next = Rhaid i lofnodwr arall ei lofnodi.
-finding-signatory-recused = Dyfarnwyd bod gennych wrthdaro buddiannau yn y penderfyniad hwn, felly ni allwch ei lofnodi
-    .next = Rhaid i lofnodwr arall ei lofnodi.
-finding-no-such-meeting = Nid oes cyfarfod o’r math “{ $kind }” yn y cylch gorchwyl
-    .next = Dewiswch fath arall.
-finding-may-not-call = Dim ond { $who } all alw cyfarfod o’r fath
-    .next = Gofynnwch iddynt ei alw.
-finding-matters-needed = Rhaid i’r hysbysiad ddweud beth sydd i’w drafod
-    .next = Enwch y materion.
-finding-not-agreed = Rhaid i’r rhain gytuno yn gyntaf: { $missing }
-    .next = Gofynnwch iddynt.
-finding-may-not-close = Dim ond { $who } all gau’r cyfarfod
-    .next = Gofynnwch iddynt.
-finding-financial-log = Rhaid cwblhau’r cofnod ariannol yn gyntaf, hyd yn oed os nad oes dim i’w gofnodi
-    .next = Cwblhewch ef, ac yna caewch y cyfarfod.
-finding-no-ratification = Nid yw cylch gorchwyl y corff hwn yn gofyn am gadarnhau hyn
-    .next = Nid oes angen i chi wneud dim.
+finding-not-the-confirmer = Dim ond y cadeirydd all gadarnhau’r canlyniad
+    .next = Os oes rhywbeth o’i le, dywedwch wrth y cadeirydd neu’r ysgrifennydd.
+finding-no-confirmation-wanted = Nid oes angen cadarnhau’r canlyniad hwn
+finding-already-confirmed = Mae’r canlyniad hwn eisoes wedi’i gadarnhau
+finding-overtaken = Mae pleidlais newydd, { $ref }, wedi disodli’r penderfyniad hwn
+    .next = Os camgymeriad oedd hynny, tynnwch y cynnig newydd yn ôl cyn iddo gau.
+finding-count-disputed = Mae anghydfod am y canlyniad hwn. Mae { $count } aelod yn dweud bod cyfrif y cyfarfod yn anghywir, a byddai hynny’n ei newid
+    .next = Gall { Y($chair) } neu’r cynigydd ddechrau pleidlais newydd.
+finding-votes-disputed = Mae anghydfod am y canlyniad hwn. Mae { $count } aelod wedi gwrthwynebu pleidlais a gofnodwyd, a byddai hynny’n ei newid
+    .next = Gall { Y($chair) } neu’r cynigydd ddechrau pleidlais newydd. Gall cyfarfod wrthod ei gadarnhau o hyd.
+finding-not-signatory = Dim ond llofnodwr awdurdodedig all lofnodi
+    .next = Os dylech fod ar y rhestr, dywedwch wrth yr ysgrifennydd.
+finding-not-the-signatory = Dim ond llofnodwr awdurdodedig all lofnodi
+    .next = Os dylech fod ar y rhestr, dywedwch wrth yr ysgrifennydd.
+finding-no-signature = Nid yw eich rheolau’n gofyn am lofnod
+finding-no-signature-wanted = Nid yw’r penderfyniad hwn yn aros am lofnod
+finding-already-signed = Mae’r penderfyniad hwn eisoes wedi’i lofnodi
+finding-signed-by-decider = Ni allwch lofnodi eich penderfyniad brys eich hun
+    .next = Rhaid i lofnodwr arall lofnodi.
+finding-signatory-voted = Ni allwch lofnodi penderfyniad y buoch yn rhan ohono
+    .next = Rhaid i lofnodwr arall lofnodi.
+finding-signatory-recused = Ni allwch lofnodi hyn, oherwydd y dyfarniad ar eich buddiant
+    .next = Rhaid i lofnodwr arall lofnodi.
+finding-veto-too-late = Mae’r cyfnod feto wedi dod i ben
+    .next = Os oes gennych bryderon, dywedwch wrth { Y($chair) }.
+finding-no-ratification = Nid yw eich rheolau’n gofyn am gadarnhau hyn
+finding-no-ratification-wanted = Nid yw’r penderfyniad hwn yn aros i gael ei gadarnhau
+finding-no-meeting-yet = Nid yw’r penderfyniad hwn wedi bod gerbron cyfarfod eto
+    .next = Cofnodwch y canlyniad ar ôl y cyfarfod.
+finding-not-ratified-yet = Mae’r cyfarfod hwn y tu allan i’r cyfnod cadarnhau, sy’n dechrau { MEDDAL($earliest) }
 finding-may-not-ratify = Dim ond { $who } all gofnodi penderfyniad y cyfarfod
-    .next = Gofynnwch iddynt.
-finding-notice = { $met ->
-    [yes] Mae’r rhybudd yn ddigon hir
-   *[other] Mae’r rhybudd yn rhy fyr
- }: mae angen { $clear_days ->
-    [one] un diwrnod
+finding-not-the-recorder = Dim ond { Y($chair) }, is-gadeirydd, yr ysgrifennydd neu’r aelod a gadeiriodd y cyfarfod all gofnodi ei benderfyniad
+finding-denied-before = Gwiriwch sut y pleidleisiodd y rhain: { $seats }. Maent yn dweud bod y cofnod blaenorol yn anghywir, ac mae’r canlyniad yn dibynnu arnynt. Gallant dynnu hynny’n ôl, neu gallwch aros tan y cyfarfod nesaf
+finding-vote-unclear = Gwiriwch bleidleisiau’r rhain: { $seats }. Rhaid i bob pleidleisiwr fod yn bresennol ac ar un rhestr yn unig
+finding-committed-above-cost = Rhowch { $named } neu lai. Dyna swm y penderfyniad
+finding-spending-not-refused = Dim ond pan na chaiff gwariant ei gadarnhau y mae angen y swm hwn
+    .next = Gwiriwch y canlyniad ar gerdyn y penderfyniad.
+
+## Calling a meeting
+
+finding-notice = Mae angen { $clear_days ->
     [two] { $clear_days } ddiwrnod
    *[other] { $clear_days } diwrnod
  }{ $count ->
     [days] { "" }
-    [working-days] {" "}gwaith
-   *[other] {" "}clir
- }, { $met ->
-    [yes] a’r diwrnod cynharaf oedd { $earliest }
-   *[other] felly’r diwrnod cynharaf yw { $earliest }
- }
-    .next = Dewiswch ddiwrnod diweddarach.
-finding-no-notice-named = Nid yw’r cylch gorchwyl yn dweud faint o rybudd sydd ei angen ar gyfer cyfarfod o’r fath
-finding-held-before-notice = Byddai’r cyfarfod yn cael ei gynnal cyn i’r hysbysiad fynd allan
-    .next = Dewiswch ddiwrnod diweddarach.
-finding-notice-hours = { $met ->
-    [yes] Mae’r rhybudd yn ddigon hir: mae angen { $hours ->
-        [one] un awr
-       *[other] { $hours } awr
-     }, a’r amser cynharaf oedd { $earliest }
-   *[other] Mae’r rhybudd yn rhy fyr: mae angen { $hours ->
-        [one] un awr
-       *[other] { $hours } awr
-     }, felly’r amser cynharaf yw { $earliest }
- }
+    [working-days] { " " }gwaith
+   *[other] { " " }clir
+ } o rybudd, { $met ->
+    [yes] ac mae hyn yn ddigon. Y dyddiad cynharaf oedd
+   *[other] ac nid yw hyn yn ddigon. Y dyddiad cynharaf yw
+ } { $earliest }
+    .next = Dewiswch ddyddiad diweddarach.
+    .field = Dewiswch { MEDDAL($earliest) } neu wedyn. Mae angen { $clear_days ->
+        [two] { $clear_days } ddiwrnod
+       *[other] { $clear_days } diwrnod
+     }{ $count ->
+        [days] { "" }
+        [working-days] { " " }gwaith
+       *[other] { " " }clir
+     } o rybudd ar gyfer { $kind ->
+        [ordinary] cyfarfod cyffredin
+        [extraordinary] cyfarfod arbennig
+       *[other] y math hwn o gyfarfod
+     }
+finding-notice-hours = Mae angen { $hours } awr o rybudd, { $met ->
+    [yes] ac mae hyn yn ddigon. Yr amser cynharaf oedd
+   *[other] ac nid yw hyn yn ddigon. Yr amser cynharaf yw
+ } { $earliest }
     .next = Dewiswch amser diweddarach.
-finding-open-few-hours = Rhaid i’r bleidlais aros ar agor am o leiaf { $hours ->
-    [one] un awr
-   *[other] { $hours } awr
- }: y dyddiad cau cynharaf yw { $earliest }
-    .next = Dewiswch un diweddarach.
-finding-open-many-hours = Gall y bleidlais aros ar agor am { $hours ->
-    [one] un awr
-   *[other] { $hours } awr
- } ar y mwyaf, hyd { MEDDAL($latest) }
-    .next = Dewiswch ddyddiad cau cynharach.
-finding-lapsed = Heb eu cyfrif ymhlith yr aelodau, gan iddynt golli gormod o gyfarfodydd neu bleidleisiau: { $seats }
-finding-vote-lost = Nid oes gennych bleidlais ar hyn: gwnaethoch golli { $what ->
-    [votes] { $number ->
-        [one] un bleidlais
-        [two] { $number } bleidlais yn olynol
-       *[other] { $number } pleidlais yn olynol
+    .field = Dewiswch { MEDDAL($earliest) } neu wedyn. Mae angen { $hours } awr o rybudd ar gyfer { $kind ->
+        [ordinary] cyfarfod cyffredin
+        [extraordinary] cyfarfod arbennig
+       *[other] y math hwn o gyfarfod
      }
-   *[other] { $number ->
-        [one] un cyfarfod
-        [two] { $number } gyfarfod yn olynol
-       *[other] { $number } cyfarfod yn olynol
-     }
- }
-    .next = Gallwch bleidleisio eto ar ôl dod i gyfarfod.
-finding-alternate-too-late = Ar gyfer y cyfarfod hwn, roedd yn rhaid i aelodau ddweud erbyn { $until } pwy sy’n dod yn eu lle
-    .next = Dewch eich hun, neu anfonwch ymddiheuriadau.
-finding-alternate-too-often = Ni all neb ddod yn lle’r aelod hwn eto eleni: mae’r cylch gorchwyl yn caniatáu hynny ar gyfer { $number ->
-    [one] un cyfarfod
-    [two] { $number } gyfarfod
-   *[other] { $number } cyfarfod
- } y flwyddyn
-    .next = Dewch eich hun, neu anfonwch ymddiheuriadau.
-finding-members-decide = Yn ôl y cylch gorchwyl hwn, yr aelodau eu hunain sy’n penderfynu a yw gwrthdaro’n eu cadw rhag pleidleisio: { $seat }
-    .next = Gofynnwch iddynt ei ddatgan.
-finding-no-meeting-on-request = Nid yw’r cylch gorchwyl yn gadael i aelodau fynnu cyfarfod
-    .next = Gofynnwch i’r person hwn: { $chair }.
-finding-no-stop = Nid yw’r cylch gorchwyl yn gadael i aelodau atal pleidlais
-    .next = Gofynnwch i bwy bynnag a’i hagorodd ei thynnu’n ôl.
-finding-too-few-ask = { $needed ->
-    [0] Nid oes gan hyn y gefnogaeth y mae’r cylch gorchwyl yn gofyn amdani
-   *[other] Rhaid i ragor o aelodau gefnogi hyn: mae ganddo { $count }, ac mae angen { $needed }
- }
-    .next = Gofynnwch iddynt.
-finding-petition-over = Mae hyn wedi’i wneud eisoes, neu nid oes neb am ei gael bellach
-    .next = Nid oes angen i chi wneud dim.
-finding-joined-already = Rydych yn cefnogi hyn eisoes
-    .next = Nid oes angen i chi wneud dim.
+finding-no-notice-named = Nid yw’r rheolau’n pennu cyfnod rhybudd ar gyfer y math hwn o gyfarfod
+finding-held-before-notice = Dewiswch ddyddiad ac amser yn y dyfodol
+finding-notice-too-early = Dewiswch ddyddiad cynharach, neu arhoswch tan { MEDDAL($earliest) }. Ni allwch roi hysbysiad fwy na { $days ->
+    [two] { $days } ddiwrnod
+   *[other] { $days } diwrnod
+ } ymlaen llaw
+finding-meeting-date-missing = Dewiswch ddyddiad ac amser
+finding-length-unknown = Dewiswch hyd o’r rhestr, neu gadewch hwn yn wag
+finding-no-such-meeting = Nid oes cyfarfod o’r math “{ $kind }” yn eich rheolau
+    .next = Dewiswch fath arall.
+finding-may-not-call = Dim ond { $who } all alw’r math hwn o gyfarfod
+finding-matters-needed = Rhestrwch yr eitemau i’w trafod. Rhaid eu cynnwys yn yr hysbysiad
+finding-matters-too-many = Rhestrwch hyd at { $most } eitem. Gallwch ychwanegu rhagor at yr agenda wedyn
+finding-not-agreed = Rhaid i’r rhain gytuno yn gyntaf: { $missing }
+finding-moved-nowhere = Mae’r cyfarfod eisoes ar y dyddiad a’r amser hwnnw
+    .next = Dewiswch ddyddiad neu amser arall.
+finding-not-the-caller = Dim ond yr aelod a alwodd y cyfarfod hwn all ei symud
+finding-meeting-has-answered = Cafodd y cyfarfod ei gynnal { MEDDAL($held_at) }, gan fod canlyniad cadarnhau wedi’i gofnodi
+    .next = Os na chafodd ei gynnal, gall unrhyw un a nodwyd yn bresennol ddweud bod hyn yn anghywir.
+finding-no-such-meeting-here = Nid yw’r cyfarfod hwnnw yn y man gwaith Slack hwn
+    .next = Teipiwch /quorate meetings i weld eich rhai chi.
 
-## Words
+## Agendas, papers and guests
 
-waits-veto = aros i’r cyfnod feto ddod i ben
-not-open-as-it-must = Heb ei dderbyn, gan na fu ar agor am y cyfnod y mae’r cylch gorchwyl yn ei bennu
-result-tied = Gwrthodwyd, gan fod y bleidlais yn gyfartal
-result-tied-ended = { $why ->
-    [declined] Gwrthodwyd, gan fod y bleidlais yn gyfartal a dewiswyd peidio â rhoi’r bleidlais fwrw
-    [lapsed] Gwrthodwyd, gan fod y bleidlais yn gyfartal a daeth y bleidlais fwrw i ben
-   *[other] Gwrthodwyd, gan fod y bleidlais yn gyfartal ac ni allai neb roi’r bleidlais fwrw
+finding-not-with-this-body = Dim ond aelodau, swyddogion a mynychwyr rheolaidd y pwyllgor all wneud hyn
+    .next = Os dylech fod yn un ohonynt, dywedwch wrth yr ysgrifennydd.
+finding-agenda-still-empty = Mae’r agenda’n wag
+    .next = Ychwanegwch eitem yn gyntaf.
+finding-agenda-not-agreed = Nid oes cytundeb ar yr agenda eto
+    .next = Gofynnwch i’r rhai sy’n pennu’r agenda gytuno arni yn gyntaf.
+finding-agenda-already-set = Mae cytundeb ar yr agenda eisoes, ac nid oes dim wedi’i ychwanegu ers hynny
+finding-papers-sent-already = Mae’r agenda a’r papurau eisoes wedi’u hanfon
+finding-not-your-papers = Dim ond yr ysgrifennydd neu’r person a ychwanegodd “{ $title }” all ychwanegu papurau, cyn trafod yr eitem
+    .next = Anfonwch eich papurau at yr ysgrifennydd.
+finding-link-unreadable = Rhowch ddolen sy’n dechrau gyda https://
+finding-papers-too-many = Nid oes lle i ragor o bapurau ar yr eitem hon
+    .next = Rhowch ddolen i ffolder yn lle hynny.
+finding-not-your-item = Dim ond y person a ychwanegodd yr eitem, neu rywun sy’n cynnal y cyfarfod, all newid a yw’n gyfrinachol
+finding-not-inviting = Dim ond y rhai sy’n cadeirio’r cyfarfod neu’n pennu’r agenda all wahodd gwesteion
+finding-needs-no-invitation = Mae { $person } eisoes ar y pwyllgor hwn neu wedi cael gwahoddiad ar gyfer yr eitem hon
+finding-invitee-unknown = Nid yw’r person hwnnw’n aelod nac yn westai gweithredol yn y man gwaith Slack hwn
+    .next = Dewiswch rywun arall, neu gofynnwch i’r ysgrifennydd ychwanegu’r person at Slack.
+finding-not-invited-now = Mae gwahoddiad { $person } eisoes wedi’i ganslo
+
+## During a meeting
+
+finding-not-running-it = Dim ond { Y($chair) }, is-gadeirydd neu’r ysgrifennydd all wneud hyn
+finding-meeting-not-begun = Nid yw’r cyfarfod wedi dechrau
+    .next = Gall { Y($chair) } neu’r ysgrifennydd ei ddechrau ar y diwrnod, gyda /quorate run.
+finding-meeting-begun = Mae’r cyfarfod eisoes wedi dechrau
+finding-meeting-not-yet = Nid yw’r cyfarfod hwn tan { MEDDAL($held_at) }
+    .next = Gallwch ei ddechrau o { MEDDAL($begins_at) } ymlaen.
+finding-before-its-time = Ni allwch drafod dim cyn { $held_at }
+    .next = Tan hynny, gallwch gofnodi presenoldeb.
+finding-meeting-over = { $state ->
+    [stood-down] Mae’r cyfarfod hwn wedi’i ganslo: { $held_at }
+   *[closed] Mae’r cyfarfod hwn wedi dod i ben: { $held_at }
  }
-group-quorum-some = O blith { $group }, cymerodd { $present } ran, ac mae angen { $needed } ar gyfer cworwm
-group-votes-of-some = O blith { $group }, pleidleisiodd { $count } o blaid, ac roedd angen { $needed }
+    .next = Teipiwch /quorate meetings i weld yr un nesaf.
+finding-meeting-long-past = Mae’r cyfarfod yn rhy bell yn ôl i wneud penderfyniadau: { $held_at }
+    .next = Symudwch ef i ddyddiad newydd, gyda hysbysiad newydd. Fel arall, canslwch ef, neu caewch ef os dechreuodd.
+finding-meeting-dispersed = Mae’r cyfarfod hwn drosodd: { $held_at }
+    .next = Mae’r pleidleisiau a fwriwyd yn dal i gyfrif. Gall y cadeirydd gau’r bleidlais, a bydd gweddill yr eitemau’n symud i’r agenda nesaf.
+finding-another-meeting = Mae cyfarfod arall ar y gweill o hyd: { $held_at }
+    .next = Caewch y cyfarfod hwnnw yn gyntaf.
+finding-not-at-the-meeting = Dim ond aelodau a nodwyd yn bresennol all bleidleisio yn y cyfarfod
+    .next = Dewiswch “Rwyf yma” ar neges y cyfarfod, yna pleidleisiwch eto.
+finding-seat-vacant = Mae’r rôl hon yn wag: { $seat }
+    .next = Dewiswch aelod arall.
+finding-alternate-at-the-meeting = Mae { $alternate } yn bresennol fel { $seat }
+    .next = Gofynnwch i’r ysgrifennydd ddiweddaru’r presenoldeb rhwng eitemau, neu teipiwch /quorate acting i ddweud eich bod yn ôl.
+finding-alternate-is-there = Mae { $person } eisoes yn dirprwyo ar ran { $seat } yn y cyfarfod hwn
+    .next = Os yw wedi gadael, diweddarwch y presenoldeb yn gyntaf.
+finding-member-is-there = Mae { $seat } yn bresennol yn ôl y cofnod, felly ni all neb ddirprwyo
+    .next = Os yw wedi gadael, diweddarwch y presenoldeb yn gyntaf.
+finding-presider-not-there = Rhaid i gadeirydd y cyfarfod fod yn bresennol, ac nid yw’r rôl hon wedi’i nodi’n bresennol: { $seat }
+    .next = Diweddarwch y presenoldeb, yna dewiswch pwy sy’n cadeirio.
+finding-not-to-preside = Ni all { $seat } gadeirio pan fydd { Y($chair) } yn absennol
+    .next = Dewiswch aelod arall sy’n bresennol.
+finding-chair-presides = Mae { $seat } yn bresennol ac yn cadeirio
+    .next = Gofynnwch i’r cadeirydd drosglwyddo’r gadair. Os yw wedi gadael, diweddarwch y presenoldeb yn gyntaf.
+finding-presides-over-a-vote = Mae { $seat } yn cadeirio’r bleidlais sydd ar agor
+    .next = Gofynnwch i’r cadeirydd ei chau neu nodi ei fod wedi gadael. Fel arall, gallwch nodi hynny ar ôl { $begins_at }.
+finding-chair-ruled-out = Mae { $seat } yn cadeirio, ond wedi’i eithrio o’r eitem hon
+    .next = Trosglwyddwch y gadair ar gyfer yr eitem hon yn gyntaf.
+finding-new-chair-ruled-out = Mae { $seat } wedi’i eithrio o’r eitem hon, felly ni all gadeirio
+    .next = Dewiswch aelod arall sy’n bresennol.
+finding-others-chair-first = Mae eraill yn gyntaf yn y drefn i gadeirio’r eitem hon
+    .next = Dewiswch un o’r rhain: { $seats }.
+finding-recorder-ruled-out = Rydych wedi’ch eithrio o’r eitem hon, felly ni allwch roi cynnig arni na chofnodi ei chadarnhau
+    .next = Gofynnwch i’r ysgrifennydd neu gadeirydd yr eitem.
+finding-item-settled = Mae “{ $title }” eisoes wedi’i thrafod, neu ni all gael cynigion
+    .next = Dewiswch eitem arall, neu ychwanegwch un newydd.
+finding-not-in-the-notice = Ni allwch benderfynu “{ $title }”, am nad oedd yn hysbysiad y cyfarfod
+    .next = Gallwch ei thrafod nawr a phenderfynu yn y cyfarfod nesaf.
+finding-matter-not-notified = Mae angen rhybudd o hyn, ac nid oedd yn hysbysiad y cyfarfod nac ar yr agenda a anfonwyd
+finding-matter-notice-short = Nid yw’r aelodau wedi cael digon o rybudd, felly ni allwch benderfynu hyn cyn { $earliest }
+finding-inquorate-on-item = Nid oes cworwm ar gyfer yr eitem hon heb y rhain ({ $seats }): { $present } yn bresennol, angen { $needed }
+    .next = Gohiriwch yr eitem, neu diweddarwch y presenoldeb a rhowch gynnig arall arni.
+finding-supporter-not-there = Dewiswch aelod sy’n bresennol ac sy’n cael cymryd rhan yn yr eitem hon
+finding-consensus-unsaid = Dewiswch a gafwyd consensws yn y cyfarfod
+finding-proxy-against = Nid oes consensws, am fod pleidlais drwy brocsi yn erbyn
+    .next = Cynhaliwch bleidlais yn lle hynny.
+finding-vote-still-open = Mae’r bleidlais ar { $ref } ar agor o hyd
+    .next = Rhaid i gadeirydd y cyfarfod ei chau yn gyntaf.
+finding-not-the-presider = Dim ond cadeirydd y cyfarfod all gau’r bleidlais
+finding-not-all-voted = Yn bresennol ond heb bleidleisio eto: { $seats }
+    .next = Gofynnwch iddynt nawr. Os byddwch yn cau’r bleidlais hebddynt, bydd y canlyniad yn eu henwi.
+finding-proxy-not-cast = Pleidlais drwy brocsi heb ei bwrw eto ar ran: { $seats }
+    .next = Gofynnwch nawr i’r aelod sy’n dal y procsi. Yna gallwch gau’r bleidlais hebddi.
+finding-owner-missing = Dewiswch pwy fydd yn gwneud hyn
+finding-partner-absent = Mae { $organisation } yn absennol heb anfon safbwynt ysgrifenedig, felly ni all gael cam gweithredu
+    .next = Gofynnwch iddynt ar ôl y cyfarfod, neu gohiriwch yr eitem.
+finding-partner-wrote = Mae { $organisation } yn absennol, felly rhaid i gam gweithredu gadw at ei safbwynt ysgrifenedig
+    .next = Cadarnhewch fod y cam hwn yn gwneud hynny.
+finding-may-not-close = Dim ond { $who } all gau’r cyfarfod
+finding-financial-log = Rhaid cwblhau’r cofnod ariannol, hyd yn oed os nad oes dim i’w gofnodi
+    .next = Cwblhewch ef, yna caewch y cyfarfod.
+
+## Minutes, documents and tasks
+
+finding-minutes-not-due = Nid oes cofnodion i’w hanfon, eu cywiro na’u cymeradwyo nawr
+    .next = Mae cofnodion yn cael eu drafftio pan fydd cyfarfod yn cau, a’u cymeradwyo yn yr un nesaf.
+finding-minutes-not-sent = Nid yw’r cofnodion hyn wedi’u hanfon at yr aelodau eto
+    .next = Agorwch y cofnodion a’u hanfon yn gyntaf.
+finding-minutes-sent-already = Mae’r cofnodion drafft eisoes wedi’u hanfon at yr aelodau
+    .next = Os oes rhywbeth o’i le, gofynnwch am gywiriad.
+finding-minutes-next-meeting = Mae cofnodion yn cael eu cymeradwyo yn ystod y cyfarfod nesaf
+    .next = Teipiwch /quorate run yn y cyfarfod hwnnw.
+finding-minutes-not-approved = Nid yw’r cofnodion wedi’u cymeradwyo eto
+    .next = Rhowch gynnig arall arni ar ôl i gyfarfod eu cymeradwyo.
+finding-minutes-released-already = Mae’r cofnodion eisoes wedi’u rhyddhau i’r aelodau
+finding-correction-answered = Mae’r cywiriad hwn eisoes wedi’i ateb
+finding-no-copies-wanted = Yn ôl eich rheolau, dim ond at yr aelodau y mae’r cofnodion yn mynd
+    .next = Gallwch anfon y drafft atynt.
+finding-nobody-to-copy-to = Nid oes neb wedi’i enwi i gael copi o’r cofnodion
+    .next = Teipiwch /quorate appoint i ychwanegu rhywun.
+finding-copied-already = Mae’r cofnodion eisoes gan bawb sydd angen copi
+finding-recipient-missing = Dewiswch o leiaf un derbynnydd
+finding-copy-way-missing = Dewiswch sut cafodd y copïau eu hanfon
+finding-copy-address-unknown = Dewiswch bobl y tu allan i Slack yn unig. Nid oes gan Quorate gyfeiriad e-bost y lleill, felly anfonwch eu copïau eich hun
+finding-file-not-closed = Ni fydd y cofnodion yn barod nes i’r cyfarfod gau
+    .next = Rhowch gynnig arall arni ar ôl y cyfarfod.
+finding-file-not-for-you = Dim ond pobl ar y pwyllgor all lawrlwytho hyn, a dim ond y rhai sy’n cynnal ei gyfarfodydd sy’n cael drafft cyntaf
+    .next = Gofynnwch i’r ysgrifennydd.
+finding-file-kept-from-you = Mae’r cofnod llawn yn cynnwys eitem gyfrinachol na chewch ei gweld
+    .next = Gofynnwch i swyddog arall neu weinyddwr Quorate.
+finding-no-calendar-here = Dim ond pobl ar y pwyllgor hwn all ddefnyddio ei galendr
+    .next = Teipiwch /quorate calendar i weld eich un chi.
+finding-not-of-any-body = Nid ydych ar bwyllgor eto, felly nid oes gennych galendr
+    .next = I ymuno â phwyllgor, gofynnwch i’w ysgrifennydd eich ychwanegu.
+finding-action-done = Mae’r cam gweithredu hwn eisoes wedi’i wneud
+finding-not-your-action = Dim ond perchennog y cam gweithredu, neu rywun sy’n cynnal y cyfarfodydd, all nodi ei fod wedi’i wneud
+finding-not-your-duty = Dim ond perchennog y dasg, { Y($chair) } neu’r ysgrifennydd all ei diweddaru
+finding-duty-not-owed = Mae’r dasg hon eisoes wedi’i gwneud, yn ddiangen bellach, neu dros flwyddyn i ffwrdd
+    .next = Teipiwch /quorate todo i weld eich tasgau.
+finding-duty-is-needed = Ni allwch hepgor y dasg hon, am fod y cam nesaf yn dibynnu arni
+    .next = Nodwch hynny pan fydd wedi’i gwneud.
+finding-duty-taken-back = Mae hyn eisoes wedi’i ddadwneud
+finding-no-such-duty = Nid oes dim i’w ddadwneud ar gyfer y dasg honno
+    .next = Teipiwch /quorate todo i weld eich tasgau.
+
+## Running a committee
+
+finding-not-in-charge = Dim ond { Y($chair) }, is-gadeirydd neu’r ysgrifennydd all wneud hyn
+finding-signatory-named-elsewhere = { $body } sy’n penodi eich llofnodwyr
+    .next = Gofynnwch i un o’r rhain ddefnyddio /quorate appoint: { $people }.
+finding-own-signatory = Ni allwch benodi eich hun yn llofnodwr
+    .next = Gofynnwch i un o’r rhain ddefnyddio /quorate appoint: { $people }.
+finding-opener-names-signatory = Ni allwch benodi llofnodwr tra bod angen llofnod ar eich cynnig eich hun
+    .next = Gofynnwch i un o’r rhain ddefnyddio /quorate appoint: { $people }.
+finding-not-the-seconder = Rhaid i rywun arall gymeradwyo’r newid rôl hwn
+    .next = Gofynnwch i un o’r rhain: { $people }.
+finding-place-unknown = Dewiswch rôl arall. Nid oes gan y pwyllgor hwn rôl o’r enw { $name }
+finding-place-empty = Dewiswch rôl arall. Mae honno eisoes yn wag
+finding-place-taken = Dewiswch rywun arall. Eisoes yn y rôl honno: { $person }
+finding-holder-unknown = Nid yw { $person } yn aelod gweithredol o’r man gwaith Slack hwn
+    .next = Dewiswch rywun arall.
+finding-agreed-empty = Dywedwch pwy a gytunodd ar hyn, a phryd
+finding-contact-missing = Dewiswch y person eto. Efallai fod y manylion wedi newid
+finding-office-missing = Dewiswch rôl
+finding-contact-taken = Rhowch gyfeiriad e-bost arall. Mae { $email } eisoes ar y rhestr ar gyfer y rôl honno
+finding-email-unreadable = Ysgrifennwch bob person fel Enw <enw@enghraifft.cymru>, un ar bob llinell. Nid oes cyfeiriad e-bost yn “{ $line }”
+finding-parent-missing = Dewiswch riant-bwyllgor nad yw’n adrodd i’ch un chi
+finding-no-parent = Nid oes gan y pwyllgor hwn riant-bwyllgor eto
+    .next = Gall swyddog ddewis un gyda /quorate parent.
+finding-asks-missing = Dewiswch beth rydych yn gofyn i’r rhiant-bwyllgor ei wneud
+finding-calls-missing = Dewiswch ai risg ynteu mater i’w nodi yw hwn
+finding-no-such-matter = Ni chafwyd hyd i’r risg neu’r mater hwnnw
+    .next = Teipiwch /quorate risks i weld beth sydd ar agor.
+finding-matter-closed = Mae hyn eisoes wedi’i gau
+finding-no-such-sub-group = Ni chafwyd hyd i’r is-grŵp hwnnw
+    .next = Teipiwch /quorate groups i weld y rhestr.
+finding-sub-group-ended = Mae’r is-grŵp hwn eisoes wedi dod i ben
+finding-no-letterhead = Nid oes gan y pwyllgor hwn bennawd llythyr i’w dynnu
+finding-erase-nothing = Copïwch y testun yn union fel y mae. Nid yw yng nghofnod y pwyllgor hwn
+finding-erase-too-short = Rhowch o leiaf 4 llythyren. Gallai testun byrrach gyfateb i eiriau eraill
+finding-erase-repeated = Rhowch reswm nad yw’n ailadrodd y testun sydd i’w ddileu
+finding-erase-still-here = Dewch â rolau’r person hwn i ben yn gyntaf. Mae ar bwyllgor o hyd
+
+## Setting up a committee
+
+finding-no-such-draft = Nid yw’r drafft hwnnw yn y man gwaith Slack hwn
+    .next = Teipiwch /quorate setup i weld y drafftiau sydd ar agor.
+finding-not-your-draft = Dim ond { $person }, a ddechreuodd y drafft hwn, all ei newid
+    .next = I ddechrau eich un eich hun, teipiwch /quorate setup.
+finding-draft-submitted = Mae { $person } eisoes wedi anfon y drafft hwn i’w gymeradwyo
+    .next = Os mai chi a’i hanfonodd, teipiwch /quorate setup i’w dynnu’n ôl. Fel arall, gall y cymeradwywr ofyn am newidiadau.
+finding-draft-ended = Mae’r drafft hwn eisoes wedi’i gymeradwyo, ei anfon yn ôl neu ei ddileu
+    .next = Teipiwch /quorate setup i weld y drafftiau sydd ar agor.
+finding-not-chair-or-secretariat = Dim ond { Y($chair) } neu’r ysgrifennydd all anfon hyn i’w gymeradwyo
+    .next = Mae eich drafft wedi’i gadw. Os oes gennych un o’r rolau hynny, ychwanegwch eich enw ato.
+finding-not-the-second-person = Dim ond { Y($chair) } neu’r ysgrifennydd all gymeradwyo hyn, ac nid yr un a’i hanfonodd
+finding-name-empty = Rhowch enw
+finding-key-unreadable = Defnyddiwch rhwng 2 ac 20 o lythrennau bach, digidau neu gysylltnodau, gan ddechrau â llythyren
+finding-key-taken = Dewiswch enw byr arall, fel { $free }. Mae pwyllgor arall yn defnyddio { $key }
+finding-channel-missing = Dewiswch sianel
+finding-channel-taken = Dewiswch sianel arall. Mae honno’n perthyn i bwyllgor arall
+finding-channel-same = Dewiswch sianel arall. Mae’r pwyllgor eisoes yn defnyddio honno
+finding-channel-not-joined = Teipiwch /invite @Quorate yn y sianel honno, yna rhowch gynnig arall arni. Nid yw Quorate ynddi eto
+finding-channel-archived = Dewiswch sianel arall, neu adferwch honno. Mae wedi’i harchifo
+finding-terms-missing = Dewiswch y cylch gorchwyl
+finding-terms-unreadable = Cywirwch y cylch gorchwyl (problemau: { $problems }). Y gyntaf yw { $path }: { $problem }
+finding-terms-text-unreadable = Cywirwch y cylch gorchwyl (problemau: { $problems })
+finding-terms-line-unreadable = { $problem }
+finding-terms-faults-unreadable = Cywirwch y cylch gorchwyl yn gyntaf (gwallau: { $count })
+finding-blank-open-asked = Cwblhewch y manylyn hwn yn y cylch gorchwyl ({ $blank }): { $question }
+finding-blank-unfit = Newidiwch yr ateb hwn: { $problem }
+finding-seat-unknown = Nid oes rôl aelod o’r enw { $name } yn y cylch gorchwyl
+finding-attendee-unknown = Nid oes rôl mynychwr o’r enw { $name } yn y cylch gorchwyl
+finding-office-unknown = Nid oes rôl swyddog o’r enw { $name }
+finding-meeting-kind-unknown = Dewiswch un o’r mathau hyn o gyfarfod: { $names }. Nid oes un o’r enw “{ $name }” yn eich rheolau
+finding-meeting-unreadable = Gwiriwch ddyddiad cyfarfod { $number } yn y rhestr
+finding-chair-missing = Dewiswch rywun a all weithredu fel { $chair }: { $seats }
+finding-secretariat-missing = Dewiswch ysgrifennydd
+finding-second-person-missing = Dewiswch bobl wahanol fel { $chair } ac ysgrifennydd. Mae un yn cymeradwyo gwaith y llall
+finding-day-ahead = Dewiswch ddyddiad nad yw yn y dyfodol. Gallwch benodi rhywun sy’n dechrau { MEDDAL($day) } ar ôl sefydlu’r pwyllgor
+finding-row-place-unknown = Rhes { $row }: nid oes rôl o’r enw “{ $name }”{ $near ->
+    [none] { "" }
+   *[other] . Yr agosaf yw “{ $near }”
+ }
+finding-row-place-missing = Rhes { $row }: nid oes rôl gan y person hwn
+finding-row-place-several = Rhes { $row }: mae mwy nag un rôl o’r enw “{ $name }”
+finding-row-places-full = Rhes { $row }: mae rhesi cynharach yn llenwi pob un o’r { $count } rôl o’r enw “{ $name }”
+finding-row-place-taken = Rhes { $row }: mae { $name } yn y rôl hon mewn rhes gynharach
+finding-row-person-unknown = Rhes { $row }: nid oes neb o’r enw “{ $name }” yn y man gwaith Slack hwn{ $near ->
+    [none] { "" }
+   *[other] . Enwau tebyg: { $near }
+ }
+finding-row-person-several = Rhes { $row }: mae { $count } o bobl o’r enw “{ $name }”
+finding-row-person-outside = Rhes { $row }: er mwyn bod yn aelod, rhaid bod “{ $name }” yn y man gwaith Slack hwn{ $near ->
+    [none] { "" }
+   *[other] . Enwau tebyg: { $near }
+ }
+finding-row-two-people = Rhes { $row }: dewiswch un person ar gyfer y rôl hon ({ $name }). Gall y llall weithredu fel { $alternate }
+finding-row-day-unreadable = Rhes { $row }: ysgrifennwch “{ $name }” fel dyddiad, er enghraifft 1 Ebrill 2025
+finding-row-day-ahead = Rhes { $row }: mae { $day } yn y dyfodol. Gallwch benodi’r person hwn ar ôl sefydlu’r pwyllgor
+
+## Importing earlier records
+
+finding-earlier-no-sheet = Defnyddiwch y llyfr gwaith gwag. Nid oes gan hwn ddalen o’r enw Penderfyniadau, Cofnodion, Camau gweithredu, Buddiannau na Chyllidebau
+finding-earlier-sheet-long = Rhannwch y ddalen hon rhwng sawl llyfr gwaith. Y terfyn yw { $most } o resi
+finding-earlier-column-missing = Ychwanegwch y golofn “{ $column }”, gyda’r pennawd o’r llyfr gwaith gwag
+finding-earlier-cell-missing = Llenwch y golofn “{ $column }”
+finding-earlier-overspent = Gwiriwch y ddau swm. Mae’r gwariant yn fwy na’r gyllideb
+finding-earlier-day-unreadable = Ysgrifennwch “{ $name }” fel dyddiad, er enghraifft 1 Ebrill 2026
+finding-earlier-day-ahead = Gwiriwch y dyddiad. Mae { $day } yn y dyfodol, a dim ond hen gofnodion y gallwch eu mewnforio
+finding-earlier-person-unknown = { $near ->
+    [none] Cywirwch yr enw neu tynnwch y rhes. Nid oes neb o’r enw “{ $name }” yn y man gwaith Slack hwn
+   *[other] Cywirwch yr enw. Nid oes neb o’r enw “{ $name }” yn y man gwaith Slack hwn. Enwau tebyg: { $near }
+ }
+finding-earlier-person-several = Defnyddiwch ID aelod Slack, fel U0123ABCD. Mae mwy nag un person o’r enw “{ $name }”
+finding-earlier-kind-unknown = Yn lle “{ $name }”, ysgrifennwch ariannol, proffesiynol, personol neu anuniongyrchol
+
+## How a decision was made. From here on, sentences also appear in minutes, so they take no contractions.
+
+finding-record-incomplete = { $what ->
+    [open-for] Nid oes canlyniad nes bod `decision` yn dweud pryd yr agorodd y bleidlais (`opened`) a phryd y caeodd (`closed`)
+    [decided-by] Nid oes canlyniad nes bod `decision` yn dweud pwy benderfynodd, fel `by`
+   *[other] Nid oes canlyniad eto, am fod ffaith ar goll neu’n groes i un arall ({ $what }: { $names })
+ }
+finding-blank-open = Nid oes canlyniad eto, am fod manylyn i’w gwblhau yn y cylch gorchwyl ({ $blank })
+finding-still-open = Mae’r bleidlais ar agor tan { MEDDAL($closes_at) }
+finding-decided-remotely = Penderfynwyd { $channel ->
+    [urgent] ar frys gan y cadeirydd
+   *[other] rhwng cyfarfodydd
+ }, fel y mae’r rheolau’n caniatáu
+finding-urgent-authority = { $why ->
+    [not-the-office] Nid { $by } sydd â’r pŵer i wneud penderfyniad brys
+    [vacant] Roedd y rôl sy’n cael gwneud penderfyniad brys yn wag
+    [recused] Ni allai { $by } wneud penderfyniad brys, oherwydd dyfarniad ar fuddiant
+    [not-in-person] Dim ond { $by } all wneud penderfyniad brys, nid { $alternate }
+   *[other] Mae { $by } yn cael gwneud penderfyniad brys
+ }
+finding-planned = Mae hyn yn y cynllun y cytunwyd arno, felly mae’n mynd i’r cyfarfod nesaf i’w gadarnhau heb bleidlais
+finding-planned-asked = Mae hyn yn y cynllun y cytunwyd arno, a chafodd ei roi gerbron yr aelodau
+finding-commits-money = Dywedodd aelod fod hyn yn golygu gwariant, felly mae’n cyfrif fel “{ $class }”. Cafodd ei gynnig fel “{ $opened_as }”
+
+## Who was counted
+
+finding-recusals = Ni allai { $seats } bleidleisio oherwydd buddiant{ $recused_in ->
+    [both] { "" }
+    [quorum] , er cyfrif tuag at y cworwm
+    [majority] , na chyfrif tuag at y cworwm
+   *[neither] , na chyfrif tuag at y cworwm na’r mwyafrif
+ }
+finding-ruling-missing = Datganodd { $seats } fuddiant. Ni chafwyd dyfarniad, ond ni fyddai’n newid y canlyniad
+finding-ruling-needed = Datganodd { $seats } fuddiant. Nid oes dyfarniad eto, ac mae’r canlyniad yn dibynnu arno
+finding-many-recused = Ni allai mwy na thraean o’r aelodau bleidleisio oherwydd buddiant: { $recused } o { $in_post }
+finding-too-many-recused = Ni allai { $recused } o { $in_post } bleidleisio oherwydd buddiant. Ni ellir penderfynu os yw’r nifer dros { $most }
+finding-doubled = { $vacant_in ->
+    [yes] Dim pleidlais ar wahân
+   *[no] Heb eu cyfrif
+ }, am fod person â mwy nag un rôl yn cyfrif unwaith: { $seats }
+finding-vacancies = Gwag, felly heb { $vacant_in ->
+    [yes] bleidlais
+   *[no] eu cyfrif ymhlith yr aelodau
+ }: { $seats }
+finding-lapsed = Heb eu cyfrif ymhlith yr aelodau, ar ôl colli gormod o gyfarfodydd neu bleidleisiau: { $seats }
+finding-alternates-acting = Roedd { $alternate } yn cymryd rhan ar ran: { $seats }
+finding-alternates-unconfirmed = Nid yw { $seats } wedi cadarnhau pwy oedd yn dirprwyo { $seats_count ->
+    [one] dros yr aelod
+   *[other] drostynt
+ }. Nid yw hyn yn newid y canlyniad
+finding-confirmation-needed = Nid yw { $seats } wedi cadarnhau pwy oedd yn dirprwyo { $seats_count ->
+    [one] dros yr aelod
+   *[other] drostynt
+ }. Mae’r canlyniad yn dibynnu ar hynny
+finding-presence-unconfirmed = Rhoddodd { $seats } brocsi, ond nododd rhywun arall eu bod yn bresennol. Nid yw hyn yn newid y canlyniad
+finding-presence-needed = Rhoddodd { $seats } brocsi, ond nododd rhywun arall eu bod yn bresennol. Mae’r canlyniad yn dibynnu ar a oeddent yno
+finding-proxies-counted = Pleidleisiodd { $seats } drwy brocsi, { $lodged_in ->
+    [yes] sy’n cyfrif
+   *[no] nad yw’n cyfrif
+ } tuag at y cworwm
+finding-proxies-replaced = Procsi heb ei ddefnyddio, am fod yr aelod neu { MEDDAL($alternate) } wedi pleidleisio: { $seats }
+finding-not-counted = Pleidlais heb ei chyfrif ar gyfer { $seats }: { $why ->
+    [not-sent] mae’r aelod yn dweud nad anfonodd y person hwn fel { $alternate }
+    [not-entitled] dim hawl i bleidleisio
+    [no-seat] nid oedd neb yn y rôl
+    [lapsed] roedd yr aelod wedi bod yn absennol yn rhy aml
+    [not-notified] nid oedd { $alternate } wedi’i enwi ymlaen llaw
+    [casting-only] dim ond pleidlais fwrw sydd gan gadeirydd y cyfarfod
+    [alternate-over-limit] roedd mwy yn dirprwyo nag y mae’r rheolau’n caniatáu
+    [alternate-acting] roedd { $alternate } yn gweithredu yn lle’r aelod
+    [attending] cymerodd yr aelod ran, felly nid oedd angen y procsi
+    [proxy-over-limit] roedd y procsi eisoes yn dal y nifer mwyaf o brocsïau
+    [organisation-split] mae pleidleisiau’r sefydliad yn wahanol i’w gilydd
+    [not-the-lead] aelod arall sy’n bwrw pleidlais y sefydliad
+    [without-reason] mae angen rheswm dros bleidleisio yn erbyn, ac ni roddwyd un
+    [too-late] cyrhaeddodd ar ôl i’r bleidlais gau
+   *[other] nid yw’r rheolau’n ei chaniatáu
+ }
+finding-position-noted = Anfonodd { $organisation } safbwynt ysgrifenedig { $position ->
+    [for] o blaid
+    [against] yn erbyn
+   *[other] heb fod o blaid nac yn erbyn
+ }. Mae wedi’i nodi, ond nid yw’n bleidlais
+finding-organisation-absent = Ni chymerodd aelod â phleidlais ran ar ran { $organisation }, felly nid yw’r penderfyniad hwn yn ei ymrwymo
+finding-lacks-authority = Gohiriwyd tan y cyfarfod nesaf, am nad oedd gan y rhain awdurdod i benderfynu: { $seats }
+
+## Quorum. $sum is the arithmetic, such as "75% of 11 is 8.25".
+
+finding-quorum-heads = { $present ->
+    [0] Ni chymerodd neb
+   *[other] Cymerodd { $present }
+ } ran. Roedd angen { $needed } ar gyfer cworwm
+finding-quorum-heads-sum = { $present ->
+    [0] Ni chymerodd neb
+   *[other] Cymerodd { $present }
+ } ran. { CAP($sum) }, felly roedd angen { $needed } ar gyfer cworwm
+finding-quorum-some = O’r aelodau y mae’r cworwm yn eu henwi, cymerodd { $present } ran. Roedd angen { $needed }
+finding-quorum-some-sum = O’r aelodau y mae’r cworwm yn eu henwi, cymerodd { $present } ran. { CAP($sum) }, felly roedd angen { $needed }
+group-quorum-some = O blith { $group }, cymerodd { $present } ran. Roedd angen { $needed } ar gyfer cworwm
+group-quorum-some-sum = O blith { $group }, cymerodd { $present } ran. { CAP($sum) }, felly roedd angen { $needed } ar gyfer cworwm
+finding-quorum-weighed = Cyfanswm y rhai a gymerodd ran oedd { $present } { $by ->
+    [organisation] o fewn y terfyn i bob sefydliad
+   *[other] yn ôl { $by }
+ }. Roedd angen { $needed } ar gyfer cworwm
+finding-quorum-weighed-sum = Cyfanswm y rhai a gymerodd ran oedd { $present } { $by ->
+    [organisation] o fewn y terfyn i bob sefydliad
+   *[other] yn ôl { $by }
+ }. { CAP($sum) }, felly roedd angen { $needed } ar gyfer cworwm
+finding-quorum-office = { $met ->
+    [yes] Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm, ac mae wedi cymryd rhan
+   *[other] Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm, ac nid yw wedi cymryd rhan
+ }
+finding-quorum-stand-in = Mae angen { $seats } (neu { MEDDAL($alternate) }) ar gyfer cworwm. Roedd { $standing_in } yn cadeirio yn lle’r aelod
+finding-quorum-organisations = Mae angen { $each } aelod â phleidlais o bob sefydliad ar gyfer cworwm. { $missing_count ->
+    [0] Mae digon o bob un
+   *[other] Nid oes digon o’r rhain: { $missing }
+ }
+finding-inquorate = Nid oedd cworwm, felly ni ellid penderfynu
+finding-quorum-fallback = { $met ->
+    [yes] Ni chafwyd y cworwm arferol, ond mae’r rheolau’n caniatáu un llai yma
+   *[other] Ni chafwyd y cworwm arferol na’r un llai sy’n cael ei ganiatáu yma
+ }
+finding-quorum-missed = { $then ->
+    [extended] Heb gworwm, mae pleidlais yn cael ei hymestyn unwaith
+    [above] Heb gworwm, y rhiant-bwyllgor sy’n penderfynu
+    [again] Heb gworwm, mae pleidlais yn cael ei chynnal unwaith eto
+   *[other] Heb gworwm, nid oes penderfyniad a gall y cynnig ddod gerbron eto
+ }
+
+## Majority
+
+finding-share = { $for } o { $unit ->
+    [organisation] { $base } sefydliad
+   *[other] { $base }
+ } o blaid. { CAP($sum) }, felly roedd angen { $needed }
+finding-majority = { $for } o { $unit ->
+    [organisation] { $base } sefydliad
+   *[other] { $base }
+ } o blaid. { CAP($sum) }, felly roedd angen { $needed }
+finding-unanimity = { $for } o { $unit ->
+    [organisation] { $base } sefydliad
+   *[other] { $base }
+ } o blaid. { $needed ->
+    [1] Roedd angen 1
+    [2] Roedd angen y ddau
+   *[other] Roedd angen pob un o’r { $needed }
+ }
+finding-votes = { $unit ->
+    [organisation] { $for } sefydliad
+   *[other] { $for }
+ } o blaid. Roedd angen { $needed }
+finding-votes-sum = { $unit ->
+    [organisation] { $for } sefydliad
+   *[other] { $for }
+ } o blaid. { CAP($sum) }, felly roedd angen { $needed }
+votes-to-against = { $for } o blaid, { $against } yn erbyn. Gyda chynifer yn erbyn, roedd angen { $needed }
+votes-of-all-there = { $unit ->
+    [organisation] { $for } sefydliad
+   *[other] { $for }
+ } o blaid. { $of ->
+    [votes_cast] Ni châi neb bleidleisio yn erbyn
+    [responded] Roedd rhaid i bawb a bleidleisiodd fod o blaid
+   *[present] Roedd rhaid i bawb a gymerodd ran fod o blaid
+ }, felly roedd angen { $needed }
+not-unanimous = { $sentence }. Heb bleidleisio o blaid: { $blocked_by }
+finding-votes-of-some = O’r aelodau y mae’r cymal hwn yn eu cyfrif, pleidleisiodd { $count } o blaid. Roedd angen { $needed }
+finding-votes-of-some-sum = O’r aelodau y mae’r cymal hwn yn eu cyfrif, pleidleisiodd { $count } o blaid. { CAP($sum) }, felly roedd angen { $needed }
+group-votes-of-some = O blith { $group }, pleidleisiodd { $count } o blaid. Roedd angen { $needed }
+group-votes-of-some-sum = O blith { $group }, pleidleisiodd { $count } o blaid. { CAP($sum) }, felly roedd angen { $needed }
 group-only = { $sentence }, gan gyfrif { $group } yn unig
-vetoed-by = Rhoddwyd feto gan { $blocked_by }. Mae un bleidlais yn erbyn yn ddigon i’w drechu
-vetoed-by-group = Rhoddwyd feto gan { $blocked_by }. Mae un bleidlais yn erbyn o blith { $group } yn ddigon i’w drechu
-not-unanimous = { $sentence }. Ni chafwyd pleidlais o blaid gan { $blocked_by }
+finding-votes-weighed = Cyfanswm y pleidleisiau o blaid oedd { $count } { $by ->
+    [organisation] o fewn y terfyn i bob sefydliad
+   *[other] yn ôl { $by }
+ }. Roedd angen { $needed }
+finding-votes-weighed-sum = Cyfanswm y pleidleisiau o blaid oedd { $count } { $by ->
+    [organisation] o fewn y terfyn i bob sefydliad
+   *[other] yn ôl { $by }
+ }. { CAP($sum) }, felly roedd angen { $needed }
+finding-votes-in-each = { $met ->
+    [yes] Roedd digon o bleidleisiau o blaid ym mhob sefydliad
+   *[other] Mae angen digon o bleidleisiau o blaid ym mhob sefydliad. Nid oedd digon yn y rhain: { $lacking }
+ }
+finding-floor = { CAP($sets) }: { $count }. Yr isafswm yw { $needed }
+finding-floor-together = { CAP($sets) } gyda’i gilydd: { $count }. Yr isafswm yw { $needed }
+finding-ceiling = { CAP($sets) }: { $count }. Yr uchafswm yw { $needed }
+finding-ceiling-together = { CAP($sets) } gyda’i gilydd: { $count }. Yr uchafswm yw { $needed }
+vetoed-by = Rhoddodd { $blocked_by } feto. Mae un bleidlais yn erbyn yn ddigon i’w drechu
+vetoed-by-group = Rhoddodd { $blocked_by } feto. Mae un bleidlais yn erbyn o blith { $group } yn ddigon i’w drechu
+finding-no-vote-for = Ni phleidleisiodd neb o blaid, felly ni chafodd ei dderbyn
+finding-consensus = { $count ->
+    [0] Ni wrthwynebodd neb
+   *[other] Yn gwrthwynebu: { $objectors }
+ }
+finding-vote-follows = Gall y cynnig fynd i bleidlais nawr
 set-for = pleidleisiau o blaid
 set-against = pleidleisiau yn erbyn
 set-abstain = ymataliadau
@@ -1187,16 +1055,78 @@ set-votes_cast = pleidleisiau o blaid ac yn erbyn
 set-responded = aelodau a bleidleisiodd
 set-silent = aelodau na phleidleisiodd
 set-eligible = aelodau sy’n cael pleidleisio
-set-entitled = aelodau sydd â phleidlais
-set-seats = seddi
+set-entitled = aelodau â phleidlais
+set-seats = aelodau, gan gynnwys swyddi gwag
 set-in_post = aelodau yn eu swydd
 set-present = aelodau a gymerodd ran
-set-absent = aelodau a oedd yn absennol
-set-recused = aelodau â gwrthdaro buddiannau
-set-vacant = seddi gwag
-votes-to-against = O blaid: { $for }. Yn erbyn: { $against }. Gyda chynifer yn erbyn, mae angen { $needed } o blaid
-votes-of-all-there = O blaid: { $for }. Mae angen pawb a gymerodd ran: { $needed }
+set-absent = aelodau absennol
+set-recused = aelodau wedi’u heithrio oherwydd buddiant
+set-vacant = swyddi gwag
+
+## Ties
+
+finding-tie = Roedd y bleidlais yn gyfartal: { $for } o blaid, { $for } yn erbyn{ $tie_is ->
+    [lost] . Mae cynnig cyfartal yn methu
+    [carried] . Yn ôl y rheolau, mae cynnig cyfartal yn cael ei dderbyn
+    [referred] . Yn ôl y rheolau, mae cynnig cyfartal yn cael ei gyfeirio
+   *[other] { "" }
+ }
+finding-tie-of-some = Fel y mae’r rheol hon yn cyfrif, roedd y bleidlais yn gyfartal: { $for } o blaid, { $for } yn erbyn{ $tie_is ->
+    [carried] . Yn ôl y rheolau, mae cynnig cyfartal yn cael ei dderbyn
+    [referred] . Yn ôl y rheolau, mae cynnig cyfartal yn cael ei gyfeirio
+   *[other] { "" }
+ }
+finding-casting-vote = { $met ->
+    [unknown] Ymataliodd { $presiding }, yn y gadair. Nid pleidlais fwrw yw ymatal, felly arhosodd y bleidlais yn gyfartal
+   *[other] Rhoddodd { $presiding }, yn y gadair, y bleidlais fwrw: { $choice }
+ }
+finding-casting-not-given = { $why ->
+    [declined] Gwrthodwyd rhoi’r bleidlais fwrw
+    [lapsed] Ni roddwyd y bleidlais fwrw mewn pryd, a daeth i ben
+   *[other] Ni allai neb roi’r bleidlais fwrw, sydd angen cadeirydd sy’n bresennol a heb ei eithrio
+ }
+finding-casting-not-counted = Rhoddwyd pleidlais fwrw ond nid yw’n cyfrif: { $why ->
+    [nobody-presides] nid oedd neb yn y gadair
+    [vacant] mae’r rôl honno’n wag
+    [recused] roedd y person a’i rhoddodd wedi’i eithrio oherwydd buddiant
+    [not-notified] nid oedd { $alternate } wedi’i enwi ymlaen llaw
+    [alternate-over-limit] roedd mwy yn dirprwyo nag y mae’r rheolau’n caniatáu
+    [no-tie] nid oedd pleidlais gyfartal y gallai ei datrys
+   *[other] nid yw’r rheolau’n caniatáu un
+ }
+
+## After the vote
+
+finding-failed-again = { $then ->
+    [disputed] Heb gytundeb pawb am yr eildro, felly mae’n mynd i’r weithdrefn anghydfod
+    [lost] Heb ei dderbyn y tro hwn chwaith, felly mae’r cynnig yn methu
+    [deferred] Heb ei dderbyn, felly mae’n cael ei ohirio
+   *[other] Heb gytundeb pawb, felly mae’n mynd i’r cyfarfod nesaf
+ }
+finding-refused-unanimously = Gwrthodwyd yn unfrydol, felly nid oes anghytundeb i’w gyfeirio at gyfarfod arall
+finding-may-escalate = Gall y sefydliadau hefyd ei godi’n uniongyrchol â’i gilydd
+finding-ratification = { $met ->
+    [yes] Cadarnhawyd mewn cyfarfod
+    [no] Heb ei gadarnhau, felly mae’r penderfyniad yn methu
+   *[other] Yn amodol ar ei gadarnhau yn y cyfarfod nesaf
+ }
+finding-signature = { $met ->
+    [yes] Mae llofnodwr awdurdodedig wedi llofnodi
+   *[other] Rhaid i lofnodwr awdurdodedig lofnodi
+ }
+finding-signature-declined = Gwrthododd y llofnodwr lofnodi
+finding-veto = { $met ->
+    [yes] Ni roddodd neb feto mewn pryd
+    [no] Rhoddwyd feto ar y penderfyniad
+   *[other] Gellir rhoi feto ar y penderfyniad o hyd
+ }
+waits-veto = aros i’r cyfnod feto ddod i ben
+not-open-as-it-must = Heb ei dderbyn, gan na fu’r bleidlais ar agor am y cyfnod gofynnol
 not-to-be-taken-so = Dim penderfyniad, gan na ellir ei wneud fel hyn
-referred-on-a-tie = Pleidlais gyfartal, felly caiff ei gyfeirio
-refusal-reading = { $refusal } Sut mae hyn yn cael ei ddarllen: { $said }{ $cited }.
-otherwise-next = Os ydych yn credu bod hyn yn anghywir, rhowch wybod i’r ysgrifenyddiaeth.
+referred-on-a-tie = Pleidlais gyfartal, felly wedi’i gyfeirio
+result-tied = Pleidlais gyfartal, felly gwrthodwyd
+result-tied-ended = { $why ->
+    [declined] Gwrthodwyd, gan fod y bleidlais yn gyfartal a dewiswyd peidio â rhoi’r bleidlais fwrw
+    [lapsed] Gwrthodwyd, gan fod y bleidlais yn gyfartal a daeth y bleidlais fwrw i ben
+   *[other] Gwrthodwyd, gan fod y bleidlais yn gyfartal ac ni allai neb roi’r bleidlais fwrw
+ }

@@ -89,7 +89,6 @@ receipt = { $choice ->
     [against] Rydych wedi pleidleisio yn erbyn { $decision }.
    *[abstain] Rydych wedi ymatal ar { $decision }.
  } Eich derbynneb: { $ballot }.
-refusal = { $why } Ni chofnodwyd dim. { $next }
 button-appoint = Newid aelodau
 language-name = Cymraeg
 language-read = Darllen yn Gymraeg
@@ -188,11 +187,9 @@ meeting-kind-ordinary = Cyfarfod cyffredin
 meeting-kind-additional = Cyfarfod ychwanegol
 meeting-kind-extraordinary = Cyfarfod arbennig
 sum-at-least = { $share } o { $base } yw { $exact }
-sum-rounded = { $share } o { $base } yw { $exact }, wedi’i dalgrynnu i fyny
-sum-more-than = { $share } o { $base } yw { $exact }, ac mae angen mwy na { LLAES($share) }
+sum-more-than = y rheol yw mwy na { LLAES($share) } o { $base }
 sum-plus = { $base } plws { $count }
 sum-minus = { $base } minws { $count }
-sum-all = pob un o’r { $base }
 mixed = { $whole } { $rest }
 actor-chair = { Y($chair) }
 actor-vice-chair = yr is-gadeirydd

@@ -1,1242 +1,1288 @@
-### What a rule found, and why an action was refused.
+### Why an action was refused, what is wrong with a form, and what each rule found.
+###
+### finding-CODE has no final full stop, because its clause follows. If it only ever appears on a field, it starts with
+### the fix. Otherwise it gives the reason, and .next gives the fix: last in a refusal, first on a field.
+### .vote replaces the reason when the refused action was a vote, and .field replaces both on a field.
 
-finding-without-authority = You act for { $seat } without authority to vote, so you can attend and speak, but not vote
-    .next = They can give you that authority: they type /quorate alternate.
-finding-proxy-must-be-instructed = Your terms ask you to say how your vote is cast
-    .next = Please choose for, against or abstain.
-finding-proxy-not-accepted = You have not accepted this proxy yet
-    .next = Please accept it first: the request is in your messages from me.
-finding-carrier-left = You are no longer a member of this body, so you cannot cast the vote of { $seat }
-    .next = Please tell them: until voting closes they can vote themselves, or ask another member.
-finding-already-named = { $person } has already been asked or named for that time
-    .next = Type /quorate acting to see who acts for whom, and to end it.
-finding-not-the-mandate = Only the two people concerned can end this
-    .next = Please ask one of them.
-finding-other-alternate-has-voted = Another { $alternate } has already voted for { $seat }, and that vote counts
-    .next = If it is wrong, please speak to them: they can change it until voting closes.
-finding-predecessor-has-voted = Whoever was { $seat } before you has already voted, and that vote counts
-    .next = You can vote on decisions that are opened from now on.
-finding-seat-left = You no longer hold this seat ({ $seat }), so you cannot vote on this
-    .next = Whoever holds it now can vote. If you have voted already, your vote counts.
-finding-no-meeting-now = No meeting is being held
-    .next = Outside a meeting you can simply vote: the first vote counts for the seat.
-finding-nobody-in-your-seat = Nobody is noted at the meeting as acting for { $seat }
-    .next = If you are there for them, please ask at the meeting to be noted.
-finding-item-still-open = { $ref } is being voted on, and seats change hands only between items
-    .next = You can agree once that vote has closed.
-finding-not-the-leave = Only whoever runs the meeting can agree to this
-    .next = They have been asked already.
-finding-authority-missing = Please say whether they may vote for you
-finding-scope-unknown = Please choose for how long
-finding-meeting-unknown = Please choose one of the coming meetings
-finding-last-day-missing = Please choose the last day
-finding-not-inviting = Only those who preside or set the agenda invite somebody for an item
-    .next = Please ask them.
-finding-needs-no-invitation = { $person } belongs to this body, or was invited for this item already
-    .next = You need do nothing; or choose somebody else.
-finding-invitee-unknown = The person you chose is no active member or guest of this workspace
-    .next = Please choose somebody who is, or ask the secretariat to invite them to the workspace.
-finding-moved-nowhere = The meeting is on that day and at that time already
-    .next = Please choose another day or another time.
-finding-not-invited-now = The invitation of { $person } was taken back already
-    .next = You need do nothing.
-finding-inquorate-on-item = There is no quorum to decide this item without those who have a conflict ({ $seats }): { $present } here, { $needed } needed
-    .next = Please put the item off, or note who else is here, then put it again.
-finding-item-unruled = A conflict was declared on this item, and nobody has ruled on it yet: { $seats }
-    .next = Please rule on it first: the buttons are in the messages of whoever takes the chair.
-finding-declared-something = A conflict has been declared at this meeting for: { $seat }
-    .next = It stands, and is ruled on by whoever takes the chair. If it was a mistake, please tell them.
-finding-declared-nothing-already = It is recorded already that there is nothing to declare for: { $seat }
-    .next = You need do nothing; if something comes up, declare it on the item.
-finding-not-naming-a-stand-in = Only the { $chair } names the member who takes the chair instead
-    .next = Please ask them to.
-finding-no-stand-in = The terms do not let another member stand in for the { $chair }
-    .next = Please name somebody who holds no seat.
-finding-stand-in-is-a-member = Only another member can take the chair at the meeting, and { $person } is none
-    .next = Please choose a member who holds a seat of their own.
-finding-stand-in-is-away = { $person } has sent apologies for that meeting
-    .next = Please choose another member.
-finding-not-named-before = { $person } was not named as { $alternate } before the meeting began, for: { $seat }
-    .next = By these terms only whoever was named before it can act there.
-finding-stand-in-for-a-meeting = A member takes the chair for one meeting at a time
-    .next = Please choose “For one meeting”, and which.
-finding-no-seat-here = Only somebody who holds a seat shares views for it
-    .next = If you attend, please say them at the meeting.
-finding-no-copies-wanted = The terms ask for no copies of the minutes: they go to the members only
-    .next = You can send the draft to the members.
-finding-nobody-to-copy-to = Nobody is named to whom the minutes could be sent
-    .next = Please name them first: type /quorate appoint.
-finding-copied-already = Everybody whom the terms name has the minutes
-    .next = You need do nothing.
-finding-recipient-missing = Please choose who has them
-finding-copy-way-missing = Please say how they went
-finding-minutes-not-approved = The minutes are not approved yet
-    .next = Minutes are released to the members once a meeting has approved them.
-finding-minutes-released-already = The minutes were released to the members already
-    .next = You need do nothing.
-finding-not-your-item = Only whoever brought the item, or runs the meeting, can say whether it is confidential
-    .next = Please ask them.
-finding-still-discussed = { $ref } is still being discussed. Voting begins on { $earliest }
-    .next = You will be asked then.
-finding-closes-in-discussion = It must be discussed until { $earliest }, and voting begins only then
-    .next = Please choose a later deadline.
-finding-consultation-needed = You must first consult { $whom }. Please say who was consulted
-finding-veto = { $met ->
-    [yes] Nobody vetoed it in time
-    [no] It was vetoed
-   *[other] It can still be vetoed
- }
-finding-veto-too-late = The time for a veto on { $ref } has passed, so it stands
-    .next = If you have concerns, please speak to whoever opened it.
-finding-supporter-not-there = Please name members who are here and take part in this item
-    .next = If they have come, please note them as present first.
-finding-class-not-at-this-meeting = A decision of the kind “{ $class }” needs another kind of meeting
-finding-matter-not-notified = This needs notice, and was neither in the notice of the meeting nor on the agenda that went out
-finding-matter-notice-short = Members were told of this too late. It cannot be decided before { $earliest }
-finding-first-round-missing = This is for a second vote. The matter must first be put as “{ $class }”
-finding-lost-too-lately = This was put before and not carried. It can be put again from { $earliest }
-finding-notice-too-early = It is too early to give notice. For that day, please give it on { $earliest } or later
-finding-day-ahead = This first day in post ({ $day }) is still to come. Whoever begins later is appointed once the body has started
-finding-budget-unnamed = Please choose the budget
-finding-budget-ends-first = The last day comes before the first
-finding-same-matter-unanswered = Say whether this is the same matter
-    .next = Choose an answer at the top of the form.
-finding-recused-on-agenda-item = You were ruled out of this matter when it was on an agenda, so you can’t decide it alone
-    .next = The members can decide it by a vote or at a meeting.
-finding-no-one-to-confirm = This was not decided. You have a conflict in a similar matter, and no one else can confirm that this one is different
-    .next = The members can decide it by a vote or at a meeting.
-finding-not-the-reviewer = Your answer was not recorded. Only someone who rules on interests, and has no conflict in either matter, can answer
-    .next = Tell the secretary what you know.
-finding-matter-answered = Your answer was not recorded. This question has already been answered
-    .next = The message with the question shows the answer.
-finding-no-consensus-sought = Members are not being asked whether they agree on { $ref }
-    .next = If it is open, please vote with the buttons on its card.
-finding-vote-already-open = Members are already being asked about { $ref }
-    .next = Use the buttons on its card.
-finding-no-block = The terms know no block: a concern is enough
-    .next = Please choose “I have a concern”.
-finding-vote-comes-later = There is no vote on { $ref } yet: members first say whether they agree
-    .next = Please answer with the buttons on its card. If it comes to a vote, you will be asked.
-finding-seat-has-answered = Somebody else has already answered for { $seat }, and that answer stands
-    .next = Please speak to them: they can change it until voting closes.
-finding-not-moving-on = Only whoever takes the chair can move on to the vote
-    .next = If you do not agree, please choose “I have a concern”.
-finding-too-late-to-vote = Too little time is left for a vote on { $ref }, which closes on { $closes_at }
-    .next = Let it close. Then choose “Open it again” in its explanation: the new decision begins with the vote.
-finding-words-empty = Please write a few words
-finding-words-too-long = This is too long: please shorten it by { $over ->
-    [one] one character
-   *[other] { $over } characters
- }
-finding-no-deferral = The terms do not put a matter off because a member needs authority
-    .next = You can abstain, or tell the { $chair } what you need.
-finding-money-by-members = Only members who may vote on this can say that it commits money
-    .next = Please tell the { $chair } or any member: each of them can say it.
-finding-not-your-word = Only whoever said that it commits money can take that back
-    .next = Please ask them, or the { $chair }.
-finding-no-money-said = Nobody says that this decision commits money
-    .next = You need do nothing.
-finding-money-said-before = You have said so before, and it was taken back
-    .next = Any other member can say that it commits money.
-finding-money-taken-back = { $planned ->
-    [yes] { $by } says that this was agreed in the plan after all, so it is no longer decided like any other money
-   *[no] { $by } says that this commits no money after all, so the rule for money no longer applies
- }
-    .next = Please ask everybody here whether that is so. Whoever disagrees can say so on the card.
-finding-money-just-taken-back = You have just said that the rule for money does not apply, so others have { $minutes } minutes to disagree
-    .next = Please ask everybody here, and then close the vote.
-finding-money-stands = You can overrule this only if the matter was opened again because of it, one member alone says so, and no sum was named
-    .next = Please ask whoever said so to take it back, or let the vote go on as one about money.
-finding-judged-as-money = It is already decided as “{ $class }”, which is for money
-    .next = You need do nothing.
-finding-no-money-class = The terms have no separate rule for money, so nothing would change
-    .next = You can vote against it, or choose “Share your views”.
-finding-nothing-to-take-back = The record does not say that { $seat } needs authority
-    .next = You can vote.
-finding-no-position-wanted = The terms give no weight to a position in writing
-    .next = You can choose “Share your views” instead.
-finding-no-organisation = Your seat speaks for no organisation
-    .next = You can choose “Share your views” instead.
-finding-organisation-unknown = Your seat does not speak for that organisation
-    .next = Please choose one for which it does.
-finding-not-the-secretariat = Only the secretariat can record a vote that came by phone, e-mail or letter
-    .next = Please pass it on to the secretariat, or ask the member to vote here.
-finding-own-vote-recorded = You cannot record your own vote this way
-    .next = Please vote with the buttons on the card.
-finding-nobody-in-seat = Nobody held that seat when the decision was opened
-    .next = Only those who held a seat then can vote on it.
-finding-no-recorded-vote = The secretariat has recorded no vote for you on this decision
-    .next = You need do nothing.
-finding-votes-themselves = { $seat } has objected to a vote that was recorded for them, so no other can be recorded
-    .next = Please ask them to vote themselves before voting closes.
-finding-already-objected = You have already objected to the vote { $ballot }
-    .next = You need do nothing. If it was a mistake and voting has closed, you can withdraw the objection in the message with your receipt.
-finding-no-objection = You have no objection here that you could withdraw
-    .next = You need do nothing.
-finding-opened-again = The matter has been opened again as { $ref }, so the objection can no longer be withdrawn
-    .next = What counts is { $ref }.
-finding-counted-in-minutes = The minutes of that meeting are approved, and they say who was there for { $ref }
-    .next = To decide the matter afresh, it can be opened again.
-finding-still-in-dispute = { $ref } was not agreed a second time, so the dispute procedure deals with this matter
-    .next = Once that has ended, say so: it is under /quorate done. Then it can be voted on again.
-finding-overtaken = The matter has been opened again as { $ref }, so nothing more follows from this decision
-    .next = What counts is { $ref }. If that was opened by mistake, it can be withdrawn while it is open.
-finding-not-the-casting-voter = Only whoever takes the chair can give the casting vote
-    .next = They have already been asked.
-finding-casting-given = The casting vote has already been given: { $choice }
-    .next = It cannot be changed. The matter can be opened again as a new decision.
-finding-casting-ended = { $why ->
-    [declined] The casting vote was declined
-    [lapsed] The casting vote has lapsed
-   *[other] No one is left who can give the casting vote
- }
-    .next = The proposal is not carried. It can be put again as a new proposal.
-finding-casting-vote-first = { $ref } is on the same matter, and is tied and waiting for a casting vote
-    .next = The person who has the casting vote must give or decline it first. Or put the tied proposal again in the same words.
-finding-casting-awaits-ruling = You have declared an interest in this item, and it has no ruling yet
-    .next = If the ruling lets you vote, give or decline the casting vote then.
-finding-no-tie-to-break = { $ref } is not tied and waiting for a casting vote
-    .next = You need do nothing.
-finding-not-the-confirmer = Only whoever takes the chair can confirm that a vote was in order
-    .next = They have already been asked. If something is wrong, please tell them, or the secretariat.
-finding-no-confirmation-wanted = Nobody needs to confirm the vote on { $ref }
-    .next = You need do nothing.
-finding-already-confirmed = This has already been confirmed
-    .next = You need do nothing.
-finding-never-extended = A deadline cannot be moved once a decision is open, so { $ref } keeps the one on its card
-    .next = After it has closed or been withdrawn, choose “Open it again”: the form comes filled in, except for the deadline.
-finding-which-decision = Several decisions could be meant: { $refs }
-    .next = Please choose one here, or type its reference after the command.
-finding-no-decision-here = No decision is open here
-    .next = Please type its reference after the command; /quorate decisions lists them.
-finding-none-closed-here = No decision has closed here yet
-    .next = Please type its reference after the command; /quorate decisions lists them.
-finding-no-approval-wanted = The terms do not ask organisations to agree to what their members have agreed
-    .next = Please say it in the discussion, or vote against.
-finding-approval-too-late = It is too late to say so of { $ref }
-    .next = Please bring the matter to the next meeting.
-finding-nobody-to-open = Nobody is in office who may open a decision outside a meeting
-    .next = Please bring the matter to the next meeting.
-finding-proposal-answered = This proposal has already been answered
-    .next = Please ask whoever answered it.
-finding-parent-missing = Please choose the body above; one that reports to yours cannot be above it
-finding-no-parent = Nobody has said yet to which body yours reports
-    .next = Whoever runs it can say so: type `/quorate parent`.
-finding-asks-missing = Please choose what they should do with it
-finding-not-reminding = Only the { $chair }, whoever opened this vote and the secretariat can send reminders
-    .next = Please ask one of them.
-finding-reminded-already = Everyone who has not answered was reminded on { $reminded_at }
-    .next = You can remind them again from { $again_at }.
-finding-nobody-to-remind = Everyone else has answered already, so there is nobody to remind
-    .next = You need do nothing.
-finding-answers-are-in = Somebody has already voted on { $ref }, answered it or seconded it, so it can no longer be corrected
-    .next = You can withdraw it. Then choose “Open it again”: everybody votes on the corrected words.
-finding-mistake-at-meeting = { $ref } is being voted on at a meeting, so it cannot be corrected here
-    .next = You can withdraw it. The { $chair } then puts the corrected words to the meeting.
-finding-practice-elsewhere = A practice vote is held in the channel where your group meets
-    .next = Type `/quorate practice` there.
-finding-practice-held = A practice vote is open in this channel already
-    .next = Please use that one.
-finding-practice-over = This practice vote is over
-    .next = Type `/quorate practice` to hold another one.
-finding-not-your-practice = Only { $by } can end this practice vote early
-    .next = It ends by itself on { $ends_at }.
-finding-sum-not-in-both = The words in the other language do not say { $named }: please name the same sums in both
-finding-no-calendar-here = Only those with a part in this body have its calendar
-    .next = /quorate calendar shows the bodies to which you belong.
-finding-not-of-any-body = You belong to no body here, so there is no calendar to subscribe to
-    .next = The secretariat of a body can appoint you.
-finding-not-your-duty = Only those who have to do it, the { $chair } and the secretariat can say what became of it
-    .next = Please ask them.
-finding-duty-not-owed = There is nothing to say about that now: somebody has said what became of it, or it is not due within a year
-    .next = `/quorate duties` shows what is to be done.
-finding-duty-is-needed = This has to be done: what comes next depends on it
-    .next = Say so once it is done.
-finding-duty-taken-back = This was taken back already
-    .next = You need do nothing.
-finding-no-such-duty = Nobody has said anything of that kind here
-    .next = `/quorate duties` shows what is to be done.
-finding-earlier-no-sheet = No sheet here is called Decisions, Minutes, Actions, Interests or Budgets. Please use the empty workbook
-finding-earlier-sheet-long = This sheet has more than { $most } rows. Please share them out among several workbooks
-finding-earlier-column-missing = I cannot find the column “{ $column }”. Please keep the headings of the empty workbook
-finding-earlier-cell-missing = The column “{ $column }” must be filled in
-finding-earlier-overspent = More was decided than was given. Please check both sums
-finding-earlier-day-unreadable = “{ $name }” is no date that I can read. Write it like 1 April 2026
-finding-earlier-day-ahead = { $day } is still to come, and only what happened before Quorate stands here. Please check the date
-finding-earlier-person-unknown = Nobody here is called “{ $name }”{ $near ->
-    [none] . Leave the row out, or name somebody who is in this Slack
-   *[other] ; perhaps one of these is meant: { $near }
- }
-finding-earlier-person-several = Several people here are called “{ $name }”. Write the member id instead, such as U0123ABCD
-finding-earlier-kind-unknown = “{ $name }” is no kind of interest. Write financial, professional, personal or indirect
-finding-quorum-fallback = { $met ->
-    [yes] There was no quorum, but the terms accept fewer here
-   *[other] There was no quorum, and not even the smaller number that the terms accept instead
- }
-finding-quorum-missed = { $then ->
-    [extended] Without a quorum a vote is given more time, once
-    [above] Without a quorum the body above decides instead
-    [again] Without a quorum a vote is held again, once
-   *[other] Without a quorum it is neither accepted nor rejected, and can be put again
- }
-finding-too-many-recused = { $recused } of { $in_post } may not vote because of a conflict, and the terms allow no decision if there are more than { $most }
-finding-votes-of-some = { $count } of those whose votes this clause counts voted for, and { $needed } { $needed ->
-    [one] was
-   *[other] were
- } needed
-finding-votes-of-some-sum = { $count } of those whose votes this clause counts voted for, and { $needed } { $needed ->
-    [one] was
-   *[other] were
- } needed: { $sum }
-finding-votes-weighed = The votes for come to { $count } { $by ->
-    [organisation] within the limit for each organisation
-   *[other] by { $by }
- }, and { $needed } { $needed ->
-    [one] was
-   *[other] were
- } needed
-finding-votes-weighed-sum = The votes for come to { $count } { $by ->
-    [organisation] within the limit for each organisation
-   *[other] by { $by }
- }, and { $needed } { $needed ->
-    [one] was
-   *[other] were
- } needed: { $sum }
-finding-floor = { $of ->
-    [for] Votes for
-    [against] Votes against
-    [abstain] Abstentions
-    [silent] Members who did not vote
-    [absent] Members who were away
-    [recused] Members with a conflict
-    [vacant] Vacant seats
-    [present] Members who took part
-    [responded] Members who voted
-    [votes_cast] Votes for and against
-   *[other] Members
- }: { $count }; the fewest allowed is { $needed }
-finding-floor-together = { CAP($sets) } together: { $count }; the fewest allowed is { $needed }
-finding-ceiling-together = { CAP($sets) } together: { $count }; the most allowed is { $needed }
-finding-open-too-long = { $days ->
-    [one] It may stay open for a day at the most, until { $latest }
-   *[other] It may stay open for { $days } days at the most, until { $latest }
- }
-finding-ballot-stands = A vote cannot be changed once it is cast
-finding-not-ratified-yet = A later meeting may confirm this only on the days that the terms name, from { $earliest }
-finding-early-close = { $why ->
-    [all-answered] Everybody who may vote has answered, so it can close
-    [outcome-certain] Nothing can change the result any more, so it can close
-    [too-soon] It has not been open for as long as the terms ask
-    [ruling-pending] Nobody has ruled yet on a declared conflict
-    [money] A decision about money stays open until its deadline
-    [not-in-terms] The terms do not let it close early
-   *[other] It stays open until its deadline
- }
-finding-votes-in-each = { $met ->
-    [yes] Enough voted for in each organisation
-   *[other] Each organisation must have enough votes for. Too few came from: { $lacking }
- }
-finding-class-not-here = A decision of the kind “{ $class }” cannot be taken in this way
-    .next = Type /quorate clauses to see how it is taken.
-finding-not-of-this-body = Only people who belong to this body declare interests here and read what is declared
-    .next = If you should belong to it, please ask its secretariat.
-finding-not-a-member-here = Only members are asked whether they will stay, and you hold no seat here
-    .next = You need do nothing.
-finding-no-seat-to-declare-for = You hold no seat here and act for nobody, so you need not declare anything
-    .next = To enter the interest in the register all the same, type /quorate declare.
-finding-not-your-interest = Only the person who declared an interest can change or end it
-    .next = Please ask them to do it.
-finding-no-such-interest = That interest is no longer in the register
-    .next = Type /quorate interests to see what is declared.
-finding-interest-ended = That interest has ended, or has been changed since
-    .next = Type /quorate interests to see what is declared now.
-finding-interests-stand = You have declared { $count ->
-    [one] an interest
-   *[other] { $count } interests
- }, so you cannot say that you have nothing to declare
-    .next = Type /quorate interests, and end what no longer holds.
-finding-organisation-too-long = This is too long: please shorten it by { $over ->
-    [one] one character
-   *[other] { $over } characters
- }
-finding-last-day-before-first = That is before it began, on { $first }
-    .next = Please choose a later day.
-finding-change-before-first = That is before it began, on { $first }
-    .next = Please choose a later day, or leave it empty.
-finding-last-day-ahead = An interest that has ended had its last day by today, { $today }
-    .next = If it will end later, choose “Change this declaration” and enter its last day there.
-finding-copy-address-unknown = Quorate has e-mail addresses only of people outside Slack
-    .next = Please send the text below to the others yourself, and choose them separately.
-finding-no-letterhead = This body has no Word file of its own
-    .next = You need do nothing.
-finding-length-unknown = That is no length from the list
-    .next = Please choose one, or leave it empty.
-finding-minutes-not-sent = The members do not have these minutes yet
-    .next = You can send them now: open the minutes.
-finding-minutes-next-meeting = The next meeting approves these minutes, while it is being held
-    .next = “Minutes approved” is then under that item: “Run the meeting”.
-finding-correction-answered = This correction has been answered already
-    .next = You need do nothing.
-finding-committed-above-cost = The decision was for { $named }
-    .next = Enter that amount or less.
-finding-spending-not-refused = The amount is only needed when a meeting refuses to ratify spending
-    .next = Check the result on the decision’s card.
-finding-replaced-not-in-force = That decision is not in force on this item
-    .next = Choose another decision, or leave this empty.
-finding-no-such-meeting-here = There is no such meeting in this workspace
-    .next = To see yours, type /quorate meeting.
-finding-not-at-the-meeting = Only those who are noted as being at the meeting vote there, and you are not
-    .next = If you are here, tap “I am here” on the meeting’s message in the channel, then vote again. Or ask whoever runs the meeting to note it.
-finding-meeting-over = The meeting of { $held_at } { $state ->
-    [stood-down] has been called off
-   *[closed] is over
- }
-    .next = For the next meeting, type /quorate meeting.
-finding-meeting-not-begun = The meeting has not begun
-    .next = Whoever runs it can begin it on its day: “Run the meeting”.
-finding-meeting-begun = The meeting has begun already
-    .next = Its message is in the channel.
-finding-meeting-not-yet = This meeting was called for { $held_at }, and can begin from { $begins_at }
-    .next = Please begin it then: people come at the time that they were told.
-finding-before-its-time = The meeting starts at { $held_at }, and deals with nothing before that
-    .next = Until then you can note who is here.
-finding-meeting-long-past = This meeting was called for { $held_at }, and that is too long ago to decide anything at it
-    .next = If it is still to be held, move it to another day: notice is then given again. If not, call it off, or close it if it was begun.
-finding-meeting-dispersed = This meeting was on { $held_at }, and nobody is in the room now
-    .next = Votes that were cast there count. Whoever takes the chair can close the vote; what is left goes on the next agenda.
-finding-not-in-the-notice = “{ $title }” was not in the notice of this meeting, and the notice has to name what is decided
-    .next = You can discuss it here, and decide it at the next meeting.
-finding-not-the-caller = Only the member who called this meeting can move it
-    .next = Please ask them; or call another meeting.
-finding-meeting-has-answered = It is on record what the meeting of { $held_at } said when it was asked to ratify, so it was held
-    .next = If more happened there, begin it and enter that. If it was not held, whoever was counted there can say so (“That is not so”).
-finding-another-meeting = The meeting of { $held_at } is still being held
-    .next = Please close that one first.
-finding-not-running-it = Only the { $chair }, a vice-chair or the secretariat can do that
-    .next = Please ask them.
-finding-not-the-presider = Only whoever takes the chair at the meeting closes a vote
-    .next = Please ask them; or note who presides now.
-finding-not-with-this-body = Only members, those in attendance and officers of this body can do that
-    .next = If you should belong to it, please tell the secretariat.
-finding-presider-not-there = Whoever takes the chair must be here, and this seat is not noted as being here: { $seat }
-    .next = Please note who is here, then who presides.
-finding-not-to-preside = When the { $chair } is away, this member may not preside: { $seat }
-    .next = Please choose another member who is here.
-finding-seat-vacant = Nobody holds this seat: { $seat }
-    .next = Please choose another seat.
-finding-alternate-at-the-meeting = { CAP(A($alternate)) } acts in this seat at the meeting: { $seat }
-    .next = Type /quorate acting and tap “I am back”, to ask for your seat; or whoever runs the meeting hands it back between two items (“Who is here”).
-finding-alternate-is-there = { $person } is here for { $seat }, who sent them
-    .next = If they have left, please note that first (“Who is here”).
-finding-member-is-there = { $seat } is noted as being here, and keeps the seat
-    .next = If they have left, please note that first (“Who is here”).
-finding-presides-over-a-vote = { $seat } presides over the vote that is open
-    .next = They can say themselves that they leave, or close the vote first. If nothing more is heard of them, you can note it from { $begins_at } on.
-finding-chair-presides = { $seat } is here and presides
-    .next = They can hand over themselves: “Run the meeting”. If they have left, please note that first.
-finding-not-confirmed = { $seat } has not said yet that they sent you: you can vote, and this waits until they have
-    .next = The question is in their messages. Any member can say it too.
-finding-not-sent = { $seat } says that they did not send { $person }
-    .next = The member can name them with /quorate alternate, if that was a mistake.
-finding-not-the-member = Only the member for whom somebody acted says whether they sent them
-    .next = If somebody acts in your seat, you get a message of your own.
-finding-vote-still-open = The vote on { $ref } is still open
-    .next = Whoever takes the chair can close it: “Run the meeting”.
-finding-item-settled = “{ $title }” has been dealt with, or nothing can be put under it
-    .next = Please take another item, or bring a new one.
-finding-agenda-still-empty = Nothing is on the agenda yet, so there is nothing to agree to
-    .next = Please add an item, or wait until somebody does.
-finding-not-your-papers = Papers for “{ $title }” are added by whoever brought it, and by the secretariat, until it is taken
-    .next = Please send yours to the secretariat.
-finding-link-unreadable = Please give a link that begins with https://
-    .next = Copy it from where the paper is kept.
-finding-papers-too-many = There is no room for more papers on this item
-    .next = Please put them in a folder, and give the link to that.
-finding-agenda-not-agreed = The agenda is not set yet, so it cannot be out
-    .next = Please ask those who set it to agree to it first.
-finding-papers-sent-already = It has been said already that agenda and papers are out
-    .next = You need do nothing.
-finding-agenda-already-set = The agenda has been set, and nothing was added since
-    .next = You need do nothing.
-finding-minutes-sent-already = The members have the draft of these minutes already
-    .next = If something is wrong, ask for a correction. It is kept below the minutes.
-finding-minutes-not-due = There are no minutes of this meeting to send, correct or approve now
-    .next = They are drafted when the meeting is closed, sent to the members, and approved at the next meeting.
-finding-action-done = This is done already
-    .next = You need do nothing.
-finding-not-your-action = Only whoever is to do it, and those who run the meetings, can say that it is done
-    .next = Please ask them.
-finding-meeting-date-missing = Please choose a day and a time
-finding-declarations-unasked = Please take declarations of interest first, or write here how they were asked for: { $count ->
-    [one] one member who is here has
-   *[other] { $count } members who are here have
- } not answered
-    .next = The agenda has an item for them, which can be taken now.
-finding-recused-on-matter = You were ruled to have a conflict on this matter, in { $ref }, so you do not decide it alone
-    .next = Please let the members vote on it: type /quorate open.
-finding-not-all-voted = Here, and not voted yet: { $seats }
-    .next = Please ask them now. Then you can close the vote without them; the result names them.
-finding-proxy-not-cast = Proxy vote not cast yet for: { $seats }
-    .next = Ask the member who holds the proxy now. Then you can close the vote without it.
-finding-chair-ruled-out = The person in the chair is ruled out of this item: { $seat }
-    .next = Open “Run the meeting” and hand over the chair for this item first.
-finding-recorder-ruled-out = You are ruled out of this matter, so you can’t put a motion on it or record its ratification
-    .next = Ask the person in the chair for this item, or the secretary, to do it.
-finding-new-chair-ruled-out = Someone who is ruled out of this item can’t take the chair for it: { $seat }
-    .next = Choose another member who is present.
-finding-others-chair-first = One of these members must take the chair for this item: { $seats }
-    .next = Choose from those named.
-finding-proxy-against = Not all agree. Somebody who is not here votes against by proxy
-    .next = Please choose that it goes to a vote: the proxy counts there.
-finding-consensus-unsaid = Please say whether consensus was sought, and found
-finding-due-unreadable = This day cannot be read. Please choose it again
-finding-partner-absent = { $organisation } is not here and has sent no position, so nobody of theirs is given an action
-    .next = Please ask them after the meeting, or take the matter again when they are there.
-finding-partner-wrote = { $organisation } is not here: an action for them has to keep to what they wrote
-    .next = If it does, please say so below.
-finding-owner-missing = Please choose who is to do it
-finding-file-not-closed = The minutes are written once the meeting has been closed
-    .next = Please ask for them again after it.
-finding-file-not-for-you = This document is for those who belong to the body, and a first draft for those who run its meetings
-    .next = Please ask the secretariat.
-finding-file-kept-from-you = It holds all of the record, also something confidential that is kept from you
-    .next = Please ask somebody else in charge of the body, or whoever runs Quorate.
-finding-contact-missing = Please choose who it is; that entry may have changed since
-finding-office-missing = Please choose the office
-finding-contact-taken = Somebody with the address { $email } holds that office already
-finding-calls-missing = Please choose what it is
-finding-no-such-matter = There is no such risk or matter here
-    .next = Type `/quorate risks` to see what is open.
-finding-matter-closed = This was closed already
-    .next = You need do nothing.
-finding-no-such-sub-group = There is no such sub-group here
-    .next = Type `/quorate groups` to see those that there are.
-finding-sub-group-ended = This sub-group has ended already
-    .next = You need do nothing.
-finding-unknown = A rule of the terms applies here
-finding-no-such-decision = There is no such decision in this workspace
-    .next = It may have been opened in another workspace. Type /quorate decisions to see those of this one.
-finding-no-such-reference = “{ $typed }” is not a decision here
+## What did not happen. One of these starts every refusal.
+
+refused = Nothing was recorded.
+refused-vote = Your vote was not recorded.
+refused-vote-change = Your vote was not changed.
+refused-vote-for-member = The member’s vote was not recorded.
+refused-response = Your response was not recorded.
+refused-declaration = Your declaration was not recorded.
+refused-ruling = Your ruling was not recorded.
+refused-request = Your request was not sent.
+refused-reminder = No reminder was sent.
+refusal-reading = How this is read: { $said }{ $cited }.
+day-at-time = { $day } at { $time }
+finding-unknown = A rule in the terms of reference applies here
+finding-in-order = This is in order
+
+## Finding a decision
+
+finding-no-such-decision = That decision isn’t in this workspace
+    .next = Type /quorate decisions to see the decision log.
+finding-no-such-reference = No decision here has the reference “{ $typed }”
     .next = { $near ->
-    [none] A reference looks like cluster-2026-1. Type /quorate decisions to see them all.
-   *[other] Did you mean { $near }? Type /quorate decisions to see them all.
- }
-finding-nothing-closed-here = No decision has closed here yet
+        [none] A reference looks like cluster-2026-1. Type /quorate decisions to see them all.
+       *[other] Did you mean { $near }? Type /quorate decisions to see them all.
+     }
+finding-no-such-body = That committee isn’t in this workspace
+finding-no-such-offer = That request no longer exists
+finding-which-decision = More than one decision matches: { $refs }
+    .next = Choose one, or type its reference after the command.
+finding-decision-elsewhere = This isn’t a committee’s channel
+    .next = Choose a decision, or type its reference after the command.
+finding-no-decision-here = No vote is open here
+    .next = For a past decision, type its reference after the command.
+finding-none-closed-here = No vote has closed here yet
+    .next = For another committee’s decision, type its reference after the command.
+finding-nothing-closed-here = No vote has closed here yet
     .next = { $refs_count ->
-    [one] This one is still open. Tap it to see what is still needed.
-   *[other] These are still open. Tap one to see what is still needed.
- }
-finding-decision-elsewhere = This is not the channel of a body, so please say which decision you mean
-    .next = Choose it here, or type its reference after the command.
-finding-no-such-body = There is no such body in this workspace
-finding-no-such-offer = That request is no longer there
-finding-decision-closed = Voting on { $ref } closed on { $closed_at }
-    .next = The result is in the channel. To decide the matter again, somebody has to open a new decision.
-finding-decision-withdrawn = The decision { $ref } was withdrawn, so nobody votes on it
-    .next = If it still has to be decided, whoever opened it can open it again as a new decision.
-finding-decision-still-open = Voting on { $ref } is still open, until { $closes_at }
-    .next = You can do this once voting has closed.
-finding-not-your-seat = This vote belongs to { $seat }, and you are not asked to act for them
-    .next = If you should be voting for them, ask them to choose “Send { A($alternate) }” on the card.
-finding-several-seats = You hold more than one seat here ({ $seats }), and have one vote: in the first of them
-    .next = You can vote with the buttons on the card.
-finding-not-a-voting-member = You have no vote on this decision: only members in voting seats do
-    .next = If you should be voting for a member, ask them to choose “Send { A($alternate) }” on the card.
-finding-nobody-to-stand-in-for = You are not a member of this body, so nobody can stand in for you
-    .next = If you are a member, please tell the secretariat.
-finding-not-presiding = Only the person who was asked to rule can rule on this conflict
-    .next = You need do nothing.
-finding-not-presiding-presided = Only { $presiding } can rule on this conflict
-finding-not-the-nominee = Only the person who was asked can answer this
-    .next = If you should have been asked, please speak to the member.
-finding-not-the-proxy-holder = Only the member who was asked to carry this proxy can answer
-    .next = If you should have been asked, please speak to the member who gives it.
-finding-not-the-grantor = Only the member who gave this proxy can take it back
-    .next = If it should end, please speak to them.
-finding-not-the-signatory = Only an authorised signatory can sign this decision
-    .next = The signatories have been asked already. If you are one of them, please tell the secretariat: the register does not say so.
-finding-not-the-recorder = Only the person running the meeting, or the secretariat, can record what it decided
-    .next = Please ask one of them.
-finding-not-the-opener = Only the person who opened this decision, or the { $chair }, can withdraw it
-    .next = Please ask one of them.
-finding-alternate-has-voted = The { $alternate } for { $seat } has voted already, and that vote counts
-    .next = Only they can change it, until voting closes.
-finding-alternate-has-voted-yours = Your { $alternate } has voted already, and that vote counts
-    .next = Please speak to them: they can change it until voting closes.
-finding-principal-has-voted = { $seat } has voted already, and that vote counts
-    .next = Only they can change it, until voting closes.
-finding-one-person-one-vote = You have voted already, in the seat of { $seat }, and nobody votes twice
+        [one] Choose the open vote to see its details.
+       *[other] Choose an open vote to see its details.
+     }
+
+## Voting
+
+finding-no-seat = You’re not a member of this committee
+    .next = If you should be, tell the secretary.
+    .vote = Only members can vote
+finding-not-entitled = Only voting members can do this
+    .next = To deputise for a member, ask them to choose “I’m away”.
+    .vote = Only members can vote
+finding-not-entitled-seated = { $seat } can speak but not vote
+finding-not-entitled-yours = In your role you can speak but not vote
+finding-not-a-voting-member = Only voting members can do this
+    .next = To deputise for a member, ask them to choose “I’m away”.
+    .vote = Only members can vote
+finding-not-your-seat = You’re not deputising for { $seat }
+    .next = If you should be, ask them to choose “I’m away”.
+finding-seat-left = You’re no longer { $seat }
+    .next = If you voted before you left the role, that vote still counts.
+finding-predecessor-has-voted = The previous { $seat } has already voted, and that vote counts
+    .next = You can take part in any vote that starts from now on.
+finding-several-seats = You have one vote, in the first of your roles: { $seats }
+    .next = Use the vote buttons.
+finding-one-person-one-vote = You’ve already voted as { $seat }, and no one can vote twice
     .next = That vote counts.
-finding-proxy-is-instructed = { $seat } has already said how this proxy votes, so you add no choice of your own
-    .next = You need do nothing: it is counted when voting closes.
-finding-ruled-to-leave = You take no part in this decision: it was ruled that you have a conflict
-    .next = If you think that the ruling is wrong, speak to the person who made it before voting closes.
+finding-already-voted = { $seat } has already voted, and that vote counts
+finding-already-voted-yours = You’ve already voted, so no one else can vote for you
+    .next = { $may_change ->
+        [yes] You can change your vote until voting closes.
+       *[other] Your vote counts, and can’t be changed.
+     }
+finding-principal-has-voted = { $seat } has already voted, and that vote counts
+finding-alternate-has-voted = The { $alternate } for { $seat } has already voted, and that vote counts
+finding-alternate-has-voted-yours = Your { $alternate } has already voted, and that vote counts
+    .next = { $may_change ->
+        [yes] If it’s wrong, ask them to change it before voting closes.
+       *[other] It can’t be changed.
+     }
+finding-other-alternate-has-voted = Another { $alternate } has already voted for { $seat }, and that vote counts
+    .next = { $may_change ->
+        [yes] If it’s wrong, ask them to change it before voting closes.
+       *[other] It can’t be changed.
+     }
+finding-alternate-acting = { CAP(A($alternate)) } is acting for { $seat } in this vote
+    .next = Give the { $alternate } your views before voting closes.
+finding-alternate-acting-yours = Your { $alternate } is acting for you in this vote
+    .next = Give them your views before voting closes.
+finding-ballot-stands = Votes can’t be changed once cast
+finding-vote-lost = You can’t vote, because { $what ->
+    [votes] you didn’t take part in { $number ->
+        [one] a vote
+       *[other] { $number } votes in a row
+     }
+   *[other] you were absent from { $number ->
+        [one] a meeting
+       *[other] { $number } meetings in a row
+     }
+ }
+    .next = You can vote again once you attend a meeting.
+finding-alone-no-ballots = This is chair’s action, so there is no vote
+finding-still-discussed = Voting doesn’t open until { $earliest }
+    .next = You’ll be asked to vote then.
+finding-closed = Voting has closed
+finding-decision-closed = Voting closed on { $closed_at }
+finding-decision-withdrawn = This proposal has been withdrawn
+    .next = If it still needs a decision, start a new vote.
+finding-decision-still-open = Voting is still open
+    .next = Try again after it closes on { $closes_at }.
+finding-never-extended = The deadline can’t be changed once voting has started
+    .next = Withdraw the proposal or let it close, then start a new vote.
+finding-not-the-opener = Only the { $chair } or the person who started the vote can do this
+finding-answers-are-in = The proposal can’t be corrected, because someone has already voted, responded or seconded it
+    .next = Withdraw it, then start a new vote.
+finding-mistake-at-meeting = A motion can’t be corrected once it has been put
+    .next = Withdraw it, then put the corrected motion.
+finding-not-reminding = Only the { $chair }, the secretary or the person who started the vote can send reminders
+finding-reminded-already = Members were already reminded on { $reminded_at }
+    .next = You can send another reminder from { $again_at }.
+finding-nobody-to-remind = Everyone else has already voted or responded
+finding-early-close = { $why ->
+    [all-answered] Everyone who can vote has voted, so voting can close early
+    [outcome-certain] Nothing can change the result, so voting can close early
+    [too-soon] The vote has not been open for the minimum time
+    [ruling-pending] A declared interest is awaiting a ruling
+    [money] A vote on spending stays open until its deadline
+    [not-in-terms] The rules do not allow voting to close early
+   *[other] Voting stays open until the deadline
+ }
+finding-practice-elsewhere = Practice votes are held in a committee’s channel
+    .next = Type /quorate practice there.
+finding-practice-held = A practice vote is already open in this channel
+finding-practice-over = This practice vote has ended
+    .next = Type /quorate practice to start another.
+finding-not-your-practice = Only { $by } can end this practice vote early
+    .next = It closes on { $ends_at }.
+
+## Consensus, spending and members' statements
+
+finding-no-consensus-sought = This proposal isn’t at the consensus stage
+    .next = If voting is open, use the vote buttons.
+finding-vote-already-open = This proposal has already been put to members
+    .next = Use the buttons on its card.
+finding-vote-comes-later = There’s no vote yet, because members are first asked whether they agree
+    .next = Choose “Agree” or “Raise a concern”.
+finding-no-block = Your rules don’t allow a block
+    .next = Choose “Raise a concern” instead.
+finding-seat-has-answered = Someone else has already responded for { $seat }, and that response counts
+    .next = If it’s wrong, speak to them.
+finding-not-moving-on = Only the person in the chair can move to a vote
+    .next = If you don’t agree, choose “Raise a concern”.
+finding-too-late-to-vote = There isn’t enough time for a vote before { $closes_at }
+    .next = Let the proposal close, then start a new vote.
+finding-consensus-first = Members must try to reach consensus before a vote
+    .next = Discuss the proposal first.
+finding-no-deferral = Your rules don’t defer a proposal when a member needs authority
+    .next = You can abstain, or tell the { $chair } what you need.
+finding-nothing-to-take-back = { $seat } isn’t recorded as needing authority
+    .next = You can vote.
+finding-no-position-wanted = Your rules don’t provide for written positions
+    .next = You can share your views instead.
+finding-no-organisation = You don’t represent an organisation on this committee
+    .next = You can share your views instead.
+finding-organisation-unknown = Choose an organisation that you represent
+finding-no-approval-wanted = Your rules don’t require an organisation to approve its member’s vote
+    .next = Raise it in the discussion, or vote against.
+finding-approval-too-late = The time for asking for your organisation’s approval has passed
+    .next = Raise it at the next meeting.
+finding-money-by-members = Only members who can vote on this can report that it involves spending
+    .next = Tell the { $chair } or another member.
+finding-not-your-word = Only the member who reported the spending can withdraw that report
+    .next = Speak to them or the { $chair }.
+finding-no-money-said = No one has reported that this involves spending
+finding-money-said-before = You’ve already reported spending here, and the report was withdrawn
+    .next = Another member can still report it.
+finding-money-taken-back = { $planned ->
+    [yes] { $by } now says this is in the agreed plan, so the usual spending rule no longer applies
+   *[no] { $by } now says this involves no spending, so the spending rule no longer applies
+ }
+    .next = Check with everyone present. Anyone who disagrees can say so on the card.
+finding-money-just-taken-back = You’ve just said the spending rule doesn’t apply, and members have { $minutes } minutes to disagree
+    .next = Check with everyone present, then close the vote.
+finding-money-stands = You can overrule a spending report only if it caused a new vote, comes from one member and names no amount
+    .next = Ask the member to withdraw it, or continue under the spending rule.
+finding-judged-as-money = The spending rule already applies, because the type of decision is “{ $class }”
+finding-no-money-class = Your committee has no separate rule for spending, so nothing would change
+    .next = You can vote against, or share your views.
+finding-no-stop = Your rules don’t let members stop a vote
+    .next = Ask the person who started it to withdraw the proposal.
+finding-no-meeting-on-request = Your rules don’t let members require a meeting
+    .next = Ask the { $chair } to call one.
+finding-too-few-ask = { $needed ->
+    [0] This does not have the support that the rules require
+   *[other] This has the support of { $count } of the { $needed } members needed
+ }
+    .next = Ask more members to support it.
+finding-petition-over = This request has already been met or withdrawn
+finding-joined-already = You already support this request
+
+## Votes recorded by the secretary
+
+finding-not-the-secretariat = Only the secretary can record a vote for a member
+    .next = Pass it to the secretary, or ask the member to vote in Slack.
+finding-own-vote-recorded = You can’t record your own vote this way
+    .next = Use the vote buttons.
+finding-nobody-in-seat = That role was vacant when the vote started
+    .next = Choose someone who was a member then.
+finding-no-recorded-vote = No one has recorded a vote for you on this proposal
+finding-votes-themselves = { $seat } has objected to a vote recorded for them, so you can’t record another
+    .next = Ask them to vote in Slack before voting closes.
+finding-already-objected = You’ve already objected to this vote
+    .next = Once voting has closed, you can withdraw your objection from your receipt.
+finding-no-objection = You have no objection to withdraw
+finding-opened-again = Your objection can’t be withdrawn, because the proposal has already been put again as { $ref }
+finding-counted-in-minutes = The attendance is final, because the minutes have been approved
+    .next = The proposal can go to a new vote.
+
+## Deputies and proxies
+
+finding-no-alternates = Your rules don’t allow { A($alternate) }
+    .next = Vote yourself if you can.
+finding-no-proxies = Your rules don’t allow proxy votes
+    .next = Vote yourself, or ask { A($alternate) } if your rules allow one.
+finding-nobody-to-stand-in-for = Only members can ask someone to cover for them
+    .next = If you should be a member, tell the secretary.
+finding-person-needed = Choose a person
+finding-not-in-workspace = That person isn’t a full member of this workspace
+    .next = Choose someone else, or ask the secretary to invite them.
+finding-already-a-member = { $person } is already a member of this committee
+    .next = { $has_proxies ->
+        [yes] Choose someone who isn’t a member, or ask for a proxy instead.
+       *[no] Choose someone who isn’t a member. A non-voting member can deputise only for their own organisation’s voting member.
+     }
+finding-acts-for-another = { $person } is already deputising for { $seats }
+    .next = Choose someone else.
+finding-already-named = { $person } has already been asked to cover that time
+    .next = Type /quorate acting to see or end the arrangement.
+finding-rules-on-the-seat = { $person } has been asked to rule on an interest declared by { $seat }, so can’t deputise for them
+    .next = Choose someone else.
+finding-rules-on-the-seat-yours = { $person } has been asked to rule on your interest, so can’t deputise for you
+    .next = Choose someone else.
+finding-alternate-of-an-alternate = { CAP(A($alternate)) } can’t appoint another { $alternate }
+    .next = Tell the member, who can ask someone else.
+finding-alternate-too-late = The deadline for naming { A($alternate) } for this meeting was { $until }
+    .next = Attend yourself, or send apologies.
+finding-alternate-too-often = A member can send { A($alternate) } to only { $number ->
+    [one] 1 meeting
+   *[other] { $number } meetings
+ } a year
+    .next = Attend yourself, or send apologies.
+finding-not-notified = No { $alternate } was named in advance for { $seat }
+    .next = Tell the secretary before the next vote.
+finding-not-named-before = { $person } wasn’t named as { $alternate } for { $seat } before the meeting started
+    .next = Only someone named in advance can deputise.
+finding-without-authority = You’re deputising for { $seat } without authority to vote
+    .next = You can still attend and speak. To vote, ask them for authority.
+finding-not-in-person = { CAP(A($alternate)) } can’t use this power
+    .next = Ask the member to do it.
+finding-not-confirmed = Until { $seat } confirms that you’re deputising, you can only vote
+    .next = Ask them to check their messages from Quorate.
+finding-not-sent = { $seat } says they did not send { $person }
+    .next = If that was a mistake, the member can correct it with /quorate away.
+finding-not-the-member = Only the member can confirm who deputised for them
+finding-not-the-nominee = Only the person who was asked can accept or decline
+finding-not-the-mandate = Only the member or the person covering for them can end this
+finding-already-answered = This request has already been answered
+    .next = If that was a mistake, speak to the person who asked.
+finding-offer-ended = This request was cancelled, replaced or is no longer needed
+finding-authority-missing = Choose whether they can vote for you
+finding-scope-unknown = Choose what you’ll miss
+finding-meeting-unknown = Choose an upcoming meeting
+finding-last-day-missing = Choose the last day
+finding-proxy-must-be-instructed = Your rules require you to tell your proxy how to vote
+    .next = Choose For, Against or Abstain.
+finding-proxy-to-oneself = You can’t be your own proxy
+    .next = Choose another member.
+finding-proxy-over-limit = { $holder } already holds { $most ->
+    [one] 1 proxy
+   *[other] { $most } proxies
+ }, the most allowed
+    .next = Choose another member.
+finding-holder-not-entitled = { $holder } has no vote, so can’t hold a proxy
+    .next = Choose another member.
+finding-holder-has-no-seat = Only a voting member can hold a proxy
+    .next = Choose another member.
+finding-holder-recused = { $holder } can’t hold a proxy on this, because of an interest
+    .next = Choose another member.
+finding-proxy-chain = { $seat } has given or holds a proxy, and no one can do both
+    .next = Choose another member, or vote yourself.
+finding-proxy-chain-yours = You’ve given or hold a proxy, and no one can do both
+    .next = You can still vote yourself.
+finding-alternate-acts = { $seat } already has { A($alternate) }, so needs no proxy
+finding-alternate-acts-yours = Your { $alternate } is voting for you, so you don’t need a proxy
+finding-proxy-not-accepted = You haven’t accepted this proxy yet
+    .next = Accept the request in your messages from Quorate, then vote.
+finding-proxy-is-instructed = { $seat } has already chosen how this proxy votes
+    .next = It will be counted when voting closes.
+finding-carrier-left = You’re no longer a member, so you can’t hold a proxy for { $seat }
+    .next = Tell them, so they can vote or ask another member.
+finding-not-the-proxy-holder = Only the member who was asked to hold this proxy can do this
+finding-not-the-grantor = Only the member who gave this proxy can cancel it
+finding-no-meeting-now = No meeting is in progress
+    .next = Between meetings, just vote. If you and your { $alternate } both vote, the first vote counts.
+finding-nobody-in-your-seat = This { $alternate } isn’t recorded as present for { $seat }
+    .next = Ask the secretary to check the attendance.
+finding-item-still-open = A member can’t take over from their { $alternate } during a vote
+    .next = Try again once the vote on { $ref } has closed.
+finding-not-the-leave = Only the person in the chair can agree to this
+finding-no-seat-here = Only members can send views in advance
+    .next = If you attend, you can give yours at the meeting.
+finding-not-naming-a-stand-in = Only the { $chair } can ask a member to take the chair
+finding-no-stand-in = Your rules don’t let another member stand in for the { $chair }
+    .next = Choose someone who isn’t a member.
+finding-stand-in-is-a-member = { $person } isn’t another member, so can’t take the chair
+    .next = Choose another member.
+finding-stand-in-is-away = { $person } has sent apologies for that meeting
+    .next = Choose another member.
+finding-stand-in-for-a-meeting = A member can stand in as { $chair } for only one meeting at a time
+    .next = Choose a meeting.
+
+## Interests and rulings
+
+finding-recused = You can’t vote on this, because of a ruling on an interest
+    .next = If you think the ruling is wrong, speak to the person who made it.
+finding-ruled-to-leave = You must withdraw from this, because of a ruling on an interest
+    .next = If you think the ruling is wrong, speak to the person who made it.
+finding-not-presiding = Only the person who was asked to rule on this can do so
+finding-not-presiding-presided = Only { $presiding } can rule on this
+finding-own-conflict = You can’t rule on your own interest
+    .next = Someone else has been asked to rule.
+finding-ruling-own-conflict = You can’t rule on your own interest
+    .next = Someone else has been asked to rule.
+finding-members-decide = Under your rules, { $seat } decides whether their own interest stops them voting
+    .next = Ask them to declare it.
 finding-ruling-needs-reason = This ruling has already applied to a vote or meeting
     .next = Use Change ruling, and give a reason.
 finding-ruling-unchanged = This ruling already applies
     .next = Choose a different ruling.
 finding-nothing-to-rule-on = No vote or agenda item on this is open
     .next = You can change the ruling when it comes back.
-finding-ruling-own-conflict = Nobody rules on a conflict of their own
-    .next = Somebody else has been asked to rule.
-finding-not-in-workspace = The person you chose is not a full member of this workspace
-    .next = Please choose somebody who is, or ask the secretariat to invite them.
-finding-already-voted = { $seat } has voted already, and that vote counts
-    .next = Only they can change it, until voting closes.
-finding-already-voted-yours = You have voted already, so nobody else can vote for you
-    .next = { $may_change ->
-    [yes] You can still change your vote until voting closes.
-   *[other] Your vote counts, and cannot be changed.
+finding-nobody-to-abstain = Choose a member who has a vote
+finding-abstains-already = Choose another member. { $seat } already has no vote on this
+finding-item-unruled = A ruling is still needed on an interest declared by { $seats }
+    .next = The person in the chair must rule first, from their messages.
+finding-declared-something = An interest has already been declared for { $seat } at this meeting
+    .next = If that was a mistake, tell the person in the chair.
+finding-declared-nothing-already = { $seat } is already recorded as having nothing to declare
+    .next = If an interest comes up, declare it on the item.
+finding-declarations-unasked = { $count ->
+    [one] 1 member present has
+   *[other] { $count } members present have
+ } not said whether they have an interest
+    .next = Take declarations of interest first, or note how you asked for them.
+finding-not-of-this-body = Only people on this committee can declare or read interests
+    .next = If you should be on it, tell the secretary.
+finding-no-seat-to-declare-for = Only members and those deputising for them declare interests at a meeting
+    .next = To add to the register of interests, type /quorate declare.
+finding-not-your-interest = Only the person who declared an interest can change or end it
+finding-no-such-interest = That interest is no longer in the register
+    .next = Type /quorate interests to see the register.
+finding-interest-ended = That interest has already been ended or changed
+    .next = Type /quorate interests to see the register.
+finding-interests-stand = You still have { $count ->
+    [one] 1 interest
+   *[other] { $count } interests
+ } in the register
+    .next = Type /quorate interests and end any that no longer apply.
+finding-kind-unknown = Choose the type of interest
+finding-nature-empty = Describe your interest
+finding-last-day-before-first = Choose { $first } or later. The end can’t be before the start
+finding-change-before-first = Choose { $first } or later, or leave this blank. The change can’t be before the interest started
+finding-last-day-ahead = Choose { $today } or earlier. To set a future end date, change the declaration instead
+finding-same-matter-unanswered = Choose whether this continues the earlier proposal
+finding-recused-on-matter = You can’t take chair’s action on this, because of the ruling on your interest in { $ref }
+    .next = Members can decide it by a vote or at a meeting.
+finding-recused-on-agenda-item = You can’t take chair’s action on this, because you were ruled out when it was on an agenda
+    .next = Members can decide it by a vote or at a meeting.
+finding-no-one-to-confirm = You have an interest in a similar proposal, and no one else can confirm that this one is different
+    .next = Members can decide it by a vote or at a meeting.
+finding-not-the-reviewer = Only someone who rules on interests, and has none in either proposal, can answer
+    .next = Tell the secretary what you know.
+finding-matter-answered = This question has already been answered
+
+## Starting a vote or taking chair's action
+
+finding-may-not-open = Only { $who } can { $channel ->
+    [remote] start a vote between meetings
+    [urgent] take chair’s action
+   *[other] put a motion
  }
-finding-already-answered = This request has been answered already
-    .next = If the answer was a mistake, please speak to the person who asked.
-finding-offer-ended = This request has ended: it was taken back, replaced, or is no longer needed
-    .next = You need do nothing.
-finding-alternate-acts = { CAP(A($alternate)) } acts for { $seat }, so no proxy is needed
-    .next = The { $alternate } votes instead.
-finding-alternate-acts-yours = { CAP(A($alternate)) } acts for you, so you need no proxy
-    .next = Your { $alternate } votes for you.
-finding-holder-has-no-seat = The person you chose has no vote here, so cannot carry a proxy
-    .next = Please choose another member.
-finding-proxy-to-oneself = You cannot give a proxy to yourself
-    .next = Please choose another member, or vote yourself.
-finding-proxy-chain = { $seat } has given a proxy or carries one, and nobody can do both
-    .next = Please choose another member, or vote yourself.
-finding-proxy-chain-yours = You have given a proxy or carry one, and nobody can do both
-    .next = You can still vote yourself.
-finding-no-signature-wanted = The decision { $ref } is not waiting for a signature
-    .next = You need do nothing.
-finding-count-disputed = { $count ->
-    [one] A member who was counted at the meeting says that this is wrong, and without them { $ref } would have ended differently: it is disputed
-   *[other] { $count } members who were counted at the meeting say that this is wrong, and without them { $ref } would have ended differently: it is disputed
-}
-    .next = It has to be decided again. Whoever opened it, or the { $chair }, can open it as a new decision.
-finding-votes-disputed = { $count ->
-    [one] A member has objected to the vote taken down for them, and without it { $ref } would have ended differently: it is disputed
-   *[other] { $count } members have objected to the votes taken down for them, and without those { $ref } would have ended differently: it is disputed
-}
-    .next = If a meeting refuses it, that can be recorded. Otherwise whoever opened it, or the { $chair }, can open it again as a new decision.
-finding-signatory-named-elsewhere = The authorised signatories are named by { $body }, not by the body whose money they sign for
-    .next = These people can do it now, with /quorate appoint: { $people }.
-finding-not-the-seconder = Somebody else has to agree to this change of office
-    .next = These people can do it now: { $people }.
-finding-own-signatory = You cannot name yourself as an authorised signatory
-    .next = These people can do it now, with /quorate appoint: { $people }.
-finding-opener-names-signatory = You opened a decision that is still to be signed, so you do not choose who signs it
-    .next = These people can do it now, with /quorate appoint: { $people }.
-finding-already-signed = This decision has been signed already
-    .next = You need do nothing.
-finding-denied-before = These members say that the meeting’s earlier answer was recorded wrongly, and this answer does not hold without them either: { $seats }
-    .next = Whoever agrees now can change what they said. Or record that they were against, or leave it to the next meeting.
-finding-vote-unclear = Please look again at { $seats }: either not there, or named under both answers
-    .next = Please say again who was there, and how they voted.
-finding-no-ratification-wanted = The decision { $ref } is not waiting to be ratified
-    .next = You need do nothing.
-finding-no-meeting-yet = This has not been to a meeting yet
-    .next = Please record the answer when a meeting has been held.
-finding-calls-everybody = Please leave out “{ $mention }”: it calls everybody or a whole group
-finding-title-empty = Please give it a title
-finding-title-too-long = The title is too long: please shorten it by { $over ->
-    [one] one character
+finding-channel-not-allowed = The rules do not allow { $channel ->
+    [remote] votes between meetings
+    [urgent] chair’s action
+   *[other] a decision to be made this way
+ }
+    .next = Take it to the next meeting.
+finding-nobody-to-open = No one currently in post can start a vote between meetings
+    .next = Take your proposal to the next meeting.
+finding-proposal-answered = This proposal has already been accepted or declined
+finding-not-a-member-here = Only members of this committee can do this
+finding-class-not-here = A decision of the type “{ $class }” cannot be made this way
+    .next = Choose another type, or type /quorate clauses to see the rule.
+finding-class-not-at-this-meeting = A decision of the type “{ $class }” needs a different type of meeting
+finding-plan-not-alone = Items in the agreed plan are ratified at a meeting, not decided by chair’s action
+    .next = Put it to the members instead.
+finding-first-round-missing = This type is for a second vote
+    .next = Put the proposal as “{ $class }” first.
+finding-lost-too-lately = This proposal was not carried, and can’t be put again before { $earliest }
+finding-still-in-dispute = This is in the dispute procedure, because { $ref } was not agreed a second time
+    .next = When the procedure ends, mark it as done in /quorate todo. A new vote can then start.
+finding-reason-needed = Say why this can’t wait for a meeting
+finding-consultation-needed = Say who was consulted. You must consult { $whom } first
+finding-title-empty = Enter a title
+finding-text-empty = Enter the proposal
+finding-reason-empty = Give a reason
+finding-words-empty = Enter some text
+finding-plan-line-empty = Enter the line of the agreed plan
+finding-calls-everybody = Remove “{ $mention }”. It would notify a whole channel or group
+finding-sum-not-in-both = Use the same amounts in both languages. { $named } appears in only one
+finding-class-unknown = Choose the type of decision
+finding-class-has-no-money = Choose a type for spending, or remove the cost. This type is for decisions with no spending
+finding-class-names-money = Choose a type for spending. Your proposal mentions “{ $named }”, and no one else checks chair’s action for spending
+finding-class-earlier-money = Choose a type for spending, or put this to a vote. An earlier decision on it mentions “{ $named }”
+finding-class-said-money = Choose a type for spending, or put this to a vote. A member reported that { $ref } involves spending
+finding-class-agreed-names-money = Choose a type for spending, or put this to a vote. The motion mentions “{ $named }”, and spending can’t be reported after consensus
+finding-class-agreed-said-money = Choose a type for spending, or put this to a vote. A member reported that { $ref } involves spending
+finding-class-replaces-spending = Choose a type for spending and enter the full amount, even if it hasn’t changed. This replaces { $ref } and its amount
+finding-replaced-not-in-force = Choose another decision, or leave this blank. That one isn’t in force on this item
+finding-money-unsaid = Choose whether this involves spending
+finding-budget-unnamed = Choose a budget
+finding-budget-ends-first = Choose a last day that isn’t before the first
+finding-amount-missing = Enter the cost. This type of decision needs one
+finding-amount-zero = Enter an amount above £0. If it isn’t known yet, enter the most it could be
+finding-amount-negative = Enter an amount that isn’t negative
+finding-amount-too-large = Enter a smaller amount, with up to { $digits } digits including pence
+finding-amount-not-a-number = Enter an amount like 12,500 or 1,234.50. Quorate can’t read “{ $typed }”
+finding-amount-garbled = Write “{ $named }” like £50,000 or £1,234.50
+finding-amount-unclear = Write the amount in figures. “{ $named }” could mean { $less } or { $more }
+finding-amount-not-in-words = Make the amounts match. The proposal says “{ $named }”, but the cost is “{ $typed }”. If the cost is a total, add it to the proposal
+finding-amount-not-the-largest = Enter the largest amount in the proposal, or remove any that won’t be spent. It mentions “{ $named }”, but the cost is “{ $typed }”
+
+## Deadlines and dates
+
+finding-open-too-short = Votes must stay open for at least { $days ->
+    [one] 1 day
+   *[other] { $days } days
+ }
+    .next = Choose { $earliest } or later.
+finding-open-few-hours = Votes must stay open for at least { $hours ->
+    [one] 1 hour
+   *[other] { $hours } hours
+ }
+    .next = Choose { $earliest } or later.
+finding-open-too-long = Votes can stay open for { $days ->
+    [one] 1 day
+   *[other] { $days } days
+ } at most
+    .next = Choose { $latest } or earlier.
+finding-open-many-hours = Votes can stay open for { $hours ->
+    [one] 1 hour
+   *[other] { $hours } hours
+ } at most
+    .next = Choose { $latest } or earlier.
+finding-closes-in-discussion = Choose a later deadline. The discussion period lasts until { $earliest }
+finding-closes-in-the-past = Choose a deadline in the future
+finding-deadline-past = Choose a deadline in the future
+finding-deadline-missing = Choose the date and time that voting closes
+finding-deadline-too-far = Choose a date within { $days } days
+finding-deadline-unreadable = Choose the date and time again
+finding-deadline-does-not-exist = Choose { $first } or { $second }. The clocks go forward that night, so the time you chose doesn’t exist
+finding-deadline-happens-twice = Choose { $first } or { $second }. The clocks go back that night, so that time comes twice
+finding-deadline-at-midnight = Choose 23:59 on { $before } or on { $day }. 00:00 is the start of the day, not the end
+finding-zone-unknown = Choose a time zone such as Europe/London
+finding-day-missing = Choose a date
+finding-day-unreadable = Choose the date again
+finding-due-unreadable = Choose the date again
+finding-day-past = Choose a later date. { $day } has passed
+finding-day-order = Choose a last day that isn’t before the first
+
+## Text that is too long
+
+finding-title-too-long = Shorten the title by { $over ->
+    [one] 1 character
    *[other] { $over } characters
  }
-finding-text-empty = Please write what is to be decided
-finding-text-too-long = The text is too long: please shorten it by { $over ->
-    [one] one character
+finding-text-too-long = Shorten the text by { $over ->
+    [one] 1 character
    *[other] { $over } characters
  }
-finding-reason-empty = Please give a reason
-finding-reason-too-long = The reason is too long: please shorten it by { $over ->
-    [one] one character
+finding-reason-too-long = Shorten the reason by { $over ->
+    [one] 1 character
    *[other] { $over } characters
  }
-finding-nobody-to-abstain = Please choose a member who has a vote
-    .next = Nobody else needs to abstain.
-finding-abstains-already = { $seat } already has no vote on this
-    .next = You need do nothing.
-finding-nature-empty = Please say what the interest is
-finding-nature-too-long = This is too long: please shorten it by { $over ->
-    [one] one character
+finding-name-too-long = Shorten the name by { $over ->
+    [one] 1 character
    *[other] { $over } characters
  }
-finding-note-too-long = The note is too long: please shorten it by { $over ->
-    [one] one character
+finding-note-too-long = Shorten the note by { $over ->
+    [one] 1 character
    *[other] { $over } characters
  }
-finding-matter-too-long = “{ $title } …” is too long for the agenda: please shorten it by { $over ->
-    [one] one character
-   *[other] { $over } characters
- }, or put the rest on the item
-finding-matters-too-many = A notice can name { $most } matters at most
-    .next = Please add the others to the agenda afterwards.
-finding-kind-unknown = Please choose one of the four kinds of interest
-finding-plan-line-empty = Please name the line of the agreed plan
-finding-plan-line-too-long = The line of the plan is too long: please shorten it by { $over ->
-    [one] one character
+finding-words-too-long = Shorten this by { $over ->
+    [one] 1 character
    *[other] { $over } characters
  }
-finding-class-unknown = Please choose what kind of decision it is
-finding-class-has-no-money = What you entered commits money, and this kind of decision is for matters without money. Please choose a financial kind, or correct what you entered
-finding-class-names-money = Your words name “{ $named }”. You decide alone, so nobody else could say that this commits money. Please choose a financial kind
-finding-class-earlier-money = An earlier decision on this matter was about “{ $named }”. You decide alone, so no one else could say that this commits money. Choose a financial kind
-    .next = If it commits no money, put it to a vote.
-finding-class-replaces-spending = This would replace { $ref }, which commits money. Choose a financial kind and enter the full amount, even if it hasn’t changed. The amount you enter replaces the earlier amount
-    .next = To leave that decision as it is, make a separate proposal.
-finding-class-said-money = A member said that { $ref } commits money. You decide alone, so nobody else could say so here. Please choose a financial kind
-finding-class-agreed-names-money = Your words name “{ $named }”, and where all agree at once nobody can say afterwards that it commits money. Please choose a financial kind, or put it to the vote
-finding-class-agreed-said-money = A member said that { $ref } commits money, and where all agree at once nobody can say so afterwards. Please choose a financial kind, or put it to the vote
-finding-money-unsaid = Please say whether this commits money
-finding-amount-zero = A decision of this kind commits money, so the amount cannot be 0. If nobody knows it yet, give the most that it may be
-finding-amount-not-in-words = Your words say “{ $named }”, but the amount is “{ $typed }”. Please correct one of them. If the amount is a total, write it into the words as well
-finding-amount-not-the-largest = Your words also name “{ $named }”, but the amount is “{ $typed }”. The signature covers the largest sum in the words: give that, or leave out what is not spent
-finding-amount-garbled = “{ $named }” cannot be read as a sum. Please write it like £50,000 or £1,234.50
-finding-amount-missing = Please give the amount: this kind of decision needs one
-finding-amount-unclear = “{ $named }” can mean { $less } or { $more }. Please write the sum in figures
-finding-amount-not-a-number = “{ $typed }” cannot be read as an amount. Please give the amount in pounds and pence, such as 12,500 or 1,234.50
-finding-amount-negative = The amount cannot be below zero
-finding-amount-too-large = The amount is too large. Please check it: it can have { $digits } digits at most, pence included
-finding-zone-unknown = There is no such time zone
-finding-deadline-missing = Please choose the last day for votes, and the time
-finding-deadline-unreadable = This date or time cannot be read. Please choose them again
-finding-deadline-does-not-exist = Clocks go forward that night, so that time does not exist. The nearest are { $first } and { $second }
-finding-deadline-happens-twice = Clocks go back that night, so that time comes twice: { $first } and { $second }. Please say which of the two you mean
-finding-deadline-at-midnight = 00:00 is the very beginning of { $day }. For the end of that day choose 23:59; for the end of the day before choose { $before }, 23:59
-finding-erase-nothing = These words do not stand in this body’s record. Copy them exactly as they are shown
-finding-erase-too-short = These words are too short: they may stand in others. Copy at least four letters
-finding-erase-repeated = The reason repeats the words that are to go
-finding-erase-still-here = This person still belongs to a group here. Record first that they have left
-finding-deadline-past = This deadline has passed. Please choose a later one
-finding-deadline-too-far = That is too far ahead: please choose a day within { $days } days
-finding-key-unreadable = A key has 2 to 20 small letters, digits and hyphens, and starts with a letter
-finding-key-taken = The key { $key } is taken; { $free } is free
-finding-channel-taken = Another body meets in that channel. Please choose another one
-finding-name-empty = Please give the body a name
-finding-name-too-long = The name is too long: please shorten it by { $over ->
-    [one] one character
+finding-nature-too-long = Shorten this by { $over ->
+    [one] 1 character
    *[other] { $over } characters
  }
-finding-terms-unreadable = The terms cannot be read: { $path }: { $problem } ({ $problems ->
-    [one] one problem
+finding-organisation-too-long = Shorten this by { $over ->
+    [one] 1 character
+   *[other] { $over } characters
+ }
+finding-plan-line-too-long = Shorten this by { $over ->
+    [one] 1 character
+   *[other] { $over } characters
+ }
+finding-agreed-too-long = Shorten this by { $over ->
+    [one] 1 character
+   *[other] { $over } characters
+ }
+finding-matter-too-long = Shorten “{ $title } …” by { $over ->
+    [one] 1 character
+   *[other] { $over } characters
+ }
+
+## Casting votes, signatures and ratification
+
+finding-not-the-casting-voter = Only the person in the chair has the casting vote
+finding-no-casting-vote = Your rules don’t give anyone a casting vote
+finding-no-tie = The vote isn’t tied, so no casting vote is needed
+finding-no-tie-to-break = This proposal isn’t waiting for a casting vote
+finding-casting-given = The casting vote has already been given: { $choice }
+    .next = It can’t be changed, but the proposal can go to a new vote.
+finding-casting-ended = { $why ->
+    [declined] The casting vote was declined
+    [lapsed] The casting vote has lapsed
+   *[other] No one is left who can give the casting vote
+ }
+    .next = The proposal is not carried. It can go to a new vote.
+finding-casting-vote-first = An earlier vote on this, { $ref }, is tied and waiting for a casting vote
+    .next = That must be given or declined first. Or put the tied proposal again, unchanged.
+finding-casting-awaits-ruling = You have declared an interest in this item, and it has no ruling yet
+    .next = If the ruling lets you vote, give or decline the casting vote then.
+finding-not-the-confirmer = Only the person in the chair can confirm the result
+    .next = If something is wrong, tell them or the secretary.
+finding-no-confirmation-wanted = This result doesn’t need confirming
+finding-already-confirmed = This result has already been confirmed
+finding-overtaken = This decision has been replaced by a new vote, { $ref }
+    .next = If that was a mistake, withdraw the new proposal before it closes.
+finding-count-disputed = This result is disputed. { $count ->
+    [one] 1 member says they were
+   *[other] { $count } members say they were
+ } wrongly counted at the meeting, which would change it
+    .next = The { $chair } or the proposer can start a new vote.
+finding-votes-disputed = This result is disputed. { $count ->
+    [one] 1 member has objected to the vote
+   *[other] { $count } members have objected to the votes
+ } recorded for them, which would change it
+    .next = The { $chair } or the proposer can start a new vote. A meeting can still refuse to ratify it.
+finding-not-signatory = Only an authorised signatory can sign
+    .next = If you should be listed as one, tell the secretary.
+finding-not-the-signatory = Only an authorised signatory can sign
+    .next = If you should be listed as one, tell the secretary.
+finding-no-signature = Your rules don’t require a signature
+finding-no-signature-wanted = This decision isn’t waiting for a signature
+finding-already-signed = This decision has already been signed
+finding-signed-by-decider = You can’t sign for your own chair’s action
+    .next = Another signatory must sign.
+finding-signatory-voted = You can’t sign a decision that you took part in
+    .next = Another signatory must sign.
+finding-signatory-recused = You can’t sign this, because of the ruling on your interest
+    .next = Another signatory must sign.
+finding-veto-too-late = The time for a veto has passed
+    .next = If you have concerns, speak to the { $chair }.
+finding-no-ratification = Your rules don’t require this to be ratified
+finding-no-ratification-wanted = This decision isn’t waiting for ratification
+finding-no-meeting-yet = This decision hasn’t been to a meeting yet
+    .next = Record the outcome once the meeting has been held.
+finding-not-ratified-yet = This meeting is outside the period allowed for ratification, which starts on { $earliest }
+finding-may-not-ratify = Only { $who } can record what the meeting decided
+finding-not-the-recorder = Only the { $chair }, a vice-chair, the secretary or the member who was in the chair can record the meeting’s decision
+finding-denied-before = Check how these members voted: { $seats }. They say the earlier record was wrong, and this outcome depends on them. They can withdraw that, or you can leave it to the next meeting
+finding-vote-unclear = Check the votes of { $seats }. Each voter must be present and listed only once
+finding-committed-above-cost = Enter { $named } or less. That was the amount decided
+finding-spending-not-refused = This amount is needed only when spending is not ratified
+    .next = Check the result on the decision’s card.
+
+## Calling a meeting
+
+finding-notice = { $met ->
+    [yes] This meets
+   *[other] This is short of
+ } the { $clear_days ->
+    [one] 1 { $count ->
+        [days] day’s
+        [working-days] working day’s
+       *[other] clear day’s
+     }
+   *[other] { $clear_days } { $count ->
+        [days] days’
+        [working-days] working days’
+       *[other] clear days’
+     }
+ } notice required. The earliest date { $met ->
+    [yes] was
+   *[other] is
+ } { $earliest }
+    .next = Choose a later date.
+    .field = Choose { $earliest } or later. { $kind ->
+        [ordinary] Ordinary meetings need
+        [extraordinary] Extraordinary meetings need
+       *[other] This type of meeting needs
+     } { $clear_days ->
+        [one] 1 { $count ->
+            [days] day’s
+            [working-days] working day’s
+           *[other] clear day’s
+         }
+       *[other] { $clear_days } { $count ->
+            [days] days’
+            [working-days] working days’
+           *[other] clear days’
+         }
+     } notice
+finding-notice-hours = { $met ->
+    [yes] This meets
+   *[other] This is short of
+ } the { $hours ->
+    [one] 1 hour’s
+   *[other] { $hours } hours’
+ } notice required. The earliest time { $met ->
+    [yes] was
+   *[other] is
+ } { $earliest }
+    .next = Choose a later time.
+    .field = Choose { $earliest } or later. { $kind ->
+        [ordinary] Ordinary meetings need
+        [extraordinary] Extraordinary meetings need
+       *[other] This type of meeting needs
+     } { $hours ->
+        [one] 1 hour’s
+       *[other] { $hours } hours’
+     } notice
+finding-no-notice-named = The rules set no notice period for this type of meeting
+finding-held-before-notice = Choose a date and time in the future
+finding-notice-too-early = Choose an earlier date, or wait until { $earliest }. Notice can’t be given more than { $days ->
+    [one] 1 day
+   *[other] { $days } days
+ } ahead
+finding-meeting-date-missing = Choose a date and time
+finding-length-unknown = Choose a length from the list, or leave this blank
+finding-no-such-meeting = Your rules have no meeting of the type “{ $kind }”
+    .next = Choose another type.
+finding-may-not-call = Only { $who } can call this type of meeting
+finding-matters-needed = List the items to be discussed. The notice must include them
+finding-matters-too-many = List up to { $most } items. You can add more to the agenda later
+finding-not-agreed = This first needs the agreement of { $missing }
+finding-moved-nowhere = The meeting is already at that date and time
+    .next = Choose another date or time.
+finding-not-the-caller = Only the member who called this meeting can move it
+finding-meeting-has-answered = The meeting on { $held_at } went ahead, because a ratification outcome is recorded for it
+    .next = If it didn’t, anyone recorded as present can choose “This is incorrect”.
+finding-no-such-meeting-here = That meeting isn’t in this workspace
+    .next = Type /quorate meetings to see yours.
+
+## Agendas, papers and guests
+
+finding-not-with-this-body = Only this committee’s members, officers and regular attendees can do this
+    .next = If you should be one, tell the secretary.
+finding-agenda-still-empty = The agenda is empty
+    .next = Add an item first.
+finding-agenda-not-agreed = The agenda hasn’t been agreed yet
+    .next = Ask those who set the agenda to agree it first.
+finding-agenda-already-set = The agenda has already been agreed, and nothing has been added since
+finding-papers-sent-already = The agenda and papers have already been sent
+finding-not-your-papers = Only the secretary or the person who added “{ $title }” can add papers, until the item is taken
+    .next = Send yours to the secretary.
+finding-link-unreadable = Enter a link that starts with https://
+finding-papers-too-many = This item has no room for more papers
+    .next = Link to a folder instead.
+finding-not-your-item = Only the person who added the item, or someone running the meeting, can change whether it’s confidential
+finding-not-inviting = Only those who take the chair or set the agenda can invite guests
+finding-needs-no-invitation = { $person } is already on this committee or invited for this item
+finding-invitee-unknown = That person isn’t an active member or guest of this workspace
+    .next = Choose someone else, or ask the secretary to add them to Slack.
+finding-not-invited-now = The invitation to { $person } has already been cancelled
+
+## During a meeting
+
+finding-not-running-it = Only the { $chair }, a vice-chair or the secretary can do this
+finding-meeting-not-begun = The meeting hasn’t started
+    .next = The { $chair } or secretary can start it on the day, with /quorate run.
+finding-meeting-begun = The meeting has already started
+finding-meeting-not-yet = This meeting isn’t until { $held_at }
+    .next = You can start it from { $begins_at }.
+finding-before-its-time = No business can be taken before { $held_at }
+    .next = Until then, you can record attendance.
+finding-meeting-over = The meeting on { $held_at } { $state ->
+    [stood-down] was cancelled
+   *[closed] has ended
+ }
+    .next = Type /quorate meetings to see the next one.
+finding-meeting-long-past = The meeting on { $held_at } is too long ago to make decisions
+    .next = Move it to a new date, which sends a new notice. Otherwise cancel it, or close it if it started.
+finding-meeting-dispersed = The meeting on { $held_at } is over
+    .next = Votes already cast still count. The person in the chair can close the vote, and remaining items move to the next agenda.
+finding-another-meeting = The meeting on { $held_at } is still in progress
+    .next = Close that meeting first.
+finding-not-at-the-meeting = Only members recorded as present can vote at the meeting
+    .next = Choose “I’m here” on the meeting’s message, then vote again.
+finding-seat-vacant = The role of { $seat } is vacant
+    .next = Choose another member.
+finding-alternate-at-the-meeting = { CAP(A($alternate)) } is attending as { $seat }
+    .next = Ask the secretary to update the attendance between items, or type /quorate acting to say you’re back.
+finding-alternate-is-there = { $person } is already deputising for { $seat } at this meeting
+    .next = If they have left, update the attendance first.
+finding-member-is-there = { $seat } is recorded as present, so no one can deputise
+    .next = If they have left, update the attendance first.
+finding-presider-not-there = The person in the chair must be present, and this role is not recorded as present: { $seat }
+    .next = Update the attendance, then choose who is in the chair.
+finding-not-to-preside = { $seat } can’t take the chair when the { $chair } is absent
+    .next = Choose another member who is present.
+finding-chair-presides = { $seat } is present and in the chair
+    .next = Ask them to hand over the chair. If they have left, update the attendance first.
+finding-presides-over-a-vote = { $seat } is in the chair for the open vote
+    .next = Ask them to close it or record that they’ve left. If they do nothing, you can record it from { $begins_at }.
+finding-chair-ruled-out = { $seat } is in the chair but is ruled out of this item
+    .next = Hand over the chair for this item first.
+finding-new-chair-ruled-out = { $seat } is ruled out of this item, so can’t take the chair
+    .next = Choose another member who is present.
+finding-others-chair-first = Others come first in line to take the chair for this item
+    .next = Choose from { $seats }.
+finding-recorder-ruled-out = You’re ruled out of this item, so you can’t put a motion on it or record its ratification
+    .next = Ask the secretary or the person in the chair for this item.
+finding-item-settled = “{ $title }” has already been dealt with, or takes no motions
+    .next = Choose another item, or add a new one.
+finding-not-in-the-notice = “{ $title }” can’t be decided, because it wasn’t in the notice of this meeting
+    .next = You can discuss it now and decide it at the next meeting.
+finding-matter-not-notified = This needs notice, and wasn’t in the meeting notice or on the agenda that was sent
+finding-matter-notice-short = Members haven’t had enough notice, so this can’t be decided before { $earliest }
+finding-inquorate-on-item = The meeting is not quorate for this item without { $seats }: { $present } present, { $needed } needed
+    .next = Defer the item, or update the attendance and try again.
+finding-supporter-not-there = Choose a member who is present and can take part in this item
+finding-consensus-unsaid = Choose whether the meeting reached consensus
+finding-proxy-against = There is no consensus, because a proxy vote is against
+    .next = Take a vote instead.
+finding-vote-still-open = The vote on { $ref } is still open
+    .next = The person in the chair must close it first.
+finding-not-the-presider = Only the person in the chair can close the vote
+finding-not-all-voted = Present but yet to vote: { $seats }
+    .next = Ask them now. If you close the vote without them, the result will name them.
+finding-proxy-not-cast = Proxy vote not cast yet for: { $seats }
+    .next = Ask the member who holds the proxy now. Then you can close the vote without it.
+finding-owner-missing = Choose who will do this
+finding-partner-absent = { $organisation } is absent and sent no written position, so can’t be given an action
+    .next = Ask them after the meeting, or defer the item.
+finding-partner-wrote = { $organisation } is absent, so any action must be within its written position
+    .next = Confirm that this action is.
+finding-may-not-close = Only { $who } can close the meeting
+finding-financial-log = The financial log must be completed, even if there is nothing to record
+    .next = Complete it, then close the meeting.
+
+## Minutes, documents and tasks
+
+finding-minutes-not-due = This meeting has no minutes to send, correct or approve now
+    .next = Minutes are drafted when a meeting closes, and approved at the next one.
+finding-minutes-not-sent = These minutes haven’t been sent to members yet
+    .next = Open the minutes and send them first.
+finding-minutes-sent-already = The draft minutes have already been sent to members
+    .next = If something is wrong, ask for a correction.
+finding-minutes-next-meeting = Minutes are approved during the next meeting
+    .next = Type /quorate run at that meeting.
+finding-minutes-not-approved = The minutes haven’t been approved yet
+    .next = Try again once a meeting has approved them.
+finding-minutes-released-already = The minutes have already been released to members
+finding-correction-answered = This correction has already been dealt with
+finding-no-copies-wanted = Under your rules, the minutes go only to members
+    .next = You can send them the draft.
+finding-nobody-to-copy-to = No one has been named to receive copies of the minutes
+    .next = Type /quorate appoint to add them.
+finding-copied-already = Everyone who needs a copy already has the minutes
+finding-recipient-missing = Choose at least one recipient
+finding-copy-way-missing = Choose how the copies were sent
+finding-copy-address-unknown = Choose only people outside Slack. Quorate has no email address for the others, so send their copies yourself
+finding-file-not-closed = The minutes aren’t ready until the meeting has closed
+    .next = Try again after the meeting.
+finding-file-not-for-you = Only people on the committee can download this, and only those who run its meetings get a first draft
+    .next = Ask the secretary.
+finding-file-kept-from-you = The full record includes a confidential item that you can’t see
+    .next = Ask another officer or your Quorate administrator.
+finding-no-calendar-here = Only people on this committee can use its calendar
+    .next = Type /quorate calendar to see yours.
+finding-not-of-any-body = You’re not on a committee yet, so you have no calendar
+    .next = To join a committee, ask its secretary to add you.
+finding-action-done = This action has already been marked as done
+finding-not-your-action = Only the action’s owner, or someone who runs the meetings, can mark it as done
+finding-not-your-duty = Only the task’s owner, the { $chair } or the secretary can update it
+finding-duty-not-owed = This task is already done, no longer needed, or more than a year away
+    .next = Type /quorate todo to see your tasks.
+finding-duty-is-needed = This task can’t be skipped, because the next step depends on it
+    .next = Mark it as done when it’s finished.
+finding-duty-taken-back = This has already been undone
+finding-no-such-duty = There’s nothing to undo for that task
+    .next = Type /quorate todo to see your tasks.
+
+## Running a committee
+
+finding-not-in-charge = Only the { $chair }, a vice-chair or the secretary can do this
+finding-signatory-named-elsewhere = Your signatories are appointed by { $body }
+    .next = Ask one of these people to use /quorate appoint: { $people }.
+finding-own-signatory = You can’t appoint yourself as a signatory
+    .next = Ask one of these people to use /quorate appoint: { $people }.
+finding-opener-names-signatory = You can’t appoint a signatory while your own proposal still needs a signature
+    .next = Ask one of these people to use /quorate appoint: { $people }.
+finding-not-the-seconder = Someone else must approve this change of role
+    .next = Ask one of these people: { $people }.
+finding-place-unknown = Choose another role. This committee has none called { $name }
+finding-place-empty = Choose another role. That one is already vacant
+finding-place-taken = Choose someone else. That role is already filled by { $person }
+finding-holder-unknown = { $person } isn’t an active member of this workspace
+    .next = Choose someone else.
+finding-agreed-empty = Say who agreed this, and when
+finding-contact-missing = Choose the person again. Their details may have changed
+finding-office-missing = Choose a role
+finding-contact-taken = Enter another email address. { $email } is already listed for that role
+finding-email-unreadable = Write each person as Name <name@example.org>, one per line. “{ $line }” has no email address
+finding-parent-missing = Choose a parent committee that doesn’t report to yours
+finding-no-parent = This committee has no parent committee yet
+    .next = An officer can choose one with /quorate parent.
+finding-asks-missing = Choose what you’re asking the parent committee to do
+finding-calls-missing = Choose whether this is a risk or an issue
+finding-no-such-matter = That risk or issue wasn’t found
+    .next = Type /quorate risks to see what’s open.
+finding-matter-closed = This has already been closed
+finding-no-such-sub-group = That sub-group wasn’t found
+    .next = Type /quorate groups to see the list.
+finding-sub-group-ended = This sub-group has already ended
+finding-no-letterhead = This committee has no letterhead to remove
+finding-erase-nothing = Copy the text exactly as it’s shown. It wasn’t found in this committee’s record
+finding-erase-too-short = Enter at least 4 letters. Shorter text could match other words
+finding-erase-repeated = Give a reason that doesn’t repeat the text to be erased
+finding-erase-still-here = End this person’s roles first. They’re still on a committee
+
+## Setting up a committee
+
+finding-no-such-draft = That draft isn’t in this workspace
+    .next = Type /quorate setup to see the open drafts.
+finding-not-your-draft = Only { $person }, who started this draft, can change it
+    .next = To start your own, type /quorate setup.
+finding-draft-submitted = { $person } has already sent this draft for approval
+    .next = If you sent it, type /quorate setup to take it back. Otherwise the approver can ask for changes.
+finding-draft-ended = This draft has already been approved, sent back or discarded
+    .next = Type /quorate setup to see the open drafts.
+finding-not-chair-or-secretariat = Only the committee’s { $chair } or secretary can send this for approval
+    .next = Your draft is saved. If you have one of those roles, add your name to it.
+finding-not-the-second-person = Only the { $chair } or secretary can approve this, and not the one who sent it
+finding-name-empty = Enter a name
+finding-key-unreadable = Use 2 to 20 lower-case letters, digits or hyphens, starting with a letter
+finding-key-taken = Choose another short name, such as { $free }. Another committee uses { $key }
+finding-channel-missing = Choose a channel
+finding-channel-taken = Choose another channel. That one belongs to another committee
+finding-channel-same = Choose another channel. The committee already uses that one
+finding-channel-not-joined = Type /invite @Quorate in that channel, then try again. Quorate isn’t in it yet
+finding-channel-archived = Choose another channel, or restore that one. It has been archived
+finding-terms-missing = Choose the terms of reference
+finding-terms-unreadable = Correct { $problems ->
+    [one] 1 problem
    *[other] { $problems } problems
- } in all)
-finding-blank-open-asked = The terms still have a blank to fill ({ $blank }): { $question }
-finding-seat-unknown = The terms have no seat called { $name }
-finding-attendee-unknown = The terms have no place in attendance called { $name }
-finding-office-unknown = There is no office called { $name }
-finding-meeting-kind-unknown = The terms have no meeting of the kind “{ $name }”. They have: { $names }
-finding-meeting-unreadable = The date of meeting { $number } in the list cannot be read
-finding-not-in-charge = Only the { $chair }, the vice-chair or the secretariat can do this for the body
-    .next = Please ask one of them.
-finding-no-such-draft = This draft is not in this workspace
-    .next = Type /quorate setup to see the drafts that are open.
-finding-not-your-draft = { $person } started this draft, and only they can change it
-    .next = Please ask them, or start a draft of your own with /quorate setup.
-finding-draft-submitted = { $person } has sent this to a second person, who has to agree before it is used
-    .next = To change it, type /quorate setup and take it back, if you sent it. Or ask the second person to send it back.
-finding-draft-ended = This draft is already in use, or was sent back or given up
-    .next = Type /quorate setup to see what is open.
-finding-not-chair-or-secretariat = Only the { $chair } or the secretariat of the body can send it off
-    .next = The draft is kept. If you are one of the two, name yourself there. Otherwise ask one of them to set the body up.
-finding-not-the-second-person = Only the other of the two, { $chair } or secretariat, can put this to use
-    .next = They have been asked already.
-finding-terms-missing = Please choose terms of reference
-finding-terms-text-unreadable = The terms cannot be read ({ $problems ->
-    [one] one problem
+ } in the terms of reference, starting with { $path }: { $problem }
+finding-terms-text-unreadable = Correct { $problems ->
+    [one] 1 problem
    *[other] { $problems } problems
- } in all)
+ } in the terms of reference
 finding-terms-line-unreadable = { $problem }
-finding-terms-faults-unreadable = The terms have { $count ->
-    [one] one error that has to be corrected
-   *[other] { $count } errors that have to be corrected
- } first
-finding-chair-missing = Please name somebody who can act as { $chair }: { $seats }
-finding-secretariat-missing = Please name somebody as the secretariat
-finding-second-person-missing = The { $chair } and the secretariat must be two people: no body starts on one person’s word
-finding-blank-unfit = This { $problem }
-finding-holder-unknown = { $person } is not an active member of this workspace
-finding-row-place-unknown = Row { $row }: there is no place “{ $name }”{ $near ->
+finding-terms-faults-unreadable = Correct { $count ->
+    [one] 1 error
+   *[other] { $count } errors
+ } in the terms of reference first
+finding-blank-open-asked = Complete this detail of the terms of reference ({ $blank }): { $question }
+finding-blank-unfit = Change this answer. It { $problem }
+finding-seat-unknown = The terms of reference have no member role called { $name }
+finding-attendee-unknown = The terms of reference have no attendee role called { $name }
+finding-office-unknown = There is no officer role called { $name }
+finding-meeting-kind-unknown = Choose from these types of meeting: { $names }. Your rules have none called “{ $name }”
+finding-meeting-unreadable = Check the date of meeting { $number } in the list
+finding-chair-missing = Choose someone who can act as { $chair }: { $seats }
+finding-secretariat-missing = Choose a secretary
+finding-second-person-missing = Choose different people as { $chair } and secretary. One approves what the other sets up
+finding-day-ahead = Choose a date that isn’t in the future. Anyone starting on { $day } can be appointed after set-up
+finding-row-place-unknown = Row { $row }: there’s no role called “{ $name }”{ $near ->
     [none] { "" }
-   *[other] ; perhaps “{ $near }” is meant
+   *[other] . The closest is “{ $near }”
  }
-finding-row-place-missing = Row { $row }: it names a person, but no place
-finding-row-place-several = Row { $row }: several places are called “{ $name }”
-finding-row-places-full = Row { $row }: all { $count } places called “{ $name }” are filled by earlier rows
-finding-row-place-taken = Row { $row }: an earlier row gives this place to { $name }
-finding-row-person-unknown = Row { $row }: nobody here is called “{ $name }”{ $near ->
+finding-row-place-missing = Row { $row }: this person has no role
+finding-row-place-several = Row { $row }: more than one role is called “{ $name }”
+finding-row-places-full = Row { $row }: earlier rows fill all { $count } roles called “{ $name }”
+finding-row-place-taken = Row { $row }: an earlier row gives this role to { $name }
+finding-row-person-unknown = Row { $row }: no one in this workspace is called “{ $name }”{ $near ->
     [none] { "" }
-   *[other] ; perhaps one of these is meant: { $near }
+   *[other] . Similar names: { $near }
  }
 finding-row-person-several = Row { $row }: { $count } people are called “{ $name }”
-finding-row-person-outside = Row { $row }: “{ $name }” is not in this Slack, and only people here can take a seat{ $near ->
+finding-row-person-outside = Row { $row }: “{ $name }” must join this workspace to be a member{ $near ->
     [none] { "" }
-   *[other] ; perhaps one of these is meant: { $near }
+   *[other] . Similar names: { $near }
  }
-finding-row-two-people = Row { $row }: a seat has one holder, but two people stand there ({ $name }). Choose one; the other can be their { $alternate }
-finding-row-day-unreadable = Row { $row }: “{ $name }” is no date that I can read; write it like 1 April 2025
-finding-row-day-ahead = Row { $row }: { $day } is still to come; whoever starts later can be appointed once the body has started
-finding-email-unreadable = “{ $line }” has no e-mail address: write Name <name@example.org>, one on each line
-finding-channel-missing = Please choose a channel
-finding-channel-not-joined = Quorate is not in that channel yet: type /invite @Quorate there, then send this again
-finding-channel-archived = That channel is archived: choose another, or have it restored first
-finding-channel-same = The body meets in that channel already
-finding-day-missing = Please choose a day
-finding-day-unreadable = That day cannot be read
-finding-day-past = That day has passed ({ $day }): choose today or a later day
-finding-day-order = The last day must not come before the first
-finding-agreed-empty = Please say who agreed it, and when
-finding-agreed-too-long = This is too long: please shorten it by { $over ->
-    [one] one character
-   *[other] { $over } characters
+finding-row-two-people = Row { $row }: choose one person for this role ({ $name }). The other can be their { $alternate }
+finding-row-day-unreadable = Row { $row }: write “{ $name }” as a date like 1 April 2025
+finding-row-day-ahead = Row { $row }: { $day } is in the future. You can appoint this person after set-up
+
+## Importing earlier records
+
+finding-earlier-no-sheet = Use the blank workbook. This one has no sheet called Decisions, Minutes, Actions, Interests or Budgets
+finding-earlier-sheet-long = Split this sheet across several workbooks. The limit is { $most } rows
+finding-earlier-column-missing = Add the column “{ $column }”, using the heading from the blank workbook
+finding-earlier-cell-missing = Fill in the column “{ $column }”
+finding-earlier-overspent = Check both amounts. The spending is more than the budget
+finding-earlier-day-unreadable = Write “{ $name }” as a date like 1 April 2026
+finding-earlier-day-ahead = Check the date. { $day } is in the future, and only past records can be imported
+finding-earlier-person-unknown = { $near ->
+    [none] Correct the name or remove the row. No one in this workspace is called “{ $name }”
+   *[other] Correct the name. No one in this workspace is called “{ $name }”. Similar names: { $near }
  }
-finding-place-unknown = The body has no place called { $name }
-finding-place-empty = Nobody holds that place
-finding-place-taken = { $person } holds that place already
+finding-earlier-person-several = Use a Slack member ID, such as U0123ABCD. More than one person is called “{ $name }”
+finding-earlier-kind-unknown = Replace “{ $name }” with financial, professional, personal or indirect
+
+## How a decision was made. From here on, sentences also appear in minutes, so they take no contractions.
+
 finding-record-incomplete = { $what ->
-    [open-for] Write under `decision` when the vote was `opened` and `closed`: without that there is no result yet
-    [decided-by] Write under `decision` who decided, as `by`: without that there is no result yet
-   *[other] A fact is missing, or contradicts another ({ $what }: { $names }), so there is no result yet
+    [open-for] There is no result until `decision` says when the vote was `opened` and `closed`
+    [decided-by] There is no result until `decision` says who decided, as `by`
+   *[other] There is no result yet, because a fact is missing or contradicts another ({ $what }: { $names })
  }
-finding-blank-open = The terms still have a blank to fill ({ $blank }), so there is no result yet
-finding-still-open = Voting is still open, until { $closes_at }
-finding-quorum-heads = { $present ->
-    [0] Nobody took part
-    [one] One took part
-   *[other] { $present } took part
- }, and the terms set a quorum of { $needed }
-finding-quorum-heads-sum = { $present ->
-    [0] Nobody took part
-    [one] One took part
-   *[other] { $present } took part
- }, and { $needed } { $needed ->
-    [one] is
-   *[other] are
- } needed for a quorum: { $sum }
-finding-quorum-some = Of the members whom the quorum names, { $present } took part, and { $needed } { $needed ->
-    [one] is
-   *[other] are
- } needed
-finding-quorum-some-sum = Of the members whom the quorum names, { $present } took part, and { $needed } { $needed ->
-    [one] is
-   *[other] are
- } needed: { $sum }
-finding-quorum-weighed = Those who took part come to { $present } { $by ->
-    [organisation] within the limit for each organisation
-   *[other] by { $by }
- }, and { $needed } { $needed ->
-    [one] is
-   *[other] are
- } needed for a quorum
-finding-quorum-weighed-sum = Those who took part come to { $present } { $by ->
-    [organisation] within the limit for each organisation
-   *[other] by { $by }
- }, and { $needed } { $needed ->
-    [one] is
-   *[other] are
- } needed for a quorum: { $sum }
-finding-quorum-office = { $seats } (or { A($alternate) }) must take part, and { $met ->
-    [yes] has
-   *[other] has not
+finding-blank-open = There is no result yet, because the terms of reference have a detail to complete ({ $blank })
+finding-still-open = Voting is open until { $closes_at }
+finding-decided-remotely = Decided { $channel ->
+    [urgent] by chair’s action
+   *[other] between meetings
+ }, as the rules allow
+finding-urgent-authority = { $why ->
+    [not-the-office] { $by } has no power to take chair’s action
+    [vacant] The role that can take chair’s action was vacant
+    [recused] { $by } could not take chair’s action, because of a ruling on an interest
+    [not-in-person] Only { $by } can take chair’s action, not { A($alternate) }
+   *[other] { $by } can take chair’s action when a decision is urgent
  }
-finding-quorum-stand-in = { $seats } (or { A($alternate) }) must take part, and { $standing_in } stood in for them
-finding-quorum-organisations = Each organisation needs { $each ->
-    [one] one voting member
-   *[other] { $each } voting members
- } taking part, and { $missing_count ->
-    [0] each has
-    [one] one has not: { $missing }
-   *[other] these have not: { $missing }
+finding-planned = This is in the agreed plan, so it goes to the next meeting for ratification without a vote
+finding-planned-asked = This is in the agreed plan, and was put to the members
+finding-commits-money = A member reported that this involves spending, so it counts as “{ $class }”. It was proposed as “{ $opened_as }”
+
+## Who was counted
+
+finding-recusals = { $seats } could not vote because of an interest{ $recused_in ->
+    [both] { "" }
+    [quorum] , but counted towards the quorum
+    [majority] , and did not count towards the quorum
+   *[neither] , and did not count towards the quorum or the majority
  }
-finding-inquorate = There was no quorum, so nothing could be decided
-finding-recusals = Ruled to have a conflict, and so { $recused_in ->
-    [both] without a vote
-    [quorum] without a vote, though counted towards the quorum
-    [majority] without a vote, and not counted towards the quorum
-   *[neither] not counted towards the quorum or the majority
- }: { $seats }
-finding-ruling-missing = Declared a conflict that nobody ruled on, which changes nothing in the result: { $seats }
-finding-ruling-needed = Declared a conflict that nobody has ruled on, and the result depends on the ruling: { $seats }
-finding-many-recused = More than a third of the members are ruled to have a conflict: { $recused } of { $in_post }
+finding-ruling-missing = { $seats } declared an interest. There was no ruling, but it would not change the result
+finding-ruling-needed = { $seats } declared an interest. There is no ruling yet, and the result depends on it
+finding-many-recused = More than a third of members could not vote because of an interest: { $recused } of { $in_post }
+finding-too-many-recused = { $recused } of { $in_post } could not vote because of an interest. No decision can be made if the number is above { $most }
 finding-doubled = { $vacant_in ->
-    [yes] One vote less
-   *[no] Left out
- }, because the person there holds another seat too and counts once: { $seats }
-finding-vacancies = Vacant, and so { $vacant_in ->
+    [yes] No separate vote
+   *[no] Not counted
+ }, because a person with more than one role counts once: { $seats }
+finding-vacancies = Vacant, so { $vacant_in ->
     [yes] without a vote
    *[no] not counted among the members
  }: { $seats }
-finding-alternates-unconfirmed = Somebody was noted as acting for these members, who have not confirmed it, which changes nothing in the result: { $seats }
-finding-confirmation-needed = Somebody was noted as acting for these members, who have not confirmed it, and the result depends on it: { $seats }
-finding-alternates-acting = { CAP(A($alternate)) } took part for: { $seats }
-finding-presence-unconfirmed = Noted by somebody else as being there, after giving a proxy, which changes nothing in the result: { $seats }
-finding-presence-needed = Noted by somebody else as being there, after giving a proxy, and the result depends on whether they were: { $seats }
-finding-proxies-counted = Voted by proxy, which { $lodged_in ->
-    [yes] counts towards the quorum too
-   *[no] does not count towards the quorum
- }: { $seats }
-finding-proxies-replaced = Voted after all, so their proxy was not needed: { $seats }
-finding-not-counted = Not counted ({ $why ->
-    [not-sent] the member says that they did not send this { $alternate }
-    [not-entitled] no right to vote here
-    [no-seat] nobody held the seat
-    [lapsed] the member had missed too much to vote
-    [not-notified] nobody was told of the { $alternate } beforehand
-    [casting-only] the person presiding votes only to break a tie
-    [alternate-over-limit] more were sent in place of members than the terms allow
-    [alternate-acting] the { $alternate } acts in the seat
-    [attending] the member took part, so no proxy was needed
-    [proxy-over-limit] the holder carried as many proxies as allowed
-    [organisation-split] the organisation’s votes disagree
-    [not-the-lead] another seat casts the organisation’s vote
-    [without-reason] a vote against counts only with a reason, and none was given
-    [too-late] it came after voting had closed
-   *[other] the terms do not count it
- }): { $seats }
-finding-position-noted = { $organisation } wrote beforehand that it is { $position ->
-    [for] for
+finding-lapsed = Not counted among the members, after too many absences from meetings or votes: { $seats }
+finding-alternates-acting = Represented by { A($alternate) }: { $seats }
+finding-alternates-unconfirmed = { $seats } { $seats_count ->
+    [one] has
+   *[other] have
+ } not confirmed who deputised for them. This does not change the result
+finding-confirmation-needed = { $seats } { $seats_count ->
+    [one] has
+   *[other] have
+ } not confirmed who deputised for them. The result depends on it
+finding-presence-unconfirmed = { $seats } gave a proxy, but someone else recorded them as present. This does not change the result
+finding-presence-needed = { $seats } gave a proxy, but someone else recorded them as present. The result depends on whether they were
+finding-proxies-counted = { $seats } voted by proxy, which { $lodged_in ->
+    [yes] counts
+   *[no] does not count
+ } towards the quorum
+finding-proxies-replaced = Proxy not used, because the member or their { $alternate } voted: { $seats }
+finding-not-counted = Vote not counted for { $seats }: { $why ->
+    [not-sent] the member says they did not send this { $alternate }
+    [not-entitled] they have no right to vote
+    [no-seat] no one held the role
+    [lapsed] the member had too many absences
+    [not-notified] the { $alternate } was not named in advance
+    [casting-only] the person in the chair votes only to break a tie
+    [alternate-over-limit] more people deputised than the rules allow
+    [alternate-acting] their { $alternate } was acting for them
+    [attending] the member took part, so the proxy was not needed
+    [proxy-over-limit] their proxy already held the most proxies allowed
+    [organisation-split] the organisation’s votes differ
+    [not-the-lead] another member casts the organisation’s vote
+    [without-reason] a vote against needs a reason, and none was given
+    [too-late] it arrived after voting closed
+   *[other] the rules do not allow it
+ }
+finding-position-noted = { $organisation } sent a written position { $position ->
+    [for] in favour
     [against] against
    *[other] neither for nor against
- }; that is noted, and is not a vote
-finding-organisation-absent = Nobody with a vote took part for { $organisation }, so nothing decided here commits it
-finding-lacks-authority = Without authority of their own for this: { $seats }. It is deferred to the next meeting
-finding-channel-not-allowed = The terms give no power to decide { $channel ->
-    [remote] outside a meeting
-    [urgent] urgently and alone
-   *[other] in this way
+ }. It is noted, but is not a vote
+finding-organisation-absent = No voting member took part for { $organisation }, so this decision does not commit it
+finding-lacks-authority = Deferred to the next meeting, because { $seats } did not have authority to decide
+
+## Quorum. $sum is the arithmetic, such as "75% of 11 is 8.25".
+
+finding-quorum-heads = { $present ->
+    [0] No one
+   *[other] { $present }
+ } took part. { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed for a quorum
+finding-quorum-heads-sum = { $present ->
+    [0] No one
+   *[other] { $present }
+ } took part. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed for a quorum
+finding-quorum-some = Of the members whom the quorum names, { $present } took part. { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+finding-quorum-some-sum = Of the members whom the quorum names, { $present } took part. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+group-quorum-some = From { $group }, { $present } took part. { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed for a quorum
+group-quorum-some-sum = From { $group }, { $present } took part. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed for a quorum
+finding-quorum-weighed = Those taking part totalled { $present } { $by ->
+    [organisation] within the limit for each organisation
+   *[other] by { $by }
+ }. { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed for a quorum
+finding-quorum-weighed-sum = Those taking part totalled { $present } { $by ->
+    [organisation] within the limit for each organisation
+   *[other] by { $by }
+ }. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed for a quorum
+finding-quorum-office = { $met ->
+    [yes] The quorum needs { $seats } or their { $alternate }, who has taken part
+   *[other] The quorum needs { $seats } or their { $alternate }, who has not taken part
  }
-    .next = Please bring it to the next meeting.
-finding-decided-remotely = Decided { $channel ->
-    [urgent] urgently
-   *[other] outside a meeting
- }, as the terms allow
-finding-urgent-authority = { $why ->
-    [not-the-office] The power to decide alone in urgent need is not with { $by }
-    [vacant] Nobody held the office that may decide alone in urgent need
-    [recused] { $by } was ruled to have a conflict, and so may not decide alone
-    [not-in-person] Only { $by } in person may decide alone, and not { A($alternate) }
-   *[other] { $by } may decide alone in urgent need
+finding-quorum-stand-in = The quorum needs { $seats } or their { $alternate }. { $standing_in } stood in for them
+finding-quorum-organisations = The quorum needs { $each ->
+    [one] 1 voting member
+   *[other] { $each } voting members
+ } from each organisation. { $missing_count ->
+    [0] This is met for each
+   *[other] This is not met for { $missing }
  }
-finding-planned = It was agreed in the plan already, so it needs no vote: the next meeting ratifies it
-finding-planned-asked = It was agreed in the plan already, and was put to the members
-finding-commits-money = A member said that it commits money, so it counts as “{ $class }”; it was opened as “{ $opened_as }”
-finding-consensus = { $count ->
-    [0] Nobody objected
-   *[other] Objected: { $objectors }
+finding-inquorate = Not quorate, so no decision could be made
+finding-quorum-fallback = { $met ->
+    [yes] The usual quorum was not met, but the rules allow a smaller one here
+   *[other] Neither the usual quorum nor the smaller one allowed here was met
  }
-finding-vote-follows = It can now be put to the vote
-finding-failed-again = { $then ->
-    [disputed] Not agreed by all a second time, so it goes to the dispute procedure
-    [lost] Not carried this time either, and there it ends
-    [deferred] Not carried, so it is put off
-   *[other] Not agreed by all, so it goes to the next meeting
+finding-quorum-missed = { $then ->
+    [extended] A vote that is not quorate is extended once
+    [above] If a vote is not quorate, the parent committee decides
+    [again] A vote that is not quorate is held once more
+   *[other] If a vote is not quorate, there is no decision and the proposal can be put again
  }
-finding-refused-unanimously = Refused unanimously, so there is no disagreement to refer to another meeting
-finding-may-escalate = It may also be raised between the organisations themselves
-finding-ratification = { $met ->
-    [yes] The next meeting has ratified it
-    [no] The next meeting did not ratify it, so the decision has ended
-   *[other] The next meeting has to ratify it
- }
-finding-signature = { $met ->
-    [yes] An authorised signatory has signed it
-   *[other] An authorised signatory has to sign it
- }
-finding-signature-declined = The signatory has declined to sign it
-finding-share = { $unit ->
-    [organisation] { $for ->
-        [one] One organisation voted for
-       *[other] { $for } organisations voted for
+
+## Majority
+
+finding-share = { $for } of { $unit ->
+    [organisation] { $base ->
+        [one] 1 organisation
+       *[other] { $base } organisations
      }
-   *[other] { $for } voted for
- }, and { $needed } of { $base } { $needed ->
-    [one] was
-   *[other] were
- } needed: { $sum }
-finding-majority = { $unit ->
-    [organisation] { $for ->
-        [one] One organisation voted for
-       *[other] { $for } organisations voted for
+   *[other] { $base }
+ } in favour. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+finding-majority = { $for } of { $unit ->
+    [organisation] { $base ->
+        [one] 1 organisation
+       *[other] { $base } organisations
      }
-   *[other] { $for } voted for
- }, and { $needed } of { $base } { $needed ->
-    [one] was
-   *[other] were
- } needed: { $sum }
-finding-unanimity = { $unit ->
-    [organisation] { $for ->
-        [one] One organisation voted for
-       *[other] { $for } organisations voted for
+   *[other] { $base }
+ } in favour. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+finding-unanimity = { $for } of { $unit ->
+    [organisation] { $base ->
+        [one] 1 organisation
+       *[other] { $base } organisations
      }
-   *[other] { $for } voted for
- }, and { $needed ->
-    [one] the only one
-   *[other] all { $needed }
- } with a vote had to
+   *[other] { $base }
+ } in favour. { $needed ->
+    [1] 1 was needed
+    [2] Both were needed
+   *[other] All { $needed } were needed
+ }
 finding-votes = { $unit ->
     [organisation] { $for ->
-        [one] One organisation voted for
-       *[other] { $for } organisations voted for
+        [one] 1 organisation
+       *[other] { $for } organisations
      }
-   *[other] { $for } voted for
- }, and { $needed } { $needed ->
-    [one] was
-   *[other] were
+   *[other] { $for }
+ } in favour. { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
  } needed
-finding-ceiling = { $of ->
-    [for] Votes for
-    [against] Votes against
-    [abstain] Abstentions
-    [silent] Members who did not vote
-    [absent] Members who were away
-    [recused] Members with a conflict
-    [vacant] Vacant seats
-    [present] Members who took part
-    [responded] Members who voted
-    [votes_cast] Votes for and against
-   *[other] Members
- }: { $count }; the most allowed is { $needed }
-finding-no-vote-for = Nobody voted for it, so it is not carried
-finding-tie = There were as many votes for as against, { $for } each{ $tie_is ->
-    [lost] , and a tie is not carried
-    [carried] , and the terms say that this carries it
-    [referred] , so the terms put it to somebody else
-   *[other] { "" }
- }
-finding-tie-of-some = As the rule for this vote counts them, there were as many votes for as against, { $for } each{ $tie_is ->
-    [carried] , and the terms say that this carries it
-    [referred] , so the terms put it to somebody else
-   *[other] { "" }
- }
-finding-casting-vote = { $met ->
-    [unknown] { $presiding } presided and abstained. An abstention is not a casting vote, so it did not break the tie
-   *[other] { $presiding } presided, and gave the casting vote: { $choice }
- }
-finding-casting-not-given = { $why ->
-    [declined] The casting vote was declined
-    [lapsed] The casting vote was not given in time, and lapsed
-   *[other] No one could give the casting vote, which needs someone who presides, is present and is not ruled out
- }
-finding-casting-not-counted = A casting vote was given, and does not count: { $why ->
-    [nobody-presides] nobody presided
-    [vacant] nobody holds that seat
-    [recused] the person who gave it was ruled to have a conflict
-    [not-notified] nobody was told of the { $alternate } beforehand
-    [alternate-over-limit] more were sent in place of members than the terms allow
-    [no-tie] there was no tie that it could settle
-   *[other] the terms give nobody one
- }
-finding-in-order = This is in order
-finding-not-entitled = You have no vote on this decision: people in attendance may speak, but not vote
-    .next = If you should be voting for a member, ask them to choose “Send { A($alternate) }” on the card.
-finding-not-entitled-seated = { $seat } may speak, and has no vote of their own
-finding-not-entitled-yours = You may speak on this, and have no vote: your seat has none
-    .next = If you should be voting for another member, ask them to choose “Send { A($alternate) }” on the card.
-finding-no-seat = You are not a member of this body, so you have no vote on this decision
-    .next = If you should be voting for a member, ask them to choose “Send { A($alternate) }” on the card. If you are a member, please tell the secretariat.
-finding-recused = You have no vote on this decision: it was ruled that there is a conflict
-    .next = If you think that the ruling is wrong, speak to the person who made it before voting closes.
-finding-closed = Voting has closed
-    .next = The result is in the channel. To decide the matter again, somebody has to open a new decision.
-finding-not-notified = Nobody was told beforehand who acts for { $seat }
-    .next = Please tell the secretariat before the next decision.
-finding-alternate-acting = { CAP(A($alternate)) } acts for { $seat } on this decision
-    .next = Please speak to them: they can change their vote until voting closes.
-finding-alternate-acting-yours = Your { $alternate } acts for you on this decision
-    .next = Please speak to them: they can change their vote until voting closes.
-finding-no-alternates = The terms of this body do not let you send { A($alternate) }
-    .next = Please vote yourself.
-finding-alone-no-ballots = One person decides this alone, so nobody votes on it
-    .next = You need do nothing: the members are told the result.
-finding-may-not-open = Only { $who } can open { $channel ->
-    [remote] a decision outside a meeting
-    [urgent] an urgent decision
-   *[other] a decision
- }
-    .next = Please ask them to open it.
-finding-not-in-person = { CAP(A($alternate)) } cannot use this power
-    .next = Please ask the member in person.
-finding-plan-not-alone = The next meeting ratifies what was agreed in the plan, so nobody decides it alone
-    .next = Please open it to the members instead.
-finding-reason-needed = Please say why it cannot wait for a meeting
-finding-consensus-first = You must try to agree before you hold a vote
-    .next = Please look for agreement in discussion first.
-finding-closes-in-the-past = That deadline has passed already
-    .next = Please choose a later one.
-finding-open-too-short = Votes must stay open for { $days ->
-    [one] at least one day
-   *[other] at least { $days } days
- }: the earliest deadline is { $earliest }
-    .next = Please choose a later one.
-finding-no-proxies = The terms of this body do not allow proxy votes
-    .next = Please vote yourself, or send { A($alternate) }.
-finding-proxy-over-limit = { $holder } already carries as many proxies as the terms allow ({ $most })
-    .next = Please choose another member, or vote yourself.
-finding-holder-not-entitled = { $holder } has no vote here, so cannot carry a proxy
-    .next = Please choose another member.
-finding-holder-recused = { $holder } was ruled to have a conflict, so cannot carry a proxy
-    .next = Please choose another member.
-finding-person-needed = Please choose a person
-finding-already-a-member = { $person } is a member of this body already
-    .next = { $has_proxies ->
-        [yes] Please choose somebody who is not a member, or give that member a proxy.
-       *[no] Choose someone who isn’t a member. A non-voting member can deputise only for their own organisation’s voting member.
+finding-votes-sum = { $unit ->
+    [organisation] { $for ->
+        [one] 1 organisation
+       *[other] { $for } organisations
      }
-finding-acts-for-another = { $person } already acts for another member: { $seats }
-    .next = Please choose somebody else.
-finding-rules-on-the-seat = { $person } has been asked to rule on a conflict of { $seat }, and so cannot act for them
-    .next = Please choose somebody else.
-finding-rules-on-the-seat-yours = { $person } has been asked to rule on your conflict, and so cannot act for you
-    .next = Please choose somebody else.
-finding-alternate-of-an-alternate = { CAP(A($alternate)) } cannot send { A($alternate) } in turn
-    .next = Please tell the member, who can ask somebody else.
-finding-no-casting-vote = The terms of this body give nobody a casting vote
-    .next = You need do nothing.
-finding-no-tie = The vote is not tied, so no casting vote is needed
-    .next = You need do nothing.
-finding-own-conflict = Nobody rules on a conflict of their own
-    .next = Somebody else has been asked to rule.
-finding-no-signature = The terms of this body ask for no signature
-    .next = You need do nothing.
-finding-not-signatory = Only an authorised signatory can sign this decision
-    .next = The signatories have been asked already. If you are one of them, please tell the secretariat: the register does not say so.
-finding-signed-by-decider = You decided this alone, so you cannot sign it as well
-    .next = Another signatory has to sign it.
-finding-signatory-voted = You had a part in this decision, so you cannot sign it as well
-    .next = Another signatory has to sign it.
-finding-signatory-recused = It was ruled that you have a conflict in this decision, so you cannot sign it
-    .next = Another signatory has to sign it.
-finding-no-such-meeting = The terms have no meeting of the kind “{ $kind }”
-    .next = Please choose another kind.
-finding-may-not-call = Only { $who } can call such a meeting
-    .next = Please ask them to call it.
-finding-matters-needed = The notice must say what is to be discussed
-    .next = Please name the matters.
-finding-not-agreed = These have to agree first: { $missing }
-    .next = Please ask them.
-finding-may-not-close = Only { $who } can close the meeting
-    .next = Please ask them.
-finding-financial-log = The financial log has to be completed first, even if there is nothing to record
-    .next = Please complete it, then close the meeting.
-finding-no-ratification = The terms of this body do not ask for this to be ratified
-    .next = You need do nothing.
-finding-may-not-ratify = Only { $who } can record what the meeting decided
-    .next = Please ask them.
-finding-notice = { $met ->
-    [yes] The notice is long enough
-   *[other] The notice is too short
- }: { $clear_days ->
-    [one] one { $count ->
-        [days] day
-        [working-days] working day
-       *[other] clear day
-     } is
-   *[other] { $clear_days } { $count ->
-        [days] days
-        [working-days] working days
-       *[other] clear days
-     } are
- } needed, { $met ->
-    [yes] and the earliest day was { $earliest }
-   *[other] so the earliest day is { $earliest }
- }
-    .next = Please choose a later day.
-finding-no-notice-named = The terms do not say how long the notice for such a meeting must be
-finding-held-before-notice = The meeting would be held before its notice goes out
-    .next = Please choose a later day.
-finding-notice-hours = { $met ->
-    [yes] The notice is long enough: { $hours ->
-        [one] one hour is
-       *[other] { $hours } hours are
-     } needed, and the earliest time was { $earliest }
-   *[other] The notice is too short: { $hours ->
-        [one] one hour is
-       *[other] { $hours } hours are
-     } needed, so the earliest time is { $earliest }
- }
-    .next = Please choose a later time.
-finding-open-few-hours = Votes must stay open for at least { $hours ->
-    [one] one hour
-   *[other] { $hours } hours
- }: the earliest deadline is { $earliest }
-    .next = Please choose a later one.
-finding-open-many-hours = Votes may stay open for { $hours ->
-    [one] one hour
-   *[other] { $hours } hours
- } at the most, until { $latest }
-    .next = Please choose an earlier deadline.
-finding-lapsed = Not counted among the members, for they missed too many meetings or votes: { $seats }
-finding-vote-lost = You have no vote on this: you missed { $what ->
-    [votes] { $number ->
-        [one] a vote
-       *[other] { $number } votes running
+   *[other] { $for }
+ } in favour. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+votes-to-against = { $for } in favour and { $against } against. With that many against, { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+votes-of-all-there = { $unit ->
+    [organisation] { $for ->
+        [one] 1 organisation
+       *[other] { $for } organisations
      }
-   *[other] { $number ->
-        [one] a meeting
-       *[other] { $number } meetings running
-     }
- }
-    .next = You can vote again once you come to a meeting.
-finding-alternate-too-late = For this meeting, members had to say by { $until } who comes in their place
-    .next = Please come yourself, or send apologies.
-finding-alternate-too-often = Nobody can come in this member’s place again this year: the terms allow it for { $number ->
-    [one] one meeting
-   *[other] { $number } meetings
- } a year
-    .next = Please come yourself, or send apologies.
-finding-members-decide = By these terms members decide themselves whether a conflict keeps them from voting: { $seat }
-    .next = Please ask them to declare it.
-finding-no-meeting-on-request = The terms do not let members have a meeting called
-    .next = Please ask the { $chair }.
-finding-no-stop = The terms do not let members stop a vote
-    .next = Please ask whoever opened it to withdraw it.
-finding-too-few-ask = { $needed ->
-    [0] This does not have the support that the terms ask for
-   *[other] More members have to support this: it has { $count } of the { $needed } needed
- }
-    .next = Please ask them.
-finding-petition-over = This has been done already, or nobody wants it any more
-    .next = You need do nothing.
-finding-joined-already = You support this already
-    .next = You need do nothing.
-
-## Words
-
-waits-veto = the time for a veto to pass
-not-open-as-it-must = Not carried, as it was not open for the time that the terms set
-result-tied = Not carried, as the votes were tied
-result-tied-ended = { $why ->
-    [declined] Not carried, as the votes were tied and the casting vote was declined
-    [lapsed] Not carried, as the votes were tied and the casting vote lapsed
-   *[other] Not carried, as the votes were tied and no one could give the casting vote
- }
-group-quorum-some = From { $group }, { $present } took part, and { $needed } { $needed ->
-    [one] is
-   *[other] are
- } needed for a quorum
-group-votes-of-some = From { $group }, { $count } voted for, and { $needed } { $needed ->
-    [one] was
-   *[other] were
+   *[other] { $for }
+ } in favour. { $of ->
+    [votes_cast] No vote could be against
+    [responded] Everyone who voted had to be in favour
+   *[present] Everyone who took part had to be in favour
+ }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+not-unanimous = { $sentence }. No vote in favour came from { $blocked_by }
+finding-votes-of-some = Of the members this clause counts, { $count } voted in favour. { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+finding-votes-of-some-sum = Of the members this clause counts, { $count } voted in favour. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+group-votes-of-some = From { $group }, { $count } voted in favour. { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+group-votes-of-some-sum = From { $group }, { $count } voted in favour. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
  } needed
 group-only = { $sentence }, counting only { $group }
+finding-votes-weighed = Votes in favour totalled { $count } { $by ->
+    [organisation] within the limit for each organisation
+   *[other] by { $by }
+ }. { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+finding-votes-weighed-sum = Votes in favour totalled { $count } { $by ->
+    [organisation] within the limit for each organisation
+   *[other] by { $by }
+ }. { CAP($sum) }, so { $needed ->
+    [one] 1 was
+   *[other] { $needed } were
+ } needed
+finding-votes-in-each = { $met ->
+    [yes] Each organisation had enough votes in favour
+   *[other] Each organisation needs enough votes in favour. Too few came from { $lacking }
+ }
+finding-floor = { CAP($sets) }: { $count }. The minimum is { $needed }
+finding-floor-together = { CAP($sets) } together: { $count }. The minimum is { $needed }
+finding-ceiling = { CAP($sets) }: { $count }. The maximum is { $needed }
+finding-ceiling-together = { CAP($sets) } together: { $count }. The maximum is { $needed }
 vetoed-by = Vetoed by { $blocked_by }. One vote against is enough to defeat it
 vetoed-by-group = Vetoed by { $blocked_by }. One vote against from { $group } is enough to defeat it
-not-unanimous = { $sentence }. No vote in favour came from { $blocked_by }
-set-for = votes for
+finding-no-vote-for = No one voted in favour, so it is not carried
+finding-consensus = { $count ->
+    [0] No one objected
+   *[other] { $objectors } objected
+ }
+finding-vote-follows = The proposal can now go to a vote
+set-for = votes in favour
 set-against = votes against
 set-abstain = abstentions
 set-votes_cast = votes for and against
 set-responded = members who voted
 set-silent = members who did not vote
-set-eligible = members who may vote
-set-entitled = members with a vote
-set-seats = seats
+set-eligible = members who can vote
+set-entitled = voting members
+set-seats = members, including vacancies
 set-in_post = members in post
 set-present = members who took part
-set-absent = members who were away
-set-recused = members with a conflict
-set-vacant = vacant seats
-votes-to-against = { $for } voted for and { $against } against. With so many against, it takes { $needed } for
-votes-of-all-there = { $for } voted for, and it takes everybody who took part: { $needed }
-not-to-be-taken-so = No decision, as it cannot be taken in this way
-referred-on-a-tie = Tied, so it is referred
-refusal-reading = { $refusal } How this is read: { $said }{ $cited }.
-otherwise-next = If you think that this is wrong, please tell the secretariat.
+set-absent = absent members
+set-recused = members barred by an interest
+set-vacant = vacancies
+
+## Ties
+
+finding-tie = The vote was tied: { $for } for, { $for } against{ $tie_is ->
+    [lost] . A tied proposal falls
+    [carried] . Under the rules, a tied proposal is carried
+    [referred] . Under the rules, a tied proposal is referred
+   *[other] { "" }
+ }
+finding-tie-of-some = As this rule counts votes, the vote was tied: { $for } for, { $for } against{ $tie_is ->
+    [carried] . Under the rules, a tied proposal is carried
+    [referred] . Under the rules, a tied proposal is referred
+   *[other] { "" }
+ }
+finding-casting-vote = { $met ->
+    [unknown] { $presiding }, in the chair, abstained. An abstention is not a casting vote, so it did not break the tie
+   *[other] { $presiding }, in the chair, gave the casting vote: { $choice }
+ }
+finding-casting-not-given = { $why ->
+    [declined] The casting vote was declined
+    [lapsed] The casting vote was not given in time, and lapsed
+   *[other] No one could give the casting vote, which needs someone in the chair who is present and not ruled out
+ }
+finding-casting-not-counted = A casting vote was given but does not count, because { $why ->
+    [nobody-presides] no one was in the chair
+    [vacant] that role is vacant
+    [recused] the person who gave it was ruled out by an interest
+    [not-notified] the { $alternate } was not named in advance
+    [alternate-over-limit] more people deputised than the rules allow
+    [no-tie] there was no tie that it could break
+   *[other] the rules do not allow one
+ }
+
+## After the vote
+
+finding-failed-again = { $then ->
+    [disputed] Not agreed by all a second time, so it goes to the dispute procedure
+    [lost] Not carried this time either, so the proposal falls
+    [deferred] Not carried, so it is deferred
+   *[other] Not agreed by all, so it goes to the next meeting
+ }
+finding-refused-unanimously = Rejected unanimously, so there is no disagreement to refer to another meeting
+finding-may-escalate = The organisations can also raise it with each other directly
+finding-ratification = { $met ->
+    [yes] Ratified at a meeting
+    [no] Not ratified, so the decision falls
+   *[other] Subject to ratification at the next meeting
+ }
+finding-signature = { $met ->
+    [yes] Signed by an authorised signatory
+   *[other] An authorised signatory must sign
+ }
+finding-signature-declined = The signatory declined to sign
+finding-veto = { $met ->
+    [yes] No veto was used in the time allowed
+    [no] The decision was vetoed
+   *[other] The decision can still be vetoed
+ }
+waits-veto = the time for a veto to pass
+not-open-as-it-must = Not carried, as voting was not open for the time required
+not-to-be-taken-so = No decision, as it cannot be made this way
+referred-on-a-tie = Tied, so referred
+result-tied = Tied, so not carried
+result-tied-ended = { $why ->
+    [declined] Not carried, as the vote was tied and the casting vote was declined
+    [lapsed] Not carried, as the vote was tied and the casting vote lapsed
+   *[other] Not carried, as the vote was tied and no one could give the casting vote
+ }

@@ -87,7 +87,6 @@ receipt = { $choice ->
     [against] You voted against { $decision }.
    *[abstain] You abstained on { $decision }.
  } Your receipt is { $ballot }.
-refusal = { $why } Nothing was recorded. { $next }
 button-appoint = Change members
 language-name = English
 language-read = Read in English
@@ -185,11 +184,9 @@ meeting-kind-ordinary = Ordinary meeting
 meeting-kind-additional = Additional meeting
 meeting-kind-extraordinary = Extraordinary meeting
 sum-at-least = { $share } of { $base } is { $exact }
-sum-rounded = { $share } of { $base } is { $exact }, rounded up
-sum-more-than = { $share } of { $base } is { $exact }, and it takes more than that
+sum-more-than = the rule is more than { $share } of { $base }
 sum-plus = { $base } plus { $count }
 sum-minus = { $base } minus { $count }
-sum-all = all { $base }
 mixed = { $whole } { $rest }
 actor-chair = the { $chair }
 actor-vice-chair = the vice-chair

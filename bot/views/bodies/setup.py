@@ -222,7 +222,7 @@ def errors_at(
         short = name.partition(".")[0]
         part = name.rpartition(".")[0]
         place = next((one for one in (name, part, short) if one in there), there[0] if there else name)
-        said.setdefault(place, []).append(words.finding(finding, terms))
+        said.setdefault(place, []).append(words.field_error(finding, terms))
     return {place: " ".join(sentences)[:2900] for place, sentences in said.items()}
 
 

@@ -60,7 +60,7 @@ def opening(
         elif name == "time" and twice(wrong.get("time")):
             blocks.append(which_of(wrong["time"], words, typed.get(WHICH, "")))
         elif name in wrong:
-            blocks.append(rich(paragraph(words.finding(wrong[name], body.terms), bold=True)))
+            blocks.append(rich(paragraph(words.field_error(wrong[name], body.terms), bold=True)))
     if body.terms.channels[way].alone:
         blocks.insert(0, rich(paragraph(_alone(body, words, way))))
     if form_of == "mistake" and (amended := body.terms.channels[way].amended) is not None:

@@ -84,7 +84,7 @@ def _notice(brief: CallingBrief, words: Words) -> list[Block]:
     """The sum for the day chosen; and the earliest lawful day."""
     said = []
     if brief.notice is not None:
-        said.append(words.finding(brief.notice, brief.terms))
+        said.append(words.field_error(brief.notice, brief.terms))
         said += [] if brief.notice.met is False else [words.say("call-given")]
     elif brief.earliest is not None:
         said.append(words.say("call-earliest", day=words.due(brief.earliest)))

@@ -70,7 +70,7 @@ def _notice(brief: MovingBrief, words: Words) -> list[Block]:
     """The sum for the day chosen, counted from now; before one is chosen, the earliest day."""
     if brief.notice is not None:
         given = "" if brief.notice.met is False else words.say("call-given")
-        return [context(f"{words.finding(brief.notice, brief.terms)} {given}".strip())]
+        return [context(f"{words.field_error(brief.notice, brief.terms)} {given}".strip())]
     if brief.earliest is not None:
         return [context(words.say("call-earliest", day=words.due(brief.earliest)))]
     return [context(words.say("call-no-notice"))]

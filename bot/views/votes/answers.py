@@ -31,7 +31,7 @@ from bot.views.decisions.tallies import ratified_how, tally
 from bot.views.decisions.titles import by_names, in_short, sitting
 from bot.views.decisions.vote_blocks import render_notice
 from bot.views.decisions.wording import instruction, named, running, until, what_follows
-from bot.views.votes.refused import decision_of, instead, knowing
+from bot.views.votes.refused import decision_of, instead, knowing, name_act
 
 if TYPE_CHECKING:
     from bot.services.people.seated import Seated
@@ -43,8 +43,9 @@ def refusal(place: DecisionBrief | Seated | None, data: Data, words: Words) -> M
     """To whoever pressed: which clause stands in the way, that nothing was recorded, and what can be done instead."""
     found = data.get("finding")
     finding = spoken(found if isinstance(found, Mapping) else {})
-    lines = [knowing(words, place).reason(finding, place.terms if place else None, marked=True)]
     brief = decision_of(place)
+    act = name_act(text_of(data, "act"), finding, brief)
+    lines = [knowing(words, place).reason(finding, place.terms if place else None, marked=True, act=act)]
     if brief is None:
         return note(lines)
     key = "refusal-about-open" if running(brief) and brief.closes_at else "refusal-about"

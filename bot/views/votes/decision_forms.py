@@ -160,7 +160,7 @@ def field_errors(
     said: dict[str, str] = {}
     for name, finding in errors.items():
         place = name if name in there or not there else there[0]
-        words_here = words.finding(finding, terms)
+        words_here = words.field_error(finding, terms)
         if _stands_there(words_here, found):
             words_here = words.say("field-change" if place == name else "field-see-below")
         if name == "against" and finding.code not in {"vote-unclear", "denied-before"}:

@@ -50,6 +50,13 @@ def decision_of(place: Place | None) -> DecisionBrief | None:
     return place if isinstance(place, DecisionBrief) else None
 
 
+def name_act(act: str, finding: Finding, brief: DecisionBrief | None) -> str:
+    """Return the name of a refused action. A voter whose earlier vote still counts was only refused a change."""
+    has_voted = brief is not None and brief.reader is not None and brief.reader.my_ballot is not None
+    is_change = finding.code == "ballot-stands" or (has_voted and finding.code in {"closed", "decision-closed"})
+    return "ballot-change" if act == "ballot" and is_change else act
+
+
 def page(finding: Finding, place: Place | None, words: Words) -> Block:
     """A refusal in the place of a form. A further page may be one more than Slack opens, so only a vote is offered."""
     shown = pages.refusal(finding, place.terms if place else None, knowing(words, place))

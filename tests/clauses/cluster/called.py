@@ -10,7 +10,7 @@ async def only_core_members_vote(room):
     """Those in attendance and patients may read along. A vote of theirs is refused, with the clause."""
     for who in ("FINANCE", "GUEST"):
         await room.taps(who, "vote.for", on="Wound-care clinic")
-        assert "2.2" in await room.told(who, "Nothing was recorded")
+        assert "2.2" in await room.told(who, "Your vote was not recorded")
 
 
 @clause("5.1")
@@ -20,7 +20,7 @@ async def a_week_of_notice(room):
     await room.taps("LEAD", "call.kind", "additional")
     facts = {"time": "14:00", "place": "Town hall", "matters": "Winter pressures\nFlu clinics"}
     assert "notice" in await room.wrong("LEAD", date=room.day(7).isoformat(), **facts)
-    assert "earliest day" in room.window("LEAD")
+    assert "or later." in room.window("LEAD")
     await room.sends("LEAD", date=room.day(8).isoformat(), **facts)
     assert "Winter pressures" in await room.said("Additional meeting on ")
 

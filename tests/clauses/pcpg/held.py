@@ -23,7 +23,7 @@ async def seven_members_make_the_quorum(room):
     await room.sends(CHAIR, outcome="done")
     await room.taps(CHAIR, "meeting.put")
     beds = {"title": "Ten beds", "text": "That ten more beds open in January.", "consensus": "agreed"}
-    assert "no quorum, so nothing could be decided (clause 6)" in await room.sends(CHAIR, **beds)
+    assert "Not quorate, so no decision could be made (clause 6)" in await room.sends(CHAIR, **beds)
     await room.types("TEAMLEADER", "/quorate here")
     assert "Quorate: 7 present, 7 needed" in await _page(room)
 
@@ -65,8 +65,8 @@ async def joint_posts_have_no_vote_of_their_own(room):
     """Whoever is employed by two organisations counts to the quorum, and has no vote of their own."""
     await puts(room, title="Day ward", text="That the day ward closes in May.", consensus="vote")
     await room.taps("TEAMLEADER", "vote.for", on="the day ward closes in May")
-    refusal = await room.told("TEAMLEADER", "You may speak on this, and have no vote")
-    assert "(clause 6). Nothing was recorded" in refusal
+    refusal = await room.told("TEAMLEADER", "In your role you can speak but not vote")
+    assert "Your vote was not recorded. In your role you can speak but not vote (clause 6)." in refusal
 
 
 async def _vote(room, words, votes):
@@ -81,8 +81,8 @@ async def _vote(room, words, votes):
 async def attendees_have_no_vote(room):
     """Somebody in attendance who taps a vote is told that it was not recorded, and why."""
     await room.taps("ALTERNATE2", "vote.for", on="the day ward closes in May")
-    refusal = await room.told("ALTERNATE2", "You have no vote on this decision")
-    assert "people in attendance may speak, but not vote (clause 6). Nothing was recorded" in refusal
+    refusal = await room.told("ALTERNATE2", "Your vote was not recorded")
+    assert "Only members can vote (clause 6)." in refusal
 
 
 @clause("6")

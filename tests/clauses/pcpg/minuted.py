@@ -60,7 +60,7 @@ async def dates_are_proposed_every_two_months(room):
 async def urgent_matters_have_a_meeting_of_their_own(room):
     """Chair, Vice Chair or secretariat can call an additional meeting for any day. Its notice names the matters."""
     await room.types("SENIORAHP", "/quorate meeting new")
-    assert "can call such a meeting" in room.window("SENIORAHP")
+    assert "can call this type of meeting" in room.window("SENIORAHP")
     await room.types(VICE, "/quorate meeting new")
     await room.taps(VICE, "call.kind", "additional")
     await room.sends(VICE, date="2026-12-31", time="09:00", place="Online", matters="Flood at the day centre")

@@ -14,7 +14,7 @@ async def a_voting_member_calls_an_extraordinary_meeting(room):
     await room.types(CCG, "/quorate meeting new")
     facts = {"kind": "extraordinary", "time": "10:00", "matters": "Day care costs\nSchedule 3"}
     short = await room.wrong(CCG, date=room.day(3).isoformat(), **facts)
-    assert "3 clear days are needed" in short
+    assert "3 clear days’ notice" in short
     assert "(clause 4.6)" in short
     await room.sends(CCG, date=room.day(4).isoformat(), **facts)
     assert "Extraordinary meeting on " in await room.said("> Day care costs")
@@ -23,7 +23,7 @@ async def a_voting_member_calls_an_extraordinary_meeting(room):
 @clause("1.1")
 async def the_chair_invites_others_for_an_item(room):
     """Only an alternate chair can invite somebody for an item. The guest reads when and on what they may speak."""
-    assert "Only those who preside" in await room.types("SECRETARY", "/quorate invite")
+    assert "Only those who take the chair" in await room.types("SECRETARY", "/quorate invite")
     await room.types(COUNCIL, "/quorate invite")
     await room.sends(COUNCIL, item=room.choice(COUNCIL, "Day care costs"), person="U0FINANCE", access="no")
     assert "You can speak, but not vote" in await room.told("FINANCE", "Day care costs")
@@ -38,10 +38,10 @@ async def each_partner_needs_a_vote_there(room):
     await room.types(COUNCIL, "/quorate here")
     page = await room.types(CHAIR, "/quorate run")
     assert "1 partner present, 2 needed" in page
-    assert "one has not: Clinical Commissioning Group (clause 4.2)" in page
+    assert "This is not met for Clinical Commissioning Group (clause 4.2)" in page
     await room.taps(CHAIR, "meeting.settle")
     await room.sends(CHAIR, outcome="done")
-    assert "no quorum, so nothing could be decided (clause 4.2)" in await _puts(room, "Day care")
+    assert "Not quorate, so no decision could be made (clause 4.2)" in await _puts(room, "Day care")
 
 
 async def _puts(room, title, **facts):
@@ -67,7 +67,7 @@ async def a_notified_deputy_counts(room):
 async def an_alternate_chair_may_have_no_vote(room):
     """Either alternate chair can begin and run a meeting. The one without a vote is told so when tapping one."""
     await room.taps(CHAIR, "vote.for", on="That we agree to this: Day care")
-    assert "You may speak on this, and have no vote" in await room.told(CHAIR, "Nothing was recorded")
+    assert "you can speak but not vote" in await room.told(CHAIR, "Your vote was not recorded")
 
 
 @clause("5.2")
@@ -77,8 +77,8 @@ async def who_lacks_authority_has_it_deferred(room):
     await room.taps(DEPUTY, "vote.for", on="You are at the meeting for")
     await _closes_the_vote(room)
     why = await room.explains("COUNCILS151OFFICER", "Deferred to the next meeting: Day care")
-    assert "Without authority of their own for this" in why
-    assert "deferred to the next meeting (clause 5.2)" in why
+    assert "Deferred to the next meeting, because" in why
+    assert "did not have authority to decide (clause 5.2)" in why
     await room.leaves(COUNCIL)
     assert "when your organisation has approved “Day care”" in await room.types(COUNCIL, "/quorate duties")
     await room.types(COUNCIL, "/quorate done")
@@ -89,7 +89,7 @@ async def _closes_the_vote(room):
     await room.leaves(CHAIR)
     await room.types(CHAIR, "/quorate run")
     await room.taps(CHAIR, "meeting.close-vote")
-    if "not voted yet" in room.window(CHAIR):
+    if "yet to vote" in room.window(CHAIR):
         await room.sends(CHAIR)
 
 

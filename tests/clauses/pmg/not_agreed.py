@@ -102,6 +102,6 @@ async def an_extraordinary_meeting_decides_what_its_notice_named(room):
     await room.taps(COUNCIL, "agenda.agree")
     await begun(room, room.at(5, 10))
     await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Redistribute contributions"))
-    assert "was not in the notice of this meeting" in room.window(CHAIR)
+    assert "wasn’t in the notice of this meeting" in room.window(CHAIR)
     assert "Carried" in await voted(room, "Home care overspend", ccg="for")
     await closed(room)

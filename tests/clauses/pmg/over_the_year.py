@@ -85,7 +85,7 @@ async def the_ccg_is_reminded_of_its_budget(room):
 async def what_is_not_agreed_can_be_raised_between_the_partners(room):
     """The explanation of a vote that was not unanimous says that the partners may also raise the matter between themselves."""
     explained = await room.explains("COUNCILS151OFFICER", "Not agreed by all")
-    assert "raised between the organisations themselves (clause 6.1)" in explained
+    assert "raise it with each other directly (clause 6.1)" in explained
 
 
 @clause("2.1.4")

@@ -91,7 +91,7 @@ def _of_people(terms, facts, found):
             yield f"a sum counts them: {said}"
         if one.code == "recusals" and "or the majority" in said and any(seats & base for base in bases["vote"]):
             yield f"a sum counts them: {said}"
-        away = "not counted towards the quorum" in said or "does not count towards the quorum" in said
+        away = "not count towards the quorum" in said
         if one.code in {"recusals", "proxies-counted"} and away and seats & here.present:
             yield f"they were counted as present: {said}"
         if "that person" in said or "applies here" in said:

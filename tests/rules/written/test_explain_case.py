@@ -68,10 +68,8 @@ def run(capsys, *words):
 def test_the_sum_is_shown_with_clause_and_reading(capsys, own):
     status, out, _ = run(capsys, "explain", own, "1")
     assert status == 0
-    assert (
-        out.count("9 voted for, and 9 of 11 were needed: three quarters of 11 is 8.25, rounded up (clause 3.2.4).") == 1
-    )
-    assert "8 took part, and 6 are needed for a quorum: half of 12 is 6 (clause 3.1.1)." in out
+    assert out.count("9 of 11 in favour. 75% of 11 is 8.25, so 9 were needed (clause 3.2.4).") == 1
+    assert "8 took part. Half of 12 is 6, so 6 were needed for a quorum (clause 3.1.1)." in out
     assert "3.1.1: “A quorum shall consist of" in out
     assert "A recused member leaves the head count and the base" in out
     assert out.endswith("The case expects this.\n")
@@ -120,7 +118,7 @@ def test_an_act_is_explained_with_its_clause(capsys, own):
     status, out, _ = run(capsys, "explain", own, "5")
     assert status == 0
     assert "Act: give proxy, by General Practice Collaborative Lead" in out
-    assert "Not met: Cluster Lead already carries as many proxies as the terms allow (1) (clause 3.2.2)." in out
+    assert "Not met: Cluster Lead already holds 1 proxy, the most allowed (clause 3.2.2)." in out
     assert "by the secretariat" in run(capsys, "explain", own, "6")[1]
 
 
@@ -171,7 +169,7 @@ def test_one_ballot_the_other_way_loses_it(capsys, own):
     assert "As it is: Carried, but not final" in out
     assert "Dental Collaborative Lead: Against" in out
     assert "Result: Not carried." in out
-    assert "8 voted for, and 9 of 11 were needed" in out
+    assert "8 of 11 in favour. 75% of 11 is 8.25, so 9 were needed" in out
 
 
 def test_a_ballot_can_be_taken_away_and_a_proxy_counts_instead(capsys, own):
@@ -183,7 +181,7 @@ def test_a_ballot_can_be_taken_away_and_a_proxy_counts_instead(capsys, own):
 def test_one_more_conflict_changes_base_and_need(capsys, own):
     _, out, _ = run(capsys, "whatif", own, "1", "--conflicts", "dental", "--conflicts", "ahp")
     assert "ruled to have a conflict: Allied Health" in out
-    assert "8 voted for, and 7 of 9 were needed: three quarters of 9 is 6.75, rounded up" in out
+    assert "8 of 9 in favour. 75% of 9 is 6.75, so 7 were needed" in out
 
 
 def test_alone_counts_only_what_is_given(capsys, own):

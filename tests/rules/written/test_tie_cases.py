@@ -51,7 +51,7 @@ def explain(tmp_path):
 @pytest.mark.parametrize(("casting", "why"), [("declined", "was declined"), ("lapsed", "lapsed")])
 def test_a_tie_is_lost_if_the_casting_vote_is_declined_or_lapses(explain, casting, why):
     text = explain(PLANNING_GROUP % ("against", casting, "lost, waiting_for: []"))
-    assert f"Not carried, as the votes were tied and the casting vote {why}" in text
+    assert f"Not carried, as the vote was tied and the casting vote {why}" in text
     assert f"Casting vote: {casting}" in text
 
 
@@ -78,7 +78,7 @@ def test_a_casting_vote_is_never_unmet_and_comes_with_the_totals(explain, castin
 
 @pytest.mark.parametrize(("last_vote", "is_tie"), [("against", True), ("abstain", False)])
 def test_a_tie_that_the_terms_make_lost_is_called_a_tie(explain, last_vote, is_tie):
-    assert ("3 each, and a tie is not carried" in explain(CLUSTER % last_vote)) is is_tie
+    assert ("3 for, 3 against. A tied proposal falls" in explain(CLUSTER % last_vote)) is is_tie
 
 
 @pytest.mark.parametrize(

@@ -91,7 +91,7 @@ async def test_the_ruling_that_bars_more_than_a_third_warns_whoever_gave_it(worl
         await rule(world, conflict)
         brief = await world.brief(decision, PEOPLE["lead"])
         told = render("conflict-ruling", brief, {"conflict": conflict.conflict}, (words(),))
-        warned.append("More than a third of the members are ruled to have a conflict: 5 of 12" in told.text)
+        warned.append("More than a third of members could not vote because of an interest: 5 of 12" in told.text)
         assert bool(many_recused(brief, words())) is warned[-1]
     assert warned == [False, False, False, False, True]
 

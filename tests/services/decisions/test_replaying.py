@@ -91,7 +91,7 @@ class TestWhatIf:
         conflict = await declare(world, decision, "pharmacy")
         await rule(world, conflict)
         _, out, _ = await what_if(world, decision, [f"{seat}=for" for seat in SEATS], alone=True)
-        assert "11 voted for, and 9 of 11 were needed: three quarters of 11 is 8.25, rounded up" in out
+        assert "11 of 11 in favour. 75% of 11 is 8.25, so 9 were needed" in out
 
     async def test_once_it_is_closed_one_vote_can_be_thought_otherwise(self, world):
         await carried(world)
@@ -131,7 +131,7 @@ class TestReplay:
         assert "It was: Carried, but not final" in out
         assert "It would be: Not carried." in out
         assert "Votes for needed: 9; it would be 11." in out
-        assert re.search(r"Not met: 10 voted for, and 11 of 12 were needed: .* \(clause 3.2.4\)", out)
+        assert re.search(r"Not met: 10 of 12 in favour. .*, so 11 were needed \(clause 3.2.4\)", out)
         assert "One past decision, and it would differ." in out
 
     async def test_a_class_or_a_seat_that_the_draft_does_not_know_is_said_so(self, world, tmp_path):

@@ -248,8 +248,8 @@ async def test_an_ordinary_decision_cannot_replace_spending_in_force(world, rout
     day = (world.now + timedelta(days=6)).date().isoformat()
     form = await world.open(text="That it moves to March.", date=day, **ORDINARY, **link)
     sentence = words().finding(form.errors["class"], None)
-    assert "This would replace cluster-2026-1" in sentence
-    assert "The amount you enter replaces the earlier amount" in sentence
+    assert "This replaces cluster-2026-1 and its amount" in sentence
+    assert "enter the full amount, even if it hasn’t changed" in sentence
     await carry(world, 3000, text="That it moves to March.", **link)
     assert await get_spent(world) == 3000
 

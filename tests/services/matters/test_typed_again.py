@@ -180,9 +180,7 @@ async def test_the_signatory_of_a_chairs_action_is_told_that_members_rejected_it
 async def test_a_sum_in_an_earlier_decision_is_not_called_the_chairs_own_words(world):
     first = await decide(world, Choice.AGAINST)
     form = await answer_in_form(world, first, "same", **VAN | ORDINARY, **URGENT, money="none")
-    assert (
-        words().finding(form.errors["class"], None).startswith("An earlier decision on this matter was about “£6,000”")
-    )
+    assert words().finding(form.errors["class"], None).startswith("An earlier decision on it mentions “£6,000”")
 
 
 async def test_yes_puts_a_failed_proposal_again(world):

@@ -231,7 +231,7 @@ async def test_no_one_learns_whose_proxy_is_against_before_the_vote(world):
     form = decision_forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
     assert "It needs a vote, because a proxy is against." in json.dumps(form)
     on_motion = await world.look(lambda tx: check_consensus(take_roll(tx, load_meeting(tx, meeting, lock=False))))
-    assert EN.bare(on_motion, asked.terms).endswith("votes against by proxy")
+    assert EN.bare(on_motion, asked.terms).endswith("a proxy vote is against")
 
 
 async def rule_lead_out_of_ratification(world):

@@ -385,4 +385,4 @@ async def test_the_closing_check_names_the_deputy_who_has_not_voted(world):
     await world.votes(decision, [seat for seat in SEATS if seat != "dental"])
     left, brief = await world.ask(still_to_ask, ItemQuery, LEAD, about=decision), await look(world, meeting)
     form = json.dumps(before_vote.unheard(left, decision, EN.naming(brief.held)), ensure_ascii=False)
-    assert f"Here, and not voted yet: {brief.names[COLLEAGUE]}" in form
+    assert f"Present but yet to vote: {brief.names[COLLEAGUE]}" in form

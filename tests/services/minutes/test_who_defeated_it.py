@@ -17,7 +17,7 @@ from tests.views.reading import read
 
 @pytest.mark.parametrize(
     ("language", "expected"),
-    [("en", "No vote in favour came from City Council"), ("cy", "Ni chafwyd pleidlais o blaid gan ")],
+    [("en", "No vote in favour came from City Council"), ("cy", "Heb bleidleisio o blaid: ")],
 )
 async def test_the_partner_that_voted_against_is_named(world, language, expected):
     meeting, _ = await partners(world)

@@ -34,7 +34,7 @@ async def test_the_secretary_takes_in_what_the_body_had_before(demo, visit):
     await expect(window.dialog).to_contain_text("never counted again")
     await window.field("file").locator("input").set_input_files([filled(["Open on Saturdays", "some day"])])
     await window.send()
-    await expect(window.dialog).to_contain_text("Decisions, row 5: “some day” is no date that I can read")
+    await expect(window.dialog).to_contain_text("Decisions, row 5: Write “some day” as a date")
     await window.picture("earlier-doubt")
     await (
         window.field("file").locator("input").set_input_files([filled(["Open on Saturdays", "3 March 2026", "Agreed"])])

@@ -119,7 +119,7 @@ async def _ratify(demo, window):
     await window.tap(prompt, "ratification.ratified")
     await window.fill(present=THERE[:1], note="Minute 7 of the meeting")
     await window.send()
-    await expect(window.field("present")).to_contain_text("6 are needed for a quorum")
+    await expect(window.field("present")).to_contain_text("6 were needed for a quorum")
     await window.picture("ratification-alone")
     await window.fill(present=THERE[1:])
     await window.picture("ratification-form")

@@ -32,9 +32,9 @@ async def test_twelve_chairs_are_no_ordinary_matter_until_somebody_says_so_and_t
     assert (await workspace.fill_in("U0LEAD", **matter, date=day, time="17:00")).result == "update"
     assert NAMED in page(workspace)
     assert (await workspace.fill_in("U0LEAD")).errors == {
-        "money": "Please say whether this commits money (clause 3.2.4)."
+        "money": "Choose whether this involves spending (clause 3.2.4)."
     }
-    assert "for matters without money" in (await workspace.fill_in("U0LEAD", money="some")).errors["class"]
+    assert "for decisions with no spending" in (await workspace.fill_in("U0LEAD", money="some")).errors["class"]
     await workspace.fill_in("U0LEAD", money="none")
     assert "Opened." in page(workspace)
     card = await workspace.said("twelve chairs")
@@ -82,7 +82,7 @@ async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_
     await workspace.fill_in("U0DENTAL")
     await workspace.said("commits no money after all")
     await workspace.slack.press_view("U0LEAD", "meeting.close-vote")
-    assert "says that this commits no money after all" in page(workspace)
+    assert "now says this involves no spending" in page(workspace)
     (asked,) = [one for one in workspace.slack.view("U0LEAD")["blocks"] if one.get("block_id") == "money"]
     await workspace.fill_in("U0LEAD", money=asked["element"]["options"][0]["value"])
     result = await workspace.said("Carried: ")

@@ -52,7 +52,7 @@ async def test_the_lead_decides_urgently_and_every_member_is_told_why_at_once(wo
 
 async def test_a_deadline_is_never_moved_and_the_matter_opens_again_with_everything_filled_in(workspace):
     await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate extend cluster-{YEAR}-1")
-    shown = answered(workspace, "U0LEAD", CHANNEL, "A deadline cannot be moved")
+    shown = answered(workspace, "U0LEAD", CHANNEL, "The deadline can’t be changed")
     assert workspace.slack.actions(shown) == ["decision.again"]
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
     await workspace.fill_in("U0LEAD", reason="We need another week.")
@@ -162,7 +162,7 @@ async def tie_after_seeking_agreement(workspace):
 async def test_the_chair_declines_the_casting_vote_and_the_card_says_so(workspace):
     await tie_after_seeking_agreement(workspace)
     await workspace.answer("U0LEAD", "It is tied, 3 for and 3 against", "casting.decline")
-    await general_card(workspace, "the votes were tied and the casting vote was declined")
+    await general_card(workspace, "the vote was tied and the casting vote was declined")
     await workspace.told("U0LEAD", "The casting vote was declined")
 
 
@@ -223,9 +223,9 @@ async def test_nobody_is_told_of_a_tie_or_offered_to_confirm_where_nothing_is_as
     await workspace.said("there was no quorum")
     for user in ("U0GP", "U0LEAD"):
         await workspace.slack.command(user, CHANNEL, "/quorate casting")
-        assert answered(workspace, user, CHANNEL, "The terms of this body give nobody a casting vote")
+        assert answered(workspace, user, CHANNEL, "Your rules don’t give anyone a casting vote")
         await workspace.slack.command(user, CHANNEL, "/quorate attest")
-        assert answered(workspace, user, CHANNEL, "Nobody needs to confirm the vote on")
+        assert answered(workspace, user, CHANNEL, "This result doesn’t need confirming")
 
 
 async def test_a_vote_without_a_quorum_goes_on_the_next_agenda_by_one_tap_of_a_member(workspace):

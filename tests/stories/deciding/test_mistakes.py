@@ -44,7 +44,7 @@ async def test_where_somebody_has_voted_meanwhile_it_can_be_withdrawn_by_the_nex
     await workspace.slack.press("U0GP", CHANNEL, card["ts"], "vote.for")
     await workspace.fill_in("U0LEAD", text="That we open a second clinic, in May.")
     shown = page(workspace, "U0LEAD")
-    assert "Somebody has already voted" in shown
+    assert "someone has already voted" in shown
     assert "Nothing was recorded" in shown
     await workspace.slack.press_view("U0LEAD", "decision.withdraw")
     assert (await workspace.fill_in("U0LEAD", reason="A typing mistake.")).result == "update"

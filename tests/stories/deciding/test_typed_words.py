@@ -31,30 +31,30 @@ async def test_who_types_is_shown_the_card_with_its_buttons_or_that_nothing_is_a
     await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate casting cluster-{YEAR}-1")
     assert answered(workspace, "U0LEAD", CHANNEL, "is still open")
     await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate agree cluster-{YEAR}-1")
-    await workspace.told("U0LEAD", f"Members are not being asked whether they agree on cluster-{YEAR}-1")
+    await workspace.told("U0LEAD", "This proposal isn’t at the consensus stage")
     await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate withdraw cluster-{YEAR}-77")
-    assert answered(workspace, "U0LEAD", CHANNEL, f"“cluster-{YEAR}-77” is not a decision here")
+    assert answered(workspace, "U0LEAD", CHANNEL, f"No decision here has the reference “cluster-{YEAR}-77”")
 
 
 async def test_where_several_decisions_could_be_meant_one_is_chosen_by_a_tap(workspace):
     await opens(workspace, CHANNEL)
     await workspace.until(lambda: len(workspace.cards()) == 2, "the second card")
     await workspace.slack.command("U0GP", CHANNEL, "/quorate vote")
-    shown = answered(workspace, "U0GP", CHANNEL, "Several decisions could be meant")
+    shown = answered(workspace, "U0GP", CHANNEL, "More than one decision matches")
     labels = [one["text"]["text"] for block in shown["blocks"] for one in block.get("elements", ()) if "value" in one]
     assert [label.partition(":")[0] for label in labels] == [f"cluster-{YEAR}-2", f"cluster-{YEAR}-1"]
     second = shown["blocks"][-1]["block_id"]
     await workspace.slack.press("U0GP", CHANNEL, shown["ts"], "decision.chosen", block_id=second)
     assert "5 of 12 have voted" in workspace.slack.messages(CHANNEL, "U0GP")[-1]["text"]
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
-    shown = answered(workspace, "U0LEAD", CHANNEL, "Several decisions could be meant")
+    shown = answered(workspace, "U0LEAD", CHANNEL, "More than one decision matches")
     await workspace.slack.press("U0LEAD", CHANNEL, shown["ts"], "decision.chosen")
     assert f"cluster-{YEAR}-2" in page(workspace, "U0LEAD")
 
 
 async def test_where_none_has_closed_what_is_open_is_one_tap_away(workspace):
     await workspace.slack.command("U0GP", CHANNEL, "/quorate explain")
-    shown = answered(workspace, "U0GP", CHANNEL, "No decision has closed here yet")
+    shown = answered(workspace, "U0GP", CHANNEL, "No vote has closed here yet")
     await workspace.slack.press("U0GP", CHANNEL, shown["ts"], "decision.needed")
     assert f"cluster-{YEAR}-1" in page(workspace, "U0GP")
 
@@ -75,7 +75,7 @@ async def test_who_has_voted_and_would_give_a_proxy_can_change_the_vote_there(wo
     await workspace.tap("U0DENTAL", "vote.for")
     await workspace.card_says("6 of 12 have voted")
     await workspace.tap("U0DENTAL", "proxy.give")
-    assert "You have voted already, so nobody else can vote for you" in page(workspace, "U0DENTAL")
+    assert "You’ve already voted, so no one else can vote for you" in page(workspace, "U0DENTAL")
     told = len(slack.dms("U0DENTAL"))
     await slack.press_view("U0DENTAL", "vote.against")
     await workspace.until(lambda: len(slack.dms("U0DENTAL")) > told, "a new receipt")

@@ -39,8 +39,8 @@ async def called(workspace, ahead=10):
     await workspace.slack.command(LEAD, CHANNEL, "/quorate meeting new")
     await workspace.slack.press_view(LEAD, "call.kind", "additional")
     await workspace.slack.press_view(LEAD, "call.date", day(workspace, 3))
-    assert "The notice is too short" in words(workspace.slack.view(LEAD))
-    assert "so the earliest day is" in words(workspace.slack.view(LEAD))
+    assert "meetings need" in words(workspace.slack.view(LEAD))
+    assert "or later." in words(workspace.slack.view(LEAD))
     values = {
         "date": day(workspace, 3),
         "time": "14:00",

@@ -14,12 +14,12 @@ CHAIR, PMG = "U0COUNCILCHIEFEXECUTIVE", "C0PMG"
 async def test_a_meeting_is_moved_and_members_answer_before_it(workspace):
     await called(workspace)
     await workspace.slack.command(GP, CHANNEL, "/quorate reschedule")
-    assert "can call such a meeting" in words(workspace.slack.view(GP))
+    assert "can call this type of meeting" in words(workspace.slack.view(GP))
     await workspace.slack.close(GP)
     await workspace.slack.command(LEAD, CHANNEL, "/quorate agenda")
     await workspace.slack.press_view(LEAD, "meeting.move")
     await workspace.slack.press_view(LEAD, "move.date", day(workspace, 4))
-    assert "The notice is too short" in words(workspace.slack.view(LEAD))
+    assert "meetings need" in words(workspace.slack.view(LEAD))
     values = {"date": day(workspace, 12), "time": "15:00", "reason": "The hall is flooded"}
     outcome = await workspace.slack.submit(LEAD, values)
     assert outcome.errors == {}

@@ -80,7 +80,7 @@ async def test_a_meeting_is_run_from_one_page_and_everybody_sees_the_panel(works
     for user in (LEAD, GP, "U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0NURSING", "U0AHP"):
         await workspace.slack.press(user, CHANNEL, card["ts"], "vote.for")
     await workspace.slack.press("U0MEDICINES", CHANNEL, card["ts"], "vote.for")
-    await workspace.told("U0MEDICINES", "Only those who are noted as being at the meeting vote there")
+    await workspace.told("U0MEDICINES", "Only members recorded as present can vote at the meeting")
     await workspace.said("7 votes so far")
     await workspace.slack.press_view(LEAD, "meeting.close-vote")
     await workspace.said("Carried")

@@ -57,7 +57,7 @@ async def test_a_deputy_counts_and_somebody_else_presides(workspace):
 async def test_a_guest_is_invited_for_one_item_and_has_no_vote(workspace):
     await called(workspace)
     await workspace.slack.command(GP, CHANNEL, "/quorate invite")
-    assert "Only those who preside or set the agenda invite" in words(workspace.slack.view(GP))
+    assert "Only those who take the chair or set the agenda can invite" in words(workspace.slack.view(GP))
     await workspace.slack.command(LEAD, CHANNEL, "/quorate invite")
     field = workspace.slack.view(LEAD)["blocks"][2]["element"]
     item = next(one["value"] for one in field["options"] if one["text"]["text"] == "Flu clinics")

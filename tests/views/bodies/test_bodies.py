@@ -158,9 +158,9 @@ def test_errors_stand_at_their_fields_and_those_of_rows_at_the_roster():
     }
     said = founding.errors_at(errors, view, SAY)
     assert said["roster"] == (
-        "Row 3: it names a person, but no place. Row 5: there is no place “dentl”; perhaps “dental” is meant."
+        "Row 3: this person has no role. Row 5: there’s no role called “dentl”. The closest is “dental”."
     )
-    assert "not an active member" in said["seats.gp"]
+    assert "isn’t an active member" in said["seats.gp"]
 
 
 def test_members_begins_with_what_is_wanting():

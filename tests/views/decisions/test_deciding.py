@@ -76,7 +76,7 @@ def test_who_had_no_vote_taken_down_is_told_so_before_a_form_opens():
     brief = b.opened(recorded=(b.recorded(),), reader=b.reader("gp"))
     page = statement_forms.objection(brief, SAY)
     assert page["callback_id"] == "page.refusal"
-    assert "The secretariat has recorded no vote for you on this decision" in read(page["blocks"])[0]
+    assert "No one has recorded a vote for you on this proposal" in read(page["blocks"])[0]
     mine = dataclasses.replace(brief, reader=b.reader("dental"))
     assert statement_forms.objection(mine, SAY)["callback_id"] == "vote.object"
 

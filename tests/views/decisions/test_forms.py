@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import re
 
 import pytest
 
@@ -78,7 +79,7 @@ def test_what_was_entered_stands_there_again_with_what_is_wrong_beneath_its_fiel
     assert _field(view, "title")["element"]["initial_value"] == "Clinic"
     assert _field(view, "plan_line")["element"]["initial_value"] == "2.1"
     said = read(view["blocks"])
-    assert said[said.index("Last day for votes") + 1] == "This deadline has passed. Please choose a later one."
+    assert said[said.index("Last day for votes") + 1] == "Choose a deadline in the future."
 
 
 @pytest.mark.parametrize(
@@ -103,7 +104,7 @@ def test_somebody_who_may_not_open_a_decision_gets_the_clause_and_no_form():
     view = opening_form.opening([_opening(may_open=barred)], SAY)
     assert "submit" not in view
     assert read(view["blocks"]) == [
-        "Only the Lead can open a decision outside a meeting (clause 3.2.6). Nothing was recorded. Please ask them to open it."
+        "Nothing was recorded. Only the Lead can start a vote between meetings (clause 3.2.6)."
     ]
 
 
@@ -112,7 +113,7 @@ def test_somebody_in_attendance_gets_the_clause_and_no_form(draw):
     brief = b.opened(reader=b.reader("finance", attendee="finance", owes=False))
     view = draw(brief, SAY)
     assert "submit" not in view
-    assert "(clause 2.2). Nothing was recorded." in read(view["blocks"])[0]
+    assert re.match(r"Nothing was recorded\. [^.]+ \(clause 2\.2\)\.", read(view["blocks"])[0])
 
 
 def test_a_conflict_is_one_of_four_kinds_each_with_a_plain_gloss():
@@ -204,7 +205,7 @@ def test_an_error_names_seats_by_their_titles():
     finding = Finding(code="vote-unclear", clause="3.2.6", met=False, facts={"seats": ("gp",)})
     view = decision_forms.ratify(b.closed(), SAY, ratified=True, asked=b.asked())
     said = decision_forms.field_errors({"against": finding}, view, SAY, b.terms())["against"]
-    assert said.startswith("Please look again at General Practice Collaborative Lead: ")
+    assert said.startswith("Check the votes of General Practice Collaborative Lead. ")
 
 
 def test_errors_stand_at_their_fields_and_those_without_one_at_the_first():
@@ -214,8 +215,8 @@ def test_errors_stand_at_their_fields_and_those_without_one_at_the_first():
         "body": Finding(code="channel-not-allowed", clause="5", met=False, facts={"channel": "remote"}),
     }
     assert decision_forms.field_errors(errors, view, SAY) == {
-        "amount": "“12 50” cannot be read as an amount. Please give the amount in pounds and pence, such as 12,500 or 1,234.50.",
-        "title": "The terms give no power to decide outside a meeting (clause 5).",
+        "amount": "Enter an amount like 12,500 or 1,234.50. Quorate can’t read “12 50”.",
+        "title": "Take it to the next meeting. The rules do not allow votes between meetings (clause 5).",
     }
 
 
@@ -233,6 +234,4 @@ def test_what_the_form_says_already_of_a_date_is_not_said_twice():
     view = opening_form.opening([_opening()], SAY, errors={"date": early})
     assert decision_forms.field_errors({"date": early}, view, SAY) == {"date": "Please change this first."}
     view = opening_form.opening([_opening()], SAY)
-    assert decision_forms.field_errors({"date": early}, view, SAY)["date"].startswith(
-        "That deadline has passed already"
-    )
+    assert decision_forms.field_errors({"date": early}, view, SAY)["date"].startswith("Choose a deadline in the future")

@@ -43,7 +43,11 @@ def asked(brief):
 def test_the_result_says_that_it_waits_for_whom_and_by_which_clause():
     assert read(result(undetermined(), SAY).blocks)[0].startswith("Not decided yet, waiting for a ruling: ")
     said = read(pages.explanation(undetermined(), SAY)["blocks"])
-    assert any("the result depends on the ruling: Dental Collaborative Lead (clause 3.2.7)" in line for line in said)
+    assert any(
+        "Dental Collaborative Lead declared an interest. There is no ruling yet, and the result depends on it (clause 3.2.7)"
+        in line
+        for line in said
+    )
     assert any("has been asked to rule" in line and "Nothing may be carried out" in line for line in said)
     assert "it still needs a ruling on a declared conflict" in card(undetermined(), SAY).text
 

@@ -49,7 +49,7 @@ def test_the_button_stands_behind_what_is_still_needed_while_there_is_something_
 def test_whoever_has_no_vote_is_told_to_whom_to_say_it():
     finance = b.reader("finance", attendee="finance", owes=False, seats=())
     said = " ".join(read(statement_forms.money(b.opened(reader=finance, **HIDDEN), SAY)["blocks"]))
-    assert "Please tell the Lead or any member: each of them can say it." in said
+    assert "Tell the Lead or another member." in said
 
 
 def test_the_signatory_reads_that_nobody_has_named_a_sum_and_what_the_member_said():
@@ -97,7 +97,9 @@ def test_the_form_says_what_follows_and_is_none_where_nothing_would():
     assert "(clause 3.2.4)" in shown
     assert view["callback_id"] == "money.say"
     view = statement_forms.money(b.opened(reader=b.reader()), SAY)
-    assert "It is already decided as “Financial”" in "\n".join(read(view["blocks"]))
+    assert "The spending rule already applies, because the type of decision is “Financial”" in "\n".join(
+        read(view["blocks"])
+    )
 
 
 def test_the_card_says_who_said_so_and_the_page_why_and_by_which_clause():
@@ -116,9 +118,12 @@ def test_the_explanation_says_so_too():
     explained = explanation_lines(Explanation(brief=brief, outcome=outcome, announced_equals_replay=True), SAY)
     for shown in (read(page["blocks"]), explained):
         said = "\n".join(shown)
-        assert "A member said that it commits money, so it counts as “Financial”; it was opened as “Ordinary”" in said
+        assert (
+            "A member reported that this involves spending, so it counts as “Financial”. It was proposed as “Ordinary”"
+            in said
+        )
         assert "The hub charges rent." in said
-        assert "7 voted for, and 9 of 12 were needed" in said
+        assert "7 of 12 in favour. 75% of 12 is 9, so 9 were needed" in said
 
 
 def test_a_message_that_is_drawn_anew_still_tells_what_it_told_and_offers_no_second_set_of_buttons():

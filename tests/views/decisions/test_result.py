@@ -66,17 +66,17 @@ def test_a_carried_decision_is_explained_clause_by_clause():
         "- The meeting on Thursday 14 January 2027 has to ratify it, or the decision ends.",
         "Why",
         "- For 9, against 1, abstained 1.",
-        "- Decided outside a meeting, as the terms allow (clause 3.2.6).",
+        "- Decided between meetings, as the rules allow (clause 3.2.6).",
         (
-            "- Ruled to have a conflict, and so not counted towards the quorum or the majority: Dental Collaborative Lead "
+            "- Dental Collaborative Lead could not vote because of an interest, and did not count towards the quorum or the majority "
             "(clause 3.2.7)."
         ),
-        "- Voted by proxy, which does not count towards the quorum: Allied Health Professional Collaborative Lead (clause 3.2.2).",
-        "- Cluster Lead (or a deputy) must take part, and has (clause 3.1.1).",
-        "- 10 took part, and 6 are needed for a quorum: half of 12 is 6 (clause 3.1.1).",
-        "- 9 voted for, and 9 of 11 were needed: three quarters of 11 is 8.25, rounded up (clause 3.2.4).",
-        "- The next meeting has to ratify it (clauses 3.2.6, 5.1).",
-        "- An authorised signatory has to sign it (clause 3.2.4).",
+        "- Allied Health Professional Collaborative Lead voted by proxy, which does not count towards the quorum (clause 3.2.2).",
+        "- The quorum needs Cluster Lead or their deputy, who has taken part (clause 3.1.1).",
+        "- 10 took part. Half of 12 is 6, so 6 were needed for a quorum (clause 3.1.1).",
+        "- 9 of 11 in favour. 75% of 11 is 8.25, so 9 were needed (clause 3.2.4).",
+        "- Subject to ratification at the next meeting (clauses 3.2.6, 5.1).",
+        "- An authorised signatory must sign (clause 3.2.4).",
         "Who voted how",
         "- Cluster Lead: For",
         "- General Practice Collaborative Lead: For",
@@ -98,7 +98,7 @@ def test_a_rule_that_is_not_met_says_so_first():
     brief = b.closed(outcome=outcome, seats=b.seats(voted={"gp": Choice.FOR}))
     said = explained(brief)
     assert read(result(brief, SAY).blocks)[0] == "No decision, as there was no quorum: Wound-care clinic, £12,500"
-    assert "- Not met: Cluster Lead (or a deputy) must take part, and has not (clause 3.1.1)." in said
+    assert "- Not met: The quorum needs Cluster Lead or their deputy, who has not taken part (clause 3.1.1)." in said
     assert "- Nothing is to be carried out. It can go to the next meeting, or be opened again." in said
     assert said[said.index("Did not answer") + 1] == "- Cluster Lead"
 
@@ -111,7 +111,7 @@ def test_what_was_not_met_is_the_first_reason_of_a_decision_that_was_lost():
     said = explained(b.closed(outcome=lost, seats=b.seats(voted=votes, recused=("dental",))))
     why = said.index("Why")
     assert said[why + 1].startswith("- For 6")
-    assert said[why + 2].startswith("- Not met: 6 voted for, and 9 of 11 were needed")
+    assert said[why + 2].startswith("- Not met: 6 of 11 in favour. 75% of 11 is 8.25, so 9 were needed")
     assert "Not counted" not in said
 
 
@@ -210,7 +210,10 @@ def test_a_decision_taken_by_one_person_alone_counts_no_votes():
     brief = b.closed(outcome=alone, channel=Channel.URGENT, seats=b.seats())
     said = explained(brief)
     assert read(result(brief, SAY).blocks)[0] == "Decided urgently: Wound-care clinic, £12,500"
-    assert said[said.index("Why") + 1] == "- Cluster Lead may decide alone in urgent need (clause 3.2.8)."
+    assert (
+        said[said.index("Why") + 1]
+        == "- Cluster Lead can take chair’s action when a decision is urgent (clause 3.2.8)."
+    )
     assert "Did not answer" not in said
 
 
@@ -233,12 +236,12 @@ def test_a_chair_who_was_ruled_out_is_not_said_to_have_stayed_away():
         outcome = decide(b.terms(), Record(ballots=ballots, recused=frozenset(recused), **facts))
         seats = [dataclasses.replace(one, **changes) for one in b.seats(voted=votes, recused=recused)]
         said = explained(b.closed(outcome=outcome, seats=seats))
-        return next(line for line in said if "take part" in line)
+        return next(line for line in said if "take part" in line or "taken part" in line)
 
-    must = "- Not met: Cluster Lead (or a deputy) must take part, and "
+    must = "- Not met: The quorum needs Cluster Lead or their deputy, who "
     could = "- Not met: Cluster Lead had to take part (or send a deputy), and could not because of a conflict"
     assert why(["lead"]) == f"{could} (clause 3.1.1)."
-    assert why([]) == why(["lead"], awaits_alternate=True) == f"{must}has not (clause 3.1.1)."
+    assert why([]) == why(["lead"], awaits_alternate=True) == f"{must}has not taken part (clause 3.1.1)."
 
 
 def test_whoever_took_the_seat_since_the_opening_is_told_apart_in_the_result():

@@ -113,7 +113,7 @@ def test_everybody_reads_from_when_to_when_why_and_that_all_else_goes_with_it():
 
 def test_the_form_for_another_day_says_the_sum_and_the_earliest_day():
     said = " ".join(read(moving.moving(move(), SAY)["blocks"]))
-    assert "7 clear days are needed" in said
+    assert "7 clear days’ notice" in said
     assert "Earliest date" in " ".join(read(moving.moving(move(notice=None), SAY)["blocks"]))
     refused = moving.moving(move(refusal=NO), SAY)
     assert (refused["callback_id"], "submit" in refused) == ("page.refusal", False)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import re
 from datetime import date
 
 import pytest
@@ -99,7 +100,7 @@ def test_whoever_may_not_call_is_told_the_clause_and_gets_no_button():
         code="may-not-call", clause="5", met=False, facts={"by": "gp", "kind": "ordinary", "who": ("chair",)}
     )
     message = dates(brief(refusal=barred), SAY)
-    assert "(clause 5). Nothing was recorded." in message.text
+    assert re.match(r"Nothing was recorded\. [^.]+ \(clause 5\)\.", message.text)
     assert buttons(message.blocks) == []
 
 

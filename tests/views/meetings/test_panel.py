@@ -31,7 +31,7 @@ def test_the_panel_says_who_is_there_the_quorum_the_vote_and_the_agenda():
 def test_without_a_quorum_the_panel_says_what_is_missing_and_that_the_meeting_may_go_on():
     said = " ".join(read(AT_MEETINGS["meeting-panel"](brief(quorum=quorum(THERE[1:])), {}, SAY).blocks))
     assert "Not quorate: 5 present, 6 needed." in said
-    assert "Cluster Lead (or a deputy) must take part" in said
+    assert "The quorum needs Cluster Lead or their deputy" in said
     assert "You can discuss items but not decide them (clause 5.2)." in said
 
 

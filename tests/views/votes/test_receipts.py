@@ -55,11 +55,11 @@ def test_a_receipt_that_arrives_after_the_close_offers_no_buttons():
 
 def test_a_refusal_cites_the_clause_and_says_that_nothing_was_recorded():
     data = {"finding": {"code": "not-entitled", "clause": "2.2", "met": False, "facts": {"by": "finance"}}}
-    said, tapped, _ = as_read("refusal", b.opened(), data)
+    said, tapped, _ = as_read("refusal", b.opened(), {**data, "act": "ballot"})
     assert said == [
         (
-            "You have no vote on this decision: people in attendance may speak, but not vote (clause 2.2). Nothing was "
-            "recorded. If you should be voting for a member, ask them to choose “Send a deputy” on the card."
+            "Your vote was not recorded. Only members can vote (clause 2.2). "
+            "To deputise for a member, ask them to choose “I’m away”."
         ),
         "This is about “Wound-care clinic” (cluster-2026-3), open until Tuesday 1 December 2026 at 17:00 GMT.",
     ]
@@ -70,7 +70,7 @@ def test_a_member_without_a_vote_is_not_taken_for_somebody_in_attendance():
     facts = {"by": "gp", "seat": "gp"}
     data = {"finding": {"code": "not-entitled", "clause": "6", "met": False, "facts": facts}}
     said = as_read("refusal", b.opened(), data)[0][0]
-    assert said.startswith("General Practice Collaborative Lead may speak, and has no vote of their own")
+    assert said.startswith("Nothing was recorded. General Practice Collaborative Lead can speak but not vote")
 
 
 @pytest.mark.parametrize(

@@ -36,8 +36,8 @@ def test_who_has_voted_already_is_you_and_can_change_it_there():
     said, tapped, _ = refusal("already-voted", b.opened(names=NAMES, reader=voter), seat="dental")
     assert said == [
         (
-            "You have voted already, so nobody else can vote for you (clause 3). Nothing was recorded. "
-            "You can still change your vote until voting closes."
+            "Nothing was recorded. You’ve already voted, so no one else can vote for you (clause 3). "
+            "You can change your vote until voting closes."
         ),
         f"This is about “Wound-care clinic” (cluster-2026-3), open until {UNTIL}.",
     ]
@@ -47,21 +47,21 @@ def test_who_has_voted_already_is_you_and_can_change_it_there():
 def test_where_a_vote_stands_no_button_offers_to_change_it():
     voter = b.reader(owes=False, my_ballot=BALLOT)
     said, tapped, _ = refusal("already-voted", b.opened(names=NAMES, reader=voter, terms=fixed()), seat="dental")
-    assert said[0].endswith("Your vote counts, and cannot be changed.")
+    assert said[0].endswith("Your vote counts, and can’t be changed.")
     assert tapped == []
 
 
 @pytest.mark.parametrize(("seat", "called"), [("gp", "Ffion Morris"), ("lead", "Cluster Lead")])
 def test_somebody_else_has_a_name_or_the_title_of_the_seat(seat, called):
     said, tapped, _ = refusal("already-voted", b.opened(names=NAMES, reader=b.reader()), seat=seat)
-    assert said[0].startswith(f"{called} has voted already, and that vote counts (clause 3).")
+    assert said[0].startswith(f"Nothing was recorded. {called} has already voted, and that vote counts (clause 3).")
     assert tapped == []
 
 
 def test_nobody_is_told_their_own_name():
     brief = b.opened(names=NAMES, reader=b.reader())
     said = refusal("one-person-one-vote", brief, seat="dental")[0][0]
-    assert said.startswith("You have voted already, in the seat of Dental Collaborative Lead, and nobody votes twice")
+    assert said.startswith("Nothing was recorded. You’ve already voted as Dental Collaborative Lead, and no one can")
 
 
 @pytest.mark.parametrize(
@@ -95,9 +95,26 @@ def test_a_page_in_the_place_of_a_form_offers_the_vote_and_no_further_page():
 def test_what_was_refused_in_a_body_knows_its_members_and_its_words():
     place = Seated(terms=b.terms(), held={"gp": "Ffion Morris"}, mine=frozenset({"dental"}))
     finding = {"code": "not-in-charge", "met": False, "facts": {}}
-    assert "Only the Lead, the vice-chair" in as_read("refusal", place, {"finding": finding})[0][0]
+    assert "Only the Lead, a vice-chair" in as_read("refusal", place, {"finding": finding})[0][0]
     shown = refused.page(Finding(code="alternate-acts", met=False, facts={"seat": "gp"}), place, words())
-    assert read(shown["blocks"])[0].startswith("A deputy acts for Ffion Morris, so no proxy is needed.")
+    assert read(shown["blocks"])[0] == "Nothing was recorded. Ffion Morris already has a deputy, so needs no proxy."
+
+
+@pytest.mark.parametrize(
+    ("act", "code", "ballot", "outcome"),
+    [
+        ("ballot", "closed", None, "Your vote was not recorded."),
+        ("ballot", "closed", BALLOT, "Your vote was not changed."),
+        ("ballot", "recused", BALLOT, "Your vote was not recorded."),
+        ("ballot", "ballot-stands", BALLOT, "Your vote was not changed."),
+        ("proxy-vote", "closed", BALLOT, "Your vote was not recorded."),
+        ("conflict", "closed", BALLOT, "Your declaration was not recorded."),
+        ("withdrawal", "closed", None, "Nothing was recorded."),
+    ],
+)
+def test_a_refusal_starts_with_what_did_not_happen(act, code, ballot, outcome):
+    data = {"finding": {"code": code, "met": False}, "act": act}
+    assert as_read("refusal", b.closed(reader=b.reader(my_ballot=ballot)), data)[0][0].startswith(outcome)
 
 
 def test_each_button_belongs_to_a_refusal_that_is_given():
