@@ -29,7 +29,7 @@ from bot.handlers.bodies import (
 from bot.handlers.core import slack_people
 from bot.handlers.core.context import Handler
 from bot.handlers.core.naming import make_choice_handler
-from bot.handlers.decisions import casting, looking_up, opening, practising, proposing, ratifying, signing
+from bot.handlers.decisions import casting, choosing, looking_up, opening, practising, proposing, ratifying, signing
 from bot.handlers.meetings import (
     after_votes,
     attending,
@@ -58,6 +58,7 @@ from bot.handlers.votes import (
     alternates,
     conflicts,
     consensus,
+    declaring,
     proxies,
     recording,
     reminding,
@@ -69,9 +70,11 @@ from bot.handlers.votes import (
 HANDLERS = (
     voting,
     conflicts,
+    declaring,
     alternates,
     proxies,
     opening,
+    choosing,
     practising,
     proposing,
     signing,

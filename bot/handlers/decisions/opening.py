@@ -1,7 +1,8 @@
-"""Opening a decision in a form that checks class, amount and deadline while it is filled in; and withdrawing one."""
+"""Start, correct, reopen or withdraw a vote, or take chair's action."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.handlers.core.answers import (
@@ -15,10 +16,14 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import show_result_page
 from bot.handlers.core.naming import make_decision_command, no_extension
-from bot.rules.facts.findings import Refusal
+from bot.handlers.decisions.choosing import open_chooser
+from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
+from bot.services.common.fields import FieldErrors
 from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
+from bot.services.decision_routes import list_openings
 from bot.services.decisions.chairs_action import ActionHeld
+from bot.services.decisions.decision_types import infer_type
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.decisions.opening import WithdrawDecision, check_opening, open_decision, withdraw_decision
@@ -27,7 +32,9 @@ from bot.services.read_models.register import BodiesQuery, BriefQuery, bodies_to
 from bot.services.votes.seconding import ToBeSeconded
 from bot.text import person
 from bot.views.components import pages
+from bot.views.components.blocks import Block
 from bot.views.decisions import opening_form
+from bot.views.decisions.new_decision import CHOOSER, URGENT_VOTE
 from bot.views.decisions.same_matter import keep_questions
 from bot.views.votes import decision_forms, filling, proposals
 
@@ -37,7 +44,7 @@ _FORMS = {
     "decision.urgent": "urgent",
     "decision.correct": "mistake",
 }
-_DONE = {"decision.urgent": "urgent-decided-done"}
+_FIELDS_SHOWN_ON_DEMAND = frozenset({"class", "budget", "plan_line", "consulted"})
 
 
 def _about(tap: Interaction) -> tuple[str, str, str]:
@@ -51,7 +58,19 @@ def _elsewhere(tap: Interaction) -> str:
     return next((name.removeprefix("text_") for name in tap.all_entered if name.startswith("text_")), "")
 
 
-def _command(tap: Interaction) -> OpenDecision:
+async def _read_command(desk: HandlerContext, tap: Interaction) -> OpenDecision:
+    """Read the form. If no type was chosen, the cost decides it."""
+    command = _parse_form(tap)
+    if command.decision_class:
+        return command
+    for opening in await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=command.body)):
+        return replace(
+            command, decision_class=infer_type(opening.terms, command.channel, command.amount, command.money)
+        )
+    return command
+
+
+def _parse_form(tap: Interaction) -> OpenDecision:
     body, earlier, proposal = _about(tap)
     urgent, other = tap.view.get("callback_id") == "decision.urgent", _elsewhere(tap)
     return OpenDecision(
@@ -84,19 +103,29 @@ def _command(tap: Interaction) -> OpenDecision:
 
 
 async def start(desk: HandlerContext, tap: Interaction) -> Answer:
-    """`/quorate open`, or the button on the home page; `/quorate urgent` for what the terms let one decide alone.
+    """Open the form for a vote or chair's action, or the proposal form for a member who cannot start a vote.
 
-    A member who may open none can propose one.
+    Open the chooser instead if the committee decides only at meetings, or if the form depends on which one is meant.
     """
-    urgent = tap.name in {"urgent", "decision.urgent"}
-    way = Channel.URGENT if urgent else Channel.REMOTE
-    bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, channel=tap.channel, way=way))
-    said = await desk.words(tap)
-    if len(bodies) == 1 and bodies[0].proposes:
-        await desk.open_modal(tap, proposals.proposing(bodies[0], said))
+    is_action = tap.name in {"urgent", "decision.urgent"}
+    channel = Channel.URGENT if is_action else Channel.REMOTE
+    query = BodiesQuery(act=tap.act, body=tap.value, channel=tap.channel, way=channel)
+    openings = await desk.read(list_openings, query)
+    if not openings or openings[0].may_open.code == "channel-not-allowed":
+        return await open_chooser(desk, tap)
+    first, words = openings[0], await desk.words(tap)
+    usable = [opening for opening in openings if opening.may_open.met or opening.proposes]
+    if tap.view.get("callback_id") == CHOOSER or not (first.may_open.met or first.proposes):
+        usable = [first]
+    if len(usable) > 1 and any(opening.proposes for opening in usable):
+        return await open_chooser(desk, tap)
+    if first.proposes:
+        await desk.open_modal(tap, proposals.proposing(first, words))
         return None
-    form = opening_form.opening(bodies, said, form_of="urgent" if urgent else "opening") if bodies else None
-    await desk.open_modal(tap, form or pages.nothing_to_open(said))
+    entered = opening_form.preset_earliest_close(first) if tap.name == URGENT_VOTE else {}
+    await desk.open_modal(
+        tap, opening_form.opening(usable, words, entered, form_of="urgent" if is_action else "opening")
+    )
     return None
 
 
@@ -129,47 +158,60 @@ async def put_right(desk: HandlerContext, tap: Interaction) -> Answer:
 async def correct(desk: HandlerContext, tap: Interaction) -> Answer:
     """Somebody may have voted meanwhile: then withdrawing it is the way on."""
     _, earlier, _ = _about(tap)
-    command = CorrectDecision(act=tap.act, decision=earlier, form=_command(tap))
+    command = CorrectDecision(act=tap.act, decision=earlier, form=await _read_command(desk, tap))
     result = await desk.run(correct_decision, command)
     said = await desk.words(tap)
     if isinstance(result, Refusal):
         about = await desk.read(brief, BriefQuery(act=tap.act, decision=earlier, reader=tap.act.person, outlook=False))
         return {"response_action": "update", "view": filling.too_late(result.finding, about, said)}
     facts = {"ref": result.ref, "was": result.was} if isinstance(result, MistakeCorrected) else {}
-    asked = await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)
-    return asked or await respond_to_form(desk, tap, result, "corrected-done", **facts)
+    return await _ask_further(desk, tap, result) or await respond_to_form(desk, tap, result, "corrected-done", **facts)
 
 
 async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Another body, class, date or time was chosen: say at once what the terms make of it."""
-    kind = _FORMS[str(tap.view.get("callback_id", "decision.open"))]
-    body, earlier, proposal = _about(tap)
-    way = Channel.URGENT if kind == "urgent" else Channel.REMOTE
-    query = BodiesQuery(act=tap.act, body="" if "body" in tap.all_entered else body, way=way)
-    bodies = await desk.read(bodies_to_open_in, query)
-    wrong = await desk.read(check_opening, replace(_command(tap), which="", money=""))
-    errors = wrong.errors if wrong is not None else {}
-    chosen = {
+    """Redraw the form after a choice, with what the rules make of it."""
+    problems = await desk.read(check_opening, replace(await _read_command(desk, tap), which="", money=""))
+    errors = {
         field: finding
-        for field, finding in errors.items()
-        if field == "money" or (field in ("date", "time", "class") and tap.entered(field))
+        for field, finding in (problems.errors if problems is not None else {}).items()
+        if (field in ("date", "time", "class") and tap.entered(field))
+        or (field == "money" and (tap.entered("class") or field in tap.all_entered))
     }
-    said = await desk.words(tap)
-    entered = {"body": body} | tap.all_entered
-    form = opening_form.opening(
-        bodies, said, entered=entered, errors=chosen, form_of=kind, after=earlier, proposal=proposal
-    )
-    await desk.update_modal(tap, keep_questions(tap.view, form))
+    await desk.update_modal(tap, await _render_again(desk, tap, errors))
     return None
 
 
+async def _render_again(desk: HandlerContext, tap: Interaction, errors: Mapping[str, Finding]) -> Block:
+    kind = _FORMS[str(tap.view.get("callback_id", "decision.open"))]
+    body, earlier, proposal = _about(tap)
+    entered = {"body": body} | tap.all_entered
+    if tap.name == "open.more" or "confidential" in entered:
+        entered[opening_form.MORE] = "yes"
+    query = BodiesQuery(act=tap.act, body=entered["body"], way=opening_form.FORMS[kind][1])
+    openings = await desk.read(list_openings if "body" in tap.all_entered else bodies_to_open_in, query)
+    bodies = [opening for opening in openings if opening.may_open.met or opening.body.id == entered["body"]]
+    words = await desk.words(tap)
+    if not bodies:
+        return pages.nothing_to_open(words)
+    form = opening_form.opening(bodies, words, entered, errors, form_of=kind, after=earlier, proposal=proposal)
+    return keep_questions(tap.view, form)
+
+
+async def _ask_further(desk: HandlerContext, tap: Interaction, result: object) -> Answer:
+    """Add any field or question that the submitted form turned out to need. Return None if there is none."""
+    errors = result.errors if isinstance(result, FieldErrors) else {}
+    if (errors.keys() & _FIELDS_SHOWN_ON_DEMAND) - tap.all_entered.keys():
+        return {"response_action": "update", "view": await _render_again(desk, tap, errors)}
+    return await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)
+
+
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(open_decision, _command(tap))
+    result = await desk.run(open_decision, await _read_command(desk, tap))
     if isinstance(result, ActionHeld):
         return await respond_to_form(desk, tap, result, "same-matter-held-done", who=person(result.asked))
-    asked = await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)
-    done = "petition-vote-done" if isinstance(result, ToBeSeconded) else _DONE.get(tap.name, "decision-opened-done")
-    return asked or await respond_to_form(desk, tap, result, done)
+    done = "decision-opened-done" if "date" in tap.all_entered else "urgent-decided-done"
+    done = "petition-vote-done" if isinstance(result, ToBeSeconded) else done
+    return await _ask_further(desk, tap, result) or await respond_to_form(desk, tap, result, done)
 
 
 async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -195,13 +237,14 @@ ask_withdrawal = make_modal_handler(decision_forms.withdraw)
 ACTIONS = {
     "decision.open": start,
     "decision.urgent": start,
+    URGENT_VOTE: start,
     "decision.again": again,
     "decision.withdraw": ask_withdrawal,
     "decision.correct": put_right,
     "decision.disclose": open_up,
     "matter.same": answer_about_matter,
     "matter.different": answer_about_matter,
-    **dict.fromkeys(("open.body", "open.class", "open.date", "open.time"), redraw),
+    **dict.fromkeys(("open.body", "open.class", "open.date", "open.time", "open.more"), redraw),
 }
 VIEWS = {**dict.fromkeys(_FORMS, send), "decision.withdraw": withdraw, "decision.correct": correct}
 VERBS = {

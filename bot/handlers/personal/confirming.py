@@ -7,11 +7,10 @@ from dataclasses import replace
 from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.votes.open_votes import respond_with_receipt
+from bot.handlers.votes.declaring import confirm
 from bot.rules.terms.interests import Confirms
 from bot.services.interests.confirmations import ConfirmYearly, YearlyConfirmed, confirm_yearly
 from bot.services.interests.register import InterestsQuery, interests_of
-from bot.views.components import pages
 from bot.views.people import interests
 from bot.views.people import yearly as views
 
@@ -44,10 +43,8 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
         found = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))
         if found is not None:
             return {"response_action": "update", "view": interests.register(found, said)}
-    text = " ".join(said.say(key) for key in done or ("confirm-done-neither",))
-    if declared == "right":
-        return await respond_with_receipt(desk, tap, [text])
-    return {"response_action": "update", "view": pages.receipt(text, said)}
+    lines = [said.say(key) for key in done or ("confirm-done-neither",)]
+    return await confirm(desk, tap, lines, offer_votes=declared == "right")
 
 
 async def go_on(desk: HandlerContext, tap: Interaction) -> Answer:

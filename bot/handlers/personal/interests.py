@@ -4,41 +4,37 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.core.answers import open_decision_modal, render_refusal_page, respond_to_form
+from bot.handlers.core.answers import render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.votes import conflicts
-from bot.handlers.votes.open_votes import (
-    declare_on_chosen_votes,
+from bot.handlers.votes.declaring import (
     list_chosen_votes,
+    open_for_vote,
+    open_form,
     read_open_votes,
-    respond_with_receipt,
+    read_register_fields,
+    record,
 )
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.references import telling
 from bot.rules.terms.interests import NOTHING
-from bot.services.common.fields import FieldErrors
+from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
     EndInterest,
-    InterestDeclared,
-    change_interest,
     declare_interest,
     end_interest,
 )
-from bot.services.interests.form import read_interest
 from bot.services.interests.register import (
     InterestQuery,
     InterestsQuery,
-    bodies_to_declare_in,
     interest_of,
     interests_of,
 )
-from bot.services.read_models.register import BriefQuery, brief
-from bot.views.components import pages
+from bot.views.people import declaration_form
 from bot.views.people import interests as views
-from bot.views.votes import decision_forms
 
 REGISTER = "page.interests"
 _ITEM = (("item",), ("agenda", "item"), ("eitem",))
@@ -47,37 +43,27 @@ _INTEREST = (("interest",), ("interests",), ("new", "interest"), ("buddiant",), 
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
-    """`/quorate declare`, or the button; `declare REF` is about one decision, `declare item` about an agenda."""
-    words = telling(tap.text)
-    if words in _ITEM:
+    """Open "Declare an interest". `/quorate declare REF` presets that vote, and `declare item` the next meeting.
+
+    A button in the register, or in a message about it, presets the register. Anywhere else the open vote comes first.
+    """
+    typed = telling(tap.text)
+    if typed in _ITEM:
         return await conflicts.ask_for_item(desk, tap)
-    if words and words not in _INTEREST:
-        await open_decision_modal(desk, replace(tap, value=tap.text), decision_forms.conflict)
-        return None
-    places = await desk.read(bodies_to_declare_in, InterestsQuery(act=tap.act, channel=tap.channel))
-    said = await desk.words(tap)
-    chosen = next((place.body.id for place in places if place.body.id == tap.value), "")
-    votes = await read_open_votes(desk, tap)
-    await desk.open_modal(
-        tap, views.declaring(places, said, chosen=chosen, votes=votes) if places else views.nobody(said)
-    )
+    if typed and typed not in _INTEREST:
+        return await open_for_vote(desk, replace(tap, value=tap.text))
+    is_home = tap.view.get("type") == "home"
+    is_about_register = tap.view.get("callback_id") == REGISTER or (not tap.view and tap.value not in {"", "any"})
+    body = "" if is_home and await read_open_votes(desk, tap) else tap.value
+    query = DeclarationQuery(act=tap.act, body=body, channel=tap.channel)
+    await open_form(desk, tap, query, {"about": declaration_form.REGISTER} if is_about_register else {})
     return None
 
 
 async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Declare an interest on the chosen votes, then add it to the register unless one of them is confidential."""
-    command = DeclareInterest(act=tap.act, body=tap.entered("body") or tap.value, **_entered(tap))
-    words = await desk.words(tap)
-    if command.kind == NOTHING and list_chosen_votes(tap):
-        return {"response_action": "errors", "errors": {"kind": words.say("open-votes-need-interest")}}
-    if isinstance(errors := read_interest(command), FieldErrors):
-        return await respond_to_form(desk, tap, errors, "")
-    on_votes = await declare_on_chosen_votes(desk, tap)
-    if on_votes.confidential:
-        return await respond_with_receipt(desk, tap, [*on_votes.lines, words.say("open-vote-confidential")])
-    result = await desk.run(declare_interest, command)
-    done = "interest-nothing-done" if command.kind == NOTHING else "interest-declared-done"
-    return await _respond(desk, tap, result, on_votes.lines, (done, "interest-late-done"))
+    """Submit an earlier release's form for the register."""
+    entry = DeclareInterest(act=tap.act, body=tap.entered("body") or tap.value, **read_register_fields(tap))
+    return await record(desk, tap, votes=list_chosen_votes(tap), entry=entry)
 
 
 async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -98,12 +84,8 @@ async def ask_change(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def change(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = ChangeInterest(act=tap.act, interest=tap.value, **_entered(tap))
-    if isinstance(errors := read_interest(command, nothing=False), FieldErrors):
-        return await respond_to_form(desk, tap, errors, "")
-    on_votes = await declare_on_chosen_votes(desk, tap)
-    result = await desk.run(change_interest, command)
-    return await _respond(desk, tap, result, on_votes.lines, ("interest-changed-done", "interest-change-late-done"))
+    entry = ChangeInterest(act=tap.act, interest=tap.value, **read_register_fields(tap))
+    return await record(desk, tap, votes=list_chosen_votes(tap), entry=entry)
 
 
 async def end(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -112,19 +94,12 @@ async def end(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def use(desk: HandlerContext, tap: Interaction) -> Answer:
-    """From a reminder: the form for a conflict on that decision, with what was declared before filled in."""
-    decision, _, ident = tap.value.partition(":")
-    found = await desk.read(interest_of, InterestQuery(act=tap.act, interest=ident))
-    about = await desk.read(
-        brief, BriefQuery(act=tap.act, decision=decision, channel=tap.channel, reader=tap.act.person)
-    )
-    said = await desk.words(tap)
-    if about is None:
-        await desk.open_modal(tap, pages.not_found(said))
-        return None
-    entered = {"kind": found.kind, "nature": found.nature, "organisation": found.organisation} if found else {}
-    await desk.open_modal(tap, decision_forms.conflict(about, said, entered=entered))
-    return None
+    """Open "Declare an interest" for a vote, filled in from the registered interest that the vote seems to concern."""
+    decision, _, interest_id = tap.value.partition(":")
+    interest = await desk.read(interest_of, InterestQuery(act=tap.act, interest=interest_id))
+    words = await desk.words(tap)
+    entered = declaration_form.prefill(interest.kind, interest.nature, interest.organisation, words) if interest else {}
+    return await open_for_vote(desk, replace(tap, value=decision), entered)
 
 
 async def show(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -156,27 +131,6 @@ async def _about(desk: HandlerContext, tap: Interaction) -> None:
         await desk.open_modal(tap, views.ending(found, register.today.isoformat(), said))
     else:
         await desk.open_modal(tap, views.changing(found, said, await read_open_votes(desk, tap)))
-
-
-async def _respond(
-    desk: HandlerContext, tap: Interaction, result: object, on_votes: list[str], keys: tuple[str, str]
-) -> Answer:
-    """Say what happened on the chosen votes and in the register. `keys` name the sentences for done and for late."""
-    words = await desk.words(tap)
-    if isinstance(result, Refusal) and on_votes:
-        return await respond_with_receipt(desk, tap, [*on_votes, words.finding(result.finding, None)])
-    if not isinstance(result, InterestDeclared):
-        return await respond_to_form(desk, tap, result, "")
-    done, late = keys
-    text = words.say("interest-declared-suggested", count=result.suggested) if result.suggested else words.say(done)
-    if result.late is not None:
-        text = f"{text} {words.say(late, days=result.late, cited=words.cited(result.clause))}"
-    return await respond_with_receipt(desk, tap, [*on_votes, text])
-
-
-def _entered(tap: Interaction) -> dict[str, str]:
-    names = ("kind", "nature", "organisation", "starts_on", "ends_on", "changed_on")
-    return {name: tap.entered(name) for name in names}
 
 
 ACTIONS = {

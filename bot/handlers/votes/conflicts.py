@@ -1,66 +1,38 @@
-"""Declaring a conflict on a decision or an agenda item, and the ruling of whoever presides."""
+"""Rulings on declared interests, requests to abstain, and the declaration forms of earlier releases."""
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import make_modal_handler, respond_to_form
+from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import RUN, refresh_current_modal, respond_to_meeting_form
-from bot.handlers.votes.open_votes import (
-    declare_on_chosen_votes,
-    list_chosen_votes,
-    read_open_votes,
-    respond_with_receipt,
-)
-from bot.rules.facts.findings import Refusal
+from bot.handlers.votes.declaring import list_chosen_votes, open_form, record
 from bot.rules.facts.record import Ruling
-from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
 from bot.services.conflicts.changed_rulings import ChangeRuling, RulingQuery, change_ruling, find_ruling_to_change
-from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
+from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.conflicts.on_decisions import (
-    ConflictDeclared,
-    DeclareConflict,
     RuleOnConflict,
-    declare_conflict,
     rule_on_conflict,
 )
 from bot.services.conflicts.on_items import (
-    DeclareOnItem,
-    ItemConflictDeclared,
     RuleOnItem,
-    declare_on_item,
     rule_on_item,
 )
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.read_models.register import BriefQuery, brief
-from bot.text import Words, person
-from bot.views.components import fields, pages
-from bot.views.meetings import item_conflicts
-from bot.views.votes import abstaining, decision_forms, earlier_rulings, rulings
+from bot.text import person
+from bot.views.components import pages
+from bot.views.people.declaration_form import MEETING
+from bot.views.votes import abstaining, earlier_rulings
 
 _RULINGS = {f"conflict.rule.{ruling.value}": ruling for ruling in Ruling}
 
 
-def _votes(tap: Interaction) -> bool:
-    """Whether somebody who declares a conflict votes all the same; asked only where the terms leave it to them."""
-    return fields.VOTES.get(tap.entered("votes"), False)
-
-
 async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
-    facts = {name: tap.entered(name) for name in ("kind", "nature")}
-    command = DeclareConflict(act=tap.act, decision=tap.value, votes=_votes(tap), **facts)
-    result = await desk.run(declare_conflict, command)
-    if not isinstance(result, ConflictDeclared):
-        return await respond_to_form(desk, tap, result, "")
-    if result.ruling is not None:
-        words = await desk.words(tap)
-        return await respond_with_receipt(desk, tap, [words.say(f"own-ruling-done-{result.ruling.value}")])
-    about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False))
-    said = await desk.words(tap)
-    told = rulings.declared(result.asked, result.asked_as, about.terms if about else None, said)
-    return await respond_with_receipt(desk, tap, [told])
+    """Submit an earlier release's form for one vote."""
+    return await record(desk, tap, votes=[tap.value])
 
 
 async def rule(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -102,31 +74,15 @@ _ITEM_RULINGS = {f"item.rule.{ruling.value}": ruling for ruling in Ruling}
 
 
 async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    """`/quorate declare item`, or the button below an agenda: the form with the items of the meetings ahead."""
-    items = await desk.read(items_to_declare_on, ItemsQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
-    await desk.open_modal(tap, item_conflicts.declaring(items, await desk.words(tap), await read_open_votes(desk, tap)))
+    """Open "Declare an interest" for an agenda item of the button's meeting, or of the next one."""
+    query = DeclarationQuery(act=tap.act, meeting=tap.value, channel=tap.channel)
+    await open_form(desk, tap, query, {"about": f"{MEETING}:{tap.value}" if tap.value else MEETING})
     return None
 
 
 async def declare_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    facts = {name: tap.entered(name) for name in ("item", "kind", "nature")}
-    result = await desk.run(declare_on_item, DeclareOnItem(act=tap.act, votes=_votes(tap), **facts))
-    if isinstance(result, FieldErrors) or (isinstance(result, Refusal) and not list_chosen_votes(tap)):
-        return await respond_to_form(desk, tap, result, "")
-    on_votes = await declare_on_chosen_votes(desk, tap)
-    return await respond_with_receipt(
-        desk, tap, [_describe_item_result(result, await desk.words(tap)), *on_votes.lines]
-    )
-
-
-def _describe_item_result(result: ItemConflictDeclared | Refusal, words: Words) -> str:
-    if isinstance(result, Refusal):
-        return words.finding(result.finding, None)
-    if result.ruling is not None:
-        return words.say(f"own-ruling-done-{result.ruling.value}")
-    if result.asked is None:
-        return words.say("item-declared-nobody")
-    return words.say("item-declared-done", who=person(result.asked))
+    """Submit an earlier release's form for an agenda item."""
+    return await record(desk, tap, item=tap.entered("item"), votes=list_chosen_votes(tap))
 
 
 async def rule_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -168,7 +124,6 @@ async def abstain(desk: HandlerContext, tap: Interaction) -> Answer:
 
 ACTIONS = {
     "abstain.ask": ask_abstain,
-    "conflict.declare": make_modal_handler(decision_forms.conflict),
     **dict.fromkeys(_RULINGS, rule),
     "item.conflict": ask_for_item,
     **dict.fromkeys(_ITEM_RULINGS, rule_for_item),

@@ -52,6 +52,9 @@ class ItemToDeclareOn:
     """What the body is called whose agenda it stands on."""
     own_ruling: bool = False
     """Members say themselves whether they vote on it."""
+    meeting: str = ""
+    body_id: str = ""
+    confidential: bool = False
 
 
 def items_to_declare_on(tx: Transaction, query: ItemsQuery) -> tuple[ItemToDeclareOn, ...]:
@@ -65,6 +68,13 @@ def items_to_declare_on(tx: Transaction, query: ItemsQuery) -> tuple[ItemToDecla
     here = tx.body_in_channel(query.channel) if query.channel else None
     bodies = (own,) if own else (here,) if here else bodies_for(tx, person)
     return tuple(
+        item for item in list_items(tx, person, bodies, query.channel) if one is None or item.meeting == one.id
+    )
+
+
+def list_items(tx: Transaction, person: str, bodies: Iterable[Body], channel: str) -> tuple[ItemToDeclareOn, ...]:
+    """List the items in these committees on which the person can declare an interest, the next meeting's first."""
+    return tuple(
         ItemToDeclareOn(
             item=item.id,
             title=item_told(tx, item, person).title,
@@ -74,9 +84,12 @@ def items_to_declare_on(tx: Transaction, query: ItemsQuery) -> tuple[ItemToDecla
             own_ruling=house.terms.conflicts.members_decide,
             ratifies=item.kind is ItemKind.RATIFICATION,
             now=house.sitting.state is SittingState.SITTING and house.sitting.item == item.id,
+            meeting=house.meeting.id,
+            body_id=house.body.id,
+            confidential=item.confidential is not None,
         )
         for house, item in open_items(tx, bodies)
-        if (one is None or house.meeting.id == one.id) and _may_declare(tx, house, person, query.channel)
+        if _may_declare(tx, house, person, channel)
     )
 
 

@@ -215,6 +215,7 @@ def _told(house: MeetingFacts, item: AgendaItem, conflict: ItemConflict) -> dict
     return {
         "conflict": conflict.id,
         "title": item.title,
+        "confidential": item.confidential is not None,
         "held_at": house.meeting.held_at.isoformat(),
         "zone": house.meeting.zone,
         "person": conflict.declared_by,

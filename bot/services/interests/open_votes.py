@@ -20,7 +20,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenVotesQuery:
+    """`vote` is included even if the person has since left its committee."""
+
     act: Act
+    vote: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,33 +34,41 @@ class OpenVote:
     ref: str
     title: str
     committee: str
-    at_meeting: bool
     own_ruling: bool
     """Members decide for themselves whether they vote."""
     declared: bool
     """The person has already declared an interest in it."""
+    body: str = ""
+    confidential: bool = False
 
 
 def list_open_votes(tx: Transaction, query: OpenVotesQuery) -> tuple[OpenVote, ...]:
-    """List the open votes in which the person has a part as a member or deputy, committee by committee."""
-    person = query.act.person
+    """List the open votes in which the person has a part as a member or deputy, the next to close first."""
+    person, now = query.act.person, tx.now()
+    decisions = {decision.id: decision for body in bodies_for(tx, person) for decision in tx.unsettled(body.id)}
+    if query.vote and (named := tx.decision(query.vote)) is not None:
+        decisions[named.id] = named
+    open_votes = [decision for decision in decisions.values() if check_can_declare(tx, decision, person) is None]
+    open_votes.sort(key=lambda vote: (vote.channel is not Channel.MEETING, vote.closes_at or now, vote.opened_at))
     return tuple(
         OpenVote(
             id=decision.id,
             ref=decision.ref,
             title=decision_told(tx, decision, person).title,
             committee=body.name,
-            at_meeting=decision.channel is Channel.MEETING,
             own_ruling=tx.terms_on(decision).conflicts.members_decide,
             declared=any(conflict.declared_by == person for conflict in tx.conflicts(decision.id)),
+            body=body.id,
+            confidential=decision.confidential is not None,
         )
-        for body in bodies_for(tx, person)
-        for decision in tx.unsettled(body.id)
-        if _can_declare(tx, decision, person)
+        for decision in open_votes
+        if (body := tx.body(decision.body)) is not None
     )
 
 
-def _can_declare(tx: Transaction, decision: Decision, person: str) -> bool:
-    if check_timing("conflict", decision, tx.now()) is not None:
-        return False
-    return not isinstance(right_to_vote(tx, decision, tx.terms_on(decision), person, None), Finding)
+def check_can_declare(tx: Transaction, decision: Decision, person: str) -> Finding | None:
+    """Return why the person cannot declare an interest in this vote, if there is a reason."""
+    if (too_late := check_timing("conflict", decision, tx.now())) is not None:
+        return too_late
+    right = right_to_vote(tx, decision, tx.terms_on(decision), person, None)
+    return right if isinstance(right, Finding) else None

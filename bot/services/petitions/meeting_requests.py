@@ -107,6 +107,23 @@ def ask_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsked | F
     return MeetingAsked(petition=petition.id)
 
 
+def ask_chair_for_meeting(tx: Transaction, command: AskForMeeting) -> MeetingAsked | FieldErrors | Refusal:
+    """Pass a member's request for a meeting to the Chair. It binds no one, so no petition is stored."""
+    body = tx.body(command.body)
+    if body is None:
+        return refuse_unknown("no-such-body")
+    finding = check_role("petition", roles_in(tx, body, command.act.person), tx.terms(body.terms))
+    if finding is not None:
+        return refuse_in(tx, "petition", finding, body=body.id)
+    title = clean_text(command.title)
+    if (problem := check_words(title, name="title", limit=TITLE_LIMIT)) is not None:
+        return FieldErrors(errors={"title": problem})
+    data = {"wants": Wanted.MEETING.value, "by": command.act.person, "title": title, "body": body.name, "call": body.id}
+    for person in those_presiding(tx, body):
+        notify_about_body(tx, "petition-due", body, person, tx.new_id(), data=data)
+    return MeetingAsked(petition="")
+
+
 def weigh_meeting(tx: Transaction, body: Body, petition: Petition) -> None:
     """Show who asks for it; once they are enough, tell those who may call it."""
     terms = tx.terms(body.terms)

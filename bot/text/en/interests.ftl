@@ -1,143 +1,171 @@
-### Declarations and the register of interests.
+### Declaring interests, rulings on agenda items, and the register of interests.
 
-## Confirming
+## The "Declare an interest" form
 
-confirm-done-membership = Recorded: you will stay a member.
-confirm-done-declarations = Recorded: what you declared is right and complete.
-confirm-done-stops = Recorded: you will not stay a member. Those who run the body have been told.
-confirm-done-nothing = Recorded: you have nothing to declare.
-confirm-done-neither = You answered neither question, so nothing was recorded.
-
-## Interests
-
-open-votes-need-interest = Choose the type of interest that you have in the vote.
-open-vote-confidential = Your interest was not added to the register, because the vote is confidential.
-interest-late-done = The register says that you declared this { $days } days after it began{ $cited }.
-interest-change-late-done = The register says that you declared this { $days } days after it changed{ $cited }.
-interest-declared-done = Your interest is in the register.
-interest-declared-suggested = Your interest is in the register. { $count ->
-    [one] An open decision names this organisation: I have sent you a message about it.
-   *[other] { $count } open decisions name this organisation: I have sent you a message about each.
+title-interest = Declare an interest
+submit-interest = Declare
+interest-about = What is it about?
+interest-about-vote = Vote: { $title }
+    .chair = The { CAP($chair) } will rule on whether you can vote
+    .other = Someone else will rule on whether you can vote
+    .own = You decide whether you vote
+interest-about-meeting = An agenda item on { $day }
+    .chair = The { CAP($chair) } will rule on whether you can take part
+    .other = Someone else will rule on whether you can take part
+    .own = You decide whether you take part
+interest-about-register = The register only
+    .gloss = Not about a current vote or agenda item
+interest-no-items = There’s no agenda item to declare an interest in.
+item-which = Which item?
+item-ratification = For ratification: { $decision }
+interest-kind = Type of interest
+interest-nature = What is your interest?
+    .hint = The committee can read this. It may appear in published minutes or the public register.
+    .minutes = This goes in the minutes, which may be published.
+    .confidential = Only people who can see this confidential business can read this.
+interest-register-too = Add this to the register too
+interest-organisation = Organisation
+    .hint = You’ll be reminded if a proposal uses this name.
+    .named = Organisation: { $organisation }.
+interest-starts_on = Start date
+interest-within = { $days ->
+    [one] Declare an interest within 1 day of it starting or changing.
+   *[other] Declare an interest within { $days } days of it starting or changing.
  }
-interest-nothing-done = Recorded: you have nothing to declare.
-interest-changed-done = Recorded. The register shows the new words.
-interest-ended-done = Recorded. The interest is no longer in the register.
+interest-ends_on = End date
+open-votes-need-interest = Choose the type of interest that you have.
+interests-no-committee = You’re not on a committee yet. To join one, ask its secretary to add you.
 
-## Conflicts
+## After declaring
 
-own-ruling-done-withdraw = Recorded: you take no part in this, and any vote you had cast no longer counts. If you change your mind, declare it again.
-own-ruling-done-take-part = Recorded: you vote on this all the same. If you change your mind, declare it again.
+interest-done = Interest declared.
+    .vote = { $who } will rule on whether you can vote.
+    .item = { $who } will rule on whether you can take part.
+    .no-one = No one is available to rule on it, so tell the secretary.
+own-ruling-done-withdraw = You’re taking no part, and any vote you cast does not count. To change this, declare again.
+own-ruling-done-take-part = You can still vote. To change this, declare again.
+interest-declared-done = Added to the register.
+interest-nothing-done = You have nothing to declare.
+interest-changed-done = Register updated.
+interest-ended-done = Removed from the register.
+interest-late-done = The register shows that you declared this { $days } days after it started.
+interest-change-late-done = The register shows that you declared this { $days } days after it changed.
+interest-not-covered = { $count ->
+    [one] This doesn’t cover the open vote.
+   *[other] This doesn’t cover these open votes.
+ }
+    .button = Declare for this vote
+open-vote-confidential = Your interest was not added to the register, because the business is confidential.
+open-vote-not-declared = Your interest was not declared on the vote or item. { $reason } If it could affect the result, tell the secretary.
+interest-not-registered = The register was not updated.
+
+## Before a meeting
+
+meeting-heading = { $body }, { $date }
+tomorrow-conflict = Do you have an interest in anything on the agenda?
+declare-answered = You’ve answered. If anything changes, declare an interest.
+declare-silent = No declaration received from { $people }.
+
+## Rulings on an agenda item
+
+item-ruling-needed = Ruling needed
+    .text = Ruling needed: { $who } has declared an interest in an agenda item.
+item-ruling-asked = { $kind ->
+    [financial] { $who } has declared a financial interest:
+    [professional] { $who } has declared a professional interest:
+    [personal] { $who } has declared a personal interest:
+   *[indirect] { $who } has declared an indirect interest:
+ }
+item-ruling-effect = { $who } can vote until you rule. Your ruling also applies if the item comes back.
+item-meeting = Meeting on { $moment }
+item-rule-take-part = Can vote
+item-rule-speak = Can speak only
+item-rule-withdraw = Must withdraw
+item-rule-send-alternate = Let { A($alternate) } vote instead
+item-ruling-done-take-part = You ruled that { $who } can vote.
+item-ruling-done-speak = You ruled that { $who } can speak but not vote.
+item-ruling-done-withdraw = You ruled that { $who } must withdraw.
+item-ruling-done-send-alternate = You ruled that { A($alternate) } can vote instead of { $who }.
+item-ruled-take-part = { $who } ruled that you can vote on this item.
+item-ruled-speak = { $who } ruled that you can speak on this item but not vote.
+item-ruled-withdraw = { $who } ruled that you must withdraw from this item.
+item-ruled-send-alternate = { $who } ruled that you cannot vote, but { A($alternate) } without this interest can.
+item-not-counted = You don’t count towards the quorum or the majority.
+    .yet = Until someone votes for you, you don’t count towards the quorum or the majority.
+title-change-ruling = Change ruling
+submit-change-ruling = Change ruling
 change-ruling-choose = Choose the new ruling.
 change-ruling-done = Ruling changed. It applies from now on.
-item-declared-done = Recorded. { $who } has been asked to rule, and you will be told the ruling.
-item-declared-nobody = Recorded. Nobody can rule on it at present: please tell the secretariat.
 run-ruling-done = Ruling recorded.
-abstain-done = Recorded: { $who } has been asked to abstain.
+abstain-done = { $who } has been asked to abstain.
 
-## Open votes
+## The register
 
-open-vote-not-declared = Your interest was not declared on the vote. { $reason } If it could affect the result, tell the secretary.
-
-## Declarations
-
-declare-answered = You have answered. If something comes up, declare it on the item.
-declare-silent = Have not said yet whether they have anything to declare{ $cited }: { $people }.
-declare-agenda = On it: { $items }.
-tomorrow-conflict = Do you have a conflict of interest with anything on it{ $cited }?
-
-## Item conflicts
-
-item-ruling-asked = { $who } ({ $seat }) has declared a conflict of interest on “{ $title }”, on the agenda for { $date }.
-item-ruling-please = Please rule on it. Until you do, the member may vote. Your ruling also applies if this comes back later.
-item-ruling-done = You have ruled: { $ruling }. You can change your ruling until the item is over.
-item-ruled-take-part = You may take part in “{ $title }” on { $date }, and vote. That is the ruling of { $who }{ $cited }.
-item-ruled-speak = You may speak on “{ $title }” on { $date }, but not vote. That is the ruling of { $who }{ $cited }.
-item-ruled-withdraw = Please take no part in “{ $title }” on { $date }: you may not vote. That is the ruling of { $who }{ $cited }.
-item-ruled-send-alternate = You may not vote on “{ $title }” on { $date }, but { A($alternate) } without the conflict may act for you. That is the ruling of { $who }{ $cited }.
-item-conflict-intro = Everybody in the body can read what you declare here. You will be told whether you may vote on this item.
-item-conflict-intro-own = Everybody in the body can read what you declare here. You decide yourself whether you vote on this item.
-item-which = Which agenda item?
-item-none = There is no agenda item on which you can declare a conflict now. You can declare one on a decision, from its card, or enter an interest in the register: type /quorate declare.
-item-option = { $title } ({ $date })
-meeting-heading = { $body }, { $date }
-item-ratification = To ratify: { $decision }
-
-## Interests
-
-home-no-body = You belong to no body here yet. If that is wrong, please tell the secretariat.
-title-interests = Declared interests
-interest-intro = The committee can read what you declare here. You’ll be reminded if a later proposal names the organisation.
-interest-change-intro = The register will show what you enter now. What you declared before stays on record.
-interest-end-intro = This interest will leave the register and stay on record:
-interest-body = In which body?
-interest-kind = What kind of interest is it?
-interest-kind-nothing = Nothing to declare
-    .gloss = This is recorded too. Leave the rest empty
-interest-nature = What is it?
-    .hint = In a sentence or two: your post, your share, or who is close to you. Leave it empty if you have nothing to declare.
-interest-organisation = Which organisation, if any?
-    .hint = By the name that papers and decisions would use.
-interest-starts_on = Since when?
-    .hint = Leave it empty if you do not know.
-interest-ends_on = Until when?
-    .hint = Leave it empty if it goes on.
-interest-last-day = What was its last day?
-interest-since = Since { $date }.
-interest-until = Until { $date }.
-interest-declared = Declared on { $date }.
-interest-declared-late = Declared on { $date }, { $days } days after it began{ $cited }.
-interest-changed-late = Changed in the register on { $date }, { $days } days after the change{ $cited }.
-interest-changed_on = When did it change?
-    .hint = Leave it empty if you do not know.
-interest-within = Please declare an interest within { $days } days after it begins or changes.
-interest-change-which = Change the declaration: { $which }
-interest-end-which = This has ended: { $which }
-button-nothing = I have nothing to register
-button-interests-of = Declared interests: { $body }
-button-interest-change = Change this declaration
-button-interest-end = This interest has ended
-button-confirm = Confirm for the year
-interests-open = Members, those in attendance and the secretariat can read what is declared here{ $cited }.
-interests-yours = Your own
-interests-everybody = Everybody
-interests-nothing = Nothing to declare; recorded on { $date }.
+title-interests = Interests
+interests-open = Members, attendees and the secretary can read this register of interests.
+interests-yours = Your interests
+interests-everybody = Everyone
+interests-nothing = Nothing to declare (recorded on { $date }).
 interests-none-yet = No declaration yet.
 interests-none-standing = No interest in the register yet.
 interests-confirmed = Last confirmed on { $date }.
-interests-stops = Will not stay a member.
-interests-inherited = Goes with the seat: { $entry }
+interests-stops = Is not continuing as a member.
+interests-inherited = The member’s interest also applies: { $entry }
 interests-alternate = { $person } ({ $alternate } for the { $seats })
-confirm-silent-membership = Have not yet said whether they will stay, and were asked to by { $date }{ $cited }: { $people }.
-confirm-silent-declarations = Have not yet checked what they declared, and were asked to by { $date }{ $cited }: { $people }.
+interest-since = Since { $date }.
+interest-until = Until { $date }.
+interest-declared = Declared on { $date }.
+interest-declared-late = Declared on { $date }, { $days } days after it started.
+interest-changed-late = Updated on { $date }, { $days } days after it changed.
+button-interests = Register of interests
+button-interests-of = { $body }
+button-nothing = Nothing to declare
+button-interest-change = Change
+button-interest-end = Mark as ended
+interest-change-which = Change: { $which }
+interest-end-which = Mark as ended: { $which }
+title-interest-change = Change an interest
+submit-interest-change = Save
+interest-change-intro = Your earlier declaration stays on record.
+interest-changed_on = Date of change
+title-interest-end = End an interest
+submit-interest-end = Mark as ended
+interest-end-intro = This interest will leave the register but stay on record.
 
-## Yearly
+## A proposal that names a registered organisation
 
-button-interests = Declared interests
-button-use-interest = Declare it on this decision
-button-confirm-again = Change my answer
-button-go-on = I will stay a member
-suggested-own = { $decision } names { $organisation }. You have declared an interest there ({ $kind }).
-suggested-with-the-seat = { $decision } names { $organisation }. The member for whom you act ({ $seat }) has declared an interest there ({ $kind }), and it applies to you as well.
-suggested-yours = Does it matter for this decision? If so, declare it by { $moment }; you will be told whether you may vote. If not, you need do nothing.
-suggested-declared = You have declared on this decision.
-confirm-membership = Will you stay a member?
-confirm-yes = I will stay a member
-    .gloss = For another year
-confirm-no = I will not stay
-    .gloss = Those who run the body are told. You keep the seat until somebody takes it
-confirm-declarations = Is this right and complete?
-confirm-right = It is right and complete
-    .gloss = If nothing is listed, you have nothing to declare
-confirm-changed = Something has changed
-    .gloss = Nothing is confirmed yet, and you are shown where to change it
-confirm-yours = What you have declared
-confirm-wanted-membership = Each year members say whether they will stay{ $cited }. Please answer by { $date }.
-confirm-wanted-declarations = Once a year members check what they have declared{ $cited }. Please answer by { $date }.
-confirm-asked-membership = { $body } asks whether you will stay a member for another year{ $cited }. Please answer by { $date }.
-confirm-asked-declarations = { $body } asks whether what you have declared is still right and complete{ $cited }. Please answer by { $date }.
-confirm-how-membership = You keep your seat if you do not answer, but those who run the body see that you have not.
-confirm-how-declarations = If you have nothing to declare, that is recorded too.
-confirm-missing-membership = { $body }: these members have not said whether they will stay. They were asked to by { $date }{ $cited }: { $people }.
-confirm-missing-declarations = { $body }: these members have not checked what they declared. They were asked to by { $date }{ $cited }: { $people }.
-confirm-missing-next = They are still members. You may want to ask them.
-confirm-stops = { $who } will not stay a member of { $body }. The seat is theirs until somebody else takes it.
+suggested-question = Do you have an interest in this proposal?
+suggested-own = It names { $organisation }, where you have registered an interest.
+suggested-with-the-seat = It names { $organisation }. The { $seat } has an interest there, which also applies to you.
+suggested-yours = If it’s relevant, declare it before voting closes.
+suggested-declared = You’ve declared an interest in this proposal.
+suggested-closed = Voting has ended.
+
+## The annual declaration
+
+title-confirm = Annual declaration
+submit-confirm = Confirm
+button-confirm = Annual declaration
+button-confirm-again = Change answer
+button-go-on = Continue as a member
+confirm-due = Answer by { $date }.
+confirm-asked-membership = Will you continue as a member for another year?
+confirm-asked-declarations = Are your declared interests correct and complete?
+confirm-how-membership = If you don’t answer, you stay a member and the Chair is told.
+confirm-how-declarations = Answer even if you have nothing to declare.
+confirm-yes = Yes
+confirm-no = No
+    .gloss = The Chair is told. You stay until you’re replaced
+confirm-right = Yes
+confirm-changed = No, something has changed
+    .gloss = Opens the register. Confirm once you’ve updated it
+confirm-done-membership = You’re continuing as a member.
+confirm-done-declarations = You confirmed that your interests are correct and complete.
+confirm-done-stops = You’re not continuing as a member. The Chair has been told.
+confirm-done-nothing = You confirmed that you have nothing to declare.
+confirm-done-neither = Nothing was recorded, because you didn’t answer.
+confirm-silent-membership = Membership not confirmed (due { $date }): { $people }.
+confirm-silent-declarations = Interests not confirmed (due { $date }): { $people }.
+confirm-missing-next = They are still members.
+confirm-stops = { $who } is not continuing as a member of { $body }. They stay until they’re replaced.
+home-no-body = You’re not on a committee yet.

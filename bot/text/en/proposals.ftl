@@ -1,31 +1,139 @@
-### Starting a decision.
+### Starting a decision: the chooser, the vote form, chair's action, and members' proposals and requests.
 
-## Opening
+## The "New decision" chooser
 
-disclosed-done = Recorded. Everybody who sees the channel reads it now.
+new-vote = Vote between meetings
+    .how = Members vote in Slack.
+    .ratified = The next meeting ratifies it.
+    .proposed = The { CAP($chair) } decides whether to start the vote.
+new-urgent = Urgent vote
+    .period = Closes in { $period }, the shortest time allowed.
+    .from = Can close from { $moment }.
+    .ratified = Also needs ratifying.
+new-action-signed = Spending needs a signatory.
+new-meeting = Extraordinary meeting
+    .notice = { $count ->
+        [one] Needs { $period }’s notice.
+       *[other] Needs { $period }’ notice.
+     }
+    .no-notice = No minimum notice.
+    .earliest = Earliest date: { $day }.
+    .ask = Ask the { CAP($chair) } to call one.
+button-set-date = Set date
+new-period-calendar = { $count ->
+    [one] 1 day
+   *[other] { $count } days
+ }
+new-period-clear = { $count ->
+    [one] 1 clear day
+   *[other] { $count } clear days
+ }
+new-period-working = { $count ->
+    [one] 1 working day
+   *[other] { $count } working days
+ }
+new-wait = If it can wait, take it to the meeting on { $day }.
+    .button = Add item
+    .accessible = Add item to the agenda
+new-meetings-only = Your terms of reference allow decisions only at meetings.
+new-no-votes = Your terms of reference don’t allow votes between meetings.
+title-nothing-to-open = New decision
+
+## The vote form
+
+title-opening = Start a vote
+submit-opening = Start vote
+title-again = Start a new vote
+title-mistake = Correct a mistake
+submit-mistake = Save
+title-amend = Amend proposal
+submit-amend = Restart vote
+amend-intro = Voting starts again on the amended proposal. Declared interests and rulings still apply.
+open-body = Committee
+open-title = Title
+    .hint = Keep it short, and don’t name anyone.
+open-proposal = Proposal
+    .hint = Members vote on this exact text.
+open-amount = Cost in pounds
+    .hint = Leave blank only if there’s no spending.
+    .needed = For example, 12,500 or 1,234.50.
+open-class = Type of decision
+    .hint = If it could cost money, choose a spending type.
+    .by-cost = If you leave this blank, the cost decides the type.
+open-class-clause = Your terms of reference say: “{ $said }”
+open-plan_line = Line of the agreed plan
+    .hint = Copy it from the plan, with its number.
+open-reason = Why can’t this wait for a meeting?
+    .hint = Members can read this.
+open-date = Closes
+open-earliest = Earliest: { $moment }
+open-time = Closing time
+open-papers = Links to papers
+    .hint = One per line.
+open-more = More options
+    .accessible = More options, such as keeping it confidential
+open-confidential = Reason for confidentiality
+    .hint = If you give a reason, only members see the details. Everyone can see the reason.
+open-falls-under = Plan line or instruction that covers the spending
+decision-opened-done = Vote started. It will appear in the committee’s channel.
+petition-vote-done = Proposal posted. The vote starts once enough members support it.
+corrected-done = Corrected. { $ref } replaces { $was }.
+decision-withdrawn-done = Proposal withdrawn. Your reason is posted in the channel.
+disclosed-done = This is no longer confidential. Everyone in the channel can read it.
+
+## Chair's action
+
+title-urgent = Chair’s action
+submit-urgent = Take action
+urgent-intro = You decide now and members are told.
+urgent-text = Decision
+    .hint = You can’t change this afterwards.
+urgent-reason = Why can’t this wait for a meeting or a vote?
+    .hint = Members can read this.
+urgent-decided-done = Chair’s action recorded. Members have been told, with your reason.
+urgent-taken = Chair’s action taken
+urgent-proposed = ⏳ Chair’s action, not yet final
+urgent-fallen = ❌ Chair’s action not taken
+urgent-by = By { $who }
+urgent-why = Why it couldn’t wait:
+urgent-while = Members are still voting on the same business ({ $ref }).
+urgent-before = Earlier result on the same business: { $result } ({ $ref }).
+
+## Earlier business
+
+same-matter-earlier = Earlier business:
+same-matter-decision = { $title } ({ $ref })
+same-matter-item = { $title } (agenda of { $date })
+same-matter-question = Is this the same matter?
+same-matter-yes = Yes, it’s the same matter
+    .gloss = Its declared interests and rulings apply.
+same-matter-no = No, it’s a different matter
+    .gloss = Your answer is recorded and shown to the person who rules.
 same-matter-held-done = This is not decided yet. { $who } must first confirm that it’s a different matter. You’ll get a message with the answer.
-urgent-decided-done = Recorded. All members have been told, with your reason.
-corrected-done = Corrected. { $ref } takes the place of { $was }. Its card is on its way to the channel.
-decision-opened-done = Opened. It is on its way to the channel. Its text and who may vote can no longer be changed.
-decision-withdrawn-done = Withdrawn. The channel has been told, with your reason.
-petition-vote-done = The other members can see it now. The vote opens by itself once enough of them support it.
+same-matter-reviewed-same = { $who } says it’s the same matter.
+same-matter-reviewed-different = { $who } confirmed that it’s a different matter.
+same-matter-denied = { $who } says this is a different matter from one in which they have a conflict: { $earlier }.
+same-matter-conflict = { $who } has a conflict in a similar matter: { $earlier }.
 
-## Proposing
+## Budgets
 
-proposed-done = Sent to those who can open it. You get a message when they have answered.
-proposal-declined-done = Recorded. Whoever proposed it has been told why.
-proposal-over = Somebody has already answered this proposal, or you can no longer open it.
+open-budget = Budget
+open-budget-none = None of these
+budget-choice = { $budget } ({ $left } left)
+budget-left = { $budget }: { $left } left.
+budget-below = minus { $amount }
+open-project = How will the project be evaluated, and who manages its money?
+card-budget = Budget: { $budget }, which had { $left } left.
+card-budget-over = Budget: { $budget }, which had { $left } left. This is { $over } over budget.
+card-project = Project evaluation and management: { $project }
+result-budget = { $budget }: { $left } left after this.
+money-declined = The signatory declined to sign.
+committed-known = Already committed: { $amount }.
+committed-unknown = The amount already committed has not been recorded.
 
-## Petitions
+## Dates and times in forms
 
-petition-stop-done = Recorded. The channel shows who asks for it, and the vote stops once they are enough.
-petition-asked-done = The others can now see in the body’s channel that you ask for a meeting. You get a message if you have to do anything more.
-petition-joined = Recorded: you support it too.
-petition-over = This has been done already, or there is nothing left to do here.
-
-## Clock fields
-
-clock-which = That night the clocks go back, so this time comes twice. Which one do you mean?
+clock-which = The clocks go back that night. Which time do you mean?
 clock-first = The first: { $time }, { $season }
 clock-second = The second: { $time }, { $season }
 clock-summer = summer time
@@ -39,274 +147,183 @@ length-minutes = { $count ->
     [one] 1 minute
    *[other] { $count } minutes
  }
-call-lasts = How long?
-    .hint = If you leave it empty, calendars show one hour.
+call-lasts = Length
+    .hint = If you leave this blank, calendars show 1 hour.
 
-## Funding
+## A member's proposal
 
-budget-below = minus { $amount }
-budget-left = Left of “{ $budget }”: { $left }.
-budget-choice = { $budget } ({ $left } left)
-open-budget = Out of which budget?
-open-budget-none = None of these
-open-project = If it is a project: how will it be evaluated, and who looks after its money?
-card-budget = Paid from “{ $budget }”, which had { $left } left.
-card-budget-over = Paid from “{ $budget }”, which had { $left } left: this is { $over } more than there is.
-card-project = For this project: { $project }
-result-budget = Left of “{ $budget }” after this: { $left }.
-money-declined = The signatory has declined to sign.
-committed-known = Already committed: { $amount }.
-committed-unknown = The amount already committed has not been recorded.
-
-## Opening form
-
-title-name-alternate = Name { A($alternate) }
-title-proxy-for-a-time = Give a proxy
-submit-name-alternate = Ask
-submit-proxy-for-a-time = Ask
-title-invite = Invite a guest
-submit-invite = Invite
-title-move-meeting = Move the meeting
-submit-move-meeting = Move it
-title-share-view = Share my views
-submit-share-view = Send
-title-copy-minutes = Send the minutes on
-submit-copy-minutes = Yes, I have sent them
-title-confidential = Confidential
-submit-confidential = Save
-open-confidential = If it is confidential: why?
-    .hint = Only members then read it whole. Everybody reads this reason.
-title-amend = Change the wording
-submit-amend = Start again
-amend-intro = The time starts again, and everybody votes on the new wording{ $cited }. Declared conflicts and rulings stay.
-title-veto = Veto this decision
-submit-veto = Veto it
-submit-erase = Erase for good
-title-guidance = Guidance
-submit-guidance = Record
-title-budget = A budget
-submit-budget = Record
-title-budget-change = More or less
-submit-budget-change = Record
-open-falls-under = Which line of the plan, or which instruction, covers this money?
-    .hint = As it is written there, with its number.
-title-concern = Your concern
-title-against = Vote against
-title-block = Block
-title-position = Written position
-title-views = Share your views
-title-record = Record a vote
-title-object = Not your vote
-title-confirm-result = Confirm the vote
-title-urgent = Decide urgently
-title-again = Open it again
-title-nobody-to-record = Record a vote
-submit-concern = Send
-submit-against = Vote against
-submit-block = Block
-submit-position = Send
-submit-views = Share
-submit-record = Record
-submit-object = Object
-submit-confirm-result = Confirm
-submit-urgent = Decide now
-title-money-plan = Not in the plan
-submit-money-plan = Say so
-title-money-back = It commits no money
-submit-money-back = Say so
-title-money = This commits money
-submit-money = Say so
-urgent-intro = You are deciding this alone, for the whole group{ $cited }. There is no vote. All members are told as soon as you send this form.
-urgent-text-hint = The exact words of the decision. They cannot be changed later.
-urgent-reason = Why can this not wait?
-    .hint = Say why there is no time for a meeting, or for a vote between meetings. All members will read this.
-title-propose = Propose a decision
+title-propose = Propose a vote
 submit-propose = Propose
-title-proposal-decline = Decline the proposal
+proposed-done = Proposal sent. You’ll get a message with the answer.
+proposal-made = Will you start this vote?
+    .footer = { $body } · Proposed by { $who }
+proposal-amount = Cost: { $amount }
+proposal-taken-up = { $by } started the vote ({ $ref }).
+proposal-declined = { $by } declined to start a vote: { $reason }
+title-proposal-decline = Decline proposal
 submit-proposal-decline = Decline
-title-not-so = That is not so
-submit-not-so = Send
-title-report = To the body above
-submit-report = Send
-submit-parent = Save
-title-mistake = Correct a mistake
-submit-mistake = Save
-submit-duty-done = Save
-submit-earlier = Take it in
-submit-conflict = Declare
-submit-alternate = Ask
-submit-proxy = Ask
-submit-decline = Decline to sign
-submit-ratify-ratified = Record as ratified
-submit-ratify-refused = Record as not ratified
-submit-withdraw = Withdraw
-submit-opening = Open
-title-conflict = Declare a conflict
-title-alternate = Send { A($alternate) }
-title-proxy = Give a proxy
-title-decline = Decline to sign
-title-ratify-ratified = Ratified
-title-ratify-refused = Not ratified
-title-withdraw = Withdraw the decision
-title-opening = Open a decision
+proposal-reason = Reason
+    .hint = The proposer will see this.
+proposal-declined-done = Proposal declined. The proposer has been told why.
+proposal-over = This proposal has already been answered, or you can no longer start votes.
+
+## Requests that need other members' support
+
+title-petition-ask = Request a meeting
+submit-petition-ask = Request
+petition-ask-intro = { $needed ->
+    [0] A meeting must be called if enough members request it.
+   *[other] A meeting must be called if { $needed } members, including you, request it.
+ }
+petition-ask-title = What is the meeting about?
+    .to-chair = This goes to the Chair, who decides whether to call it.
+meeting-requested-done = Request sent to the Chair.
+petition-ask-days = { $days ->
+    [0] Once enough members support it, you can call the meeting yourselves.
+    [one] If it isn’t called within 1 day, you can call it yourselves.
+   *[other] If it isn’t called within { $days } days, you can call it yourselves.
+ }
+petition-meeting = { $who } has requested a meeting:
+petition-stop = { $who } has asked to stop this vote:
+petition-vote = { $who } has proposed a vote:
+petition-so-far = { $needed ->
+    [0] Needs more support.
+   *[other] Has { $count } of the { $needed } members needed.
+ }
+petition-enough = Enough members support this.
+petition-supporters = Supported by { $people }.
+duty-people-more = { $count } more
+button-petition-join = Support request
+button-petition-second = Second proposal
+petition-stopped = The vote has stopped, and no votes count.
+petition-to-meeting = The proposal goes to the meeting on { $moment }.
+petition-no-meeting = No meeting has been called yet. Add the proposal to the next agenda.
+petition-vote-opened = The vote has started ({ $ref }).
+petition-vote-not-opened = The vote did not start, because something has changed. { $who } needs to propose it again.
+petition-meeting-by = The meeting must be called by { $day }.
+petition-meeting-until = If it isn’t called by { $day }, these members can call it.
+petition-meeting-called = The meeting has been called for { $moment }.
+petition-asked-done = Request posted in the channel, where other members can support it.
+petition-stop-done = Request posted in the channel. The vote stops if enough members support it.
+petition-joined = Your support is recorded.
+petition-over = This request has already been dealt with.
+
+## Titles and submit buttons of other forms
+
 title-receipt = Done
 title-refusal = Not recorded
 title-not-found = Not found
-title-nothing-to-open = Open a decision
-open-body = Which body decides?
-open-text = What is to be decided?
-    .hint = The exact words that people vote on. They cannot be changed once it is open.
-open-class = What kind of decision is it?
-    .hint = If it could cost money, choose a financial kind.
-open-class-clause = The terms say: “{ $said }” (clause { $clause })
-open-amount = Amount in pounds
-    .hint = For example: 12,500 or £1,234.50. Leave it empty if no money is committed.
-    .needed = For example: 12,500 or £1,234.50.
-open-plan_line = Which line of the agreed plan is this?
-    .hint = As it stands in the plan, with its number.
-open-reason = Why can this not wait for a meeting?
-    .hint = The members will see this.
-open-date = Last day for votes
-open-time = Time on that day
-    .hint = Voting closes then, by local time.
-open-earliest = The earliest you can choose now: { $moment }{ $cited }.
-title-interest = Declare an interest
-title-interest-change = Change a declaration
-title-interest-end = An interest has ended
-title-confirm = Confirm for the year
-submit-interest = Declare
-submit-interest-change = Record the change
-submit-interest-end = Record
-submit-confirm = Record my answers
-title-change-ruling = Change ruling
-submit-change-ruling = Change ruling
-title-item-conflict = Declare on an item
-submit-item-conflict = Declare
-title-item-none = Declare on an item
-title-copy-by-mail = Send the minutes on
-submit-copy-by-mail = Confirm
-submit-letterhead = Save
-title-answer-correction = Answer a correction
-submit-answer-correction = Send
+title-name-alternate = Name { A($alternate) }
+submit-name-alternate = Send request
+title-proxy-for-a-time = Give a proxy
+submit-proxy-for-a-time = Ask proxy
+title-alternate = Send { A($alternate) }
+submit-alternate = Send request
+title-proxy = Give a proxy
+submit-proxy = Ask proxy
+title-share-view = Send your views
+submit-share-view = Send views
+title-views = Send your views
+submit-views = Send views
+title-concern = Raise a concern
+submit-concern = Send
+title-against = Vote against
+submit-against = Vote against
+title-block = Block
+submit-block = Block
+title-position = Written position
+submit-position = Send
+title-record = Record a vote
+title-nobody-to-record = Record a vote
+submit-record = Record vote
+title-object = This is incorrect
+submit-object = Object
+title-not-so = This is incorrect
+submit-not-so = Send
+title-confirm-result = Confirm result
+submit-confirm-result = Confirm result
+title-money = Report spending
+submit-money = Confirm
+title-money-plan = Not in the plan
+submit-money-plan = Confirm
+title-money-back = No spending
+submit-money-back = Confirm
+title-veto = Veto decision
+submit-veto = Veto
+title-decline = Decline to sign
+submit-decline = Decline to sign
+title-ratify-ratified = Ratified
+submit-ratify-ratified = Save
+title-ratify-refused = Not ratified
+submit-ratify-refused = Save
+title-withdraw = Withdraw proposal
+submit-withdraw = Withdraw
 title-committed = Already committed
 submit-committed = Record amount
-title-notes = Notes for the minutes
-submit-notes = Save
+title-abstain = Ask to abstain
+submit-abstain = Send request
+title-confidential = Confidential
+submit-confidential = Save
 title-call = Call a meeting
-title-stand-down = Call the meeting off
+submit-call = Call meeting
+title-move-meeting = Reschedule meeting
+submit-move-meeting = Reschedule
+title-stand-down = Cancel meeting
+submit-stand-down = Cancel meeting
+title-invite = Invite a guest
+submit-invite = Invite
 title-item = Add an agenda item
-title-attendance = Who is here
-title-acting = Acting for a member
-title-preside = Who presides
-title-put = Put a decision
-title-settle = Finish this item
-title-close-vote = Close the vote
-title-action = Note an action
-title-closing = Close the meeting
-title-correct = Ask for a correction
-submit-call = Call the meeting
-submit-stand-down = Call it off
-submit-item = Add it
-submit-attendance = Save
-submit-acting = Save
-submit-preside = Save
-submit-put = Put it to the meeting
-submit-settle = Save
-submit-close-vote = Asked: close the vote
-submit-action = Save
-submit-closing = Close the meeting
-submit-correct = Send
-item-papers-field = Papers
-    .hint = Links, one a line.
+submit-item = Add item
+item-papers-field = Links to papers
+    .hint = One per line.
 title-paper = Add a paper
-submit-paper = Add
-title-file = Get a file
-submit-file = Send it to me
-submit-appoint = Record
-submit-contact = Record
-title-matter = Risk, or attention
+submit-paper = Add paper
+title-attendance = Attendance
+submit-attendance = Save
+title-acting = Cover for a member
+submit-acting = Save
+title-preside = Hand over the chair
+submit-preside = Save
+title-put = Put a motion
+submit-put = Put motion
+title-settle = Finish this item
+submit-settle = Save
+title-notes = Meeting notes
+submit-notes = Save
+title-close-vote = Close vote
+submit-close-vote = Close vote anyway
+title-action = Add action
+submit-action = Save
+title-closing = Close meeting
+submit-closing = Close meeting
+title-correct = Request correction
+submit-correct = Send
+title-answer-correction = Answer a correction
+submit-answer-correction = Send
+title-copy-minutes = Forward the minutes
+submit-copy-minutes = Mark as sent
+title-copy-by-mail = Forward the minutes
+submit-copy-by-mail = Confirm
+title-file = Download
+submit-file = Download
+title-matter = Add risk or issue
 submit-matter = Add
-title-matter-close = Close this matter
-submit-matter-close = Close it
+title-matter-close = Close risk or issue
+submit-matter-close = Mark as closed
+title-report = Send a report
+submit-report = Send
 title-group = Sub-group
 submit-group = Save
-title-abstain = Ask to abstain
-submit-abstain = Ask them
-title-petition-ask = Ask for a meeting
-submit-petition-ask = Ask
-
-## Same matter
-
-same-matter-earlier = Earlier business:
-same-matter-decision = { $title } ({ $ref })
-same-matter-item = { $title } (agenda of { $date })
-same-matter-question = Is this the same matter?
-same-matter-yes = Yes, it’s the same matter
-    .gloss = Its declared interests and rulings apply.
-same-matter-no = No, it’s a different matter
-    .gloss = Your answer is recorded and shown to the person who rules.
-same-matter-reviewed-same = { $who } says it’s the same matter.
-same-matter-reviewed-different = { $who } confirmed that it’s a different matter.
-same-matter-denied = { $who } says this is a different matter from one in which they have a conflict: { $earlier }.
-same-matter-conflict = { $who } has a conflict in a similar matter: { $earlier }.
-
-## Petitions
-
-duty-people-more = { $count } more
-petition-meeting = { $who } asks for a meeting about “{ $title }”{ $cited }.
-petition-so-far = { $needed ->
-    [0] Members who ask for it: { $people }.
-   *[other] { $count } of the { $needed } members needed ask for it: { $people }.
- }
-petition-stop = { $who } asks to stop the vote on “{ $title }”{ $cited }.
-petition-stopped = The vote has stopped, and no vote on it counts.
-petition-to-meeting = It goes to the meeting on { $moment } instead.
-petition-no-meeting = It goes to a meeting instead, and none is called yet. Please put it on the next agenda.
-petition-vote = { $who } proposes a decision: “{ $title }”{ $cited }.
-petition-vote-so-far = { $needed ->
-    [0] The vote opens once enough members support it. So far: { $people }.
-   *[other] The vote opens once { $needed } members support it. So far: { $people }.
- }
-petition-vote-opened = Enough members support it: { $people }. The vote is open: { $ref }.
-petition-vote-not-opened = Enough members support it: { $people }. It could not be opened as it was written, because something has changed since. Please open it again, { $who }.
-petition-enough = Enough members ask for it: { $people }.
-petition-meeting-until = If nobody has called it by the end of { $day }, those who asked can call it themselves.
-petition-meeting-by = It must be called by the end of { $day }.
-petition-meeting-called = It has been called, for { $moment }.
-petition-please-call = Please call it.
-button-petition-join = I ask for it too
-button-petition-second = I second it
-button-petition-call = Call this meeting
-petition-ask-intro = { $needed ->
-    [0] If enough members ask for a meeting, one must be called{ $cited }.
-   *[other] If { $needed } members ask for a meeting, you among them, one must be called{ $cited }.
- } The others can join you with one tap.
-petition-ask-days = { $days ->
-    [0] You can then call it yourselves at once.
-    [one] If that is not done within a day, you can call it yourselves.
-   *[other] If that is not done within { $days } days, you can call it yourselves.
- }
-petition-ask-title = What should the meeting be about?
-
-## Proposals
-
-propose-intro = { $why } You can propose one here. It goes at once to those who can open it, and you are told what they decide.
-proposal-made = { $who } proposes a decision for { $body }, outside a meeting: “{ $title }”.{ $amount } Will you open it?
-proposal-amount = { " " }Amount: { $amount }.
-proposal-taken-up = { $by } has opened it as { $ref }.
-proposal-declined = { $by } has declined it: { $reason }
-button-proposal-take = Open it as a decision
-button-proposal-decline = Decline it
-proposal-reason = Why do you not open it?
-    .hint = Whoever proposed it reads this.
-open-title = Title
-    .hint = A few words by which people will know it. Do not name a person in it.
-
-## Urgent
-
-urgent-proposed = { $who } wants to decide urgently: { $decision }
-urgent-fallen = Not decided: { $decision }. { $who } wanted to decide it urgently
-urgent-why = Why it could not wait: { $reason }
-urgent-no-vote = An urgent decision needs no vote{ $cited }.
-urgent-while = The members are still voting on the same matter: { $ref }.
-urgent-before = The same matter was decided before, as { $ref }: { $result }.
+title-guidance = Guidance
+submit-guidance = Save
+title-budget = Add a budget
+submit-budget = Save
+title-budget-change = Change a budget
+submit-budget-change = Save
+submit-appoint = Save
+submit-contact = Save
+submit-parent = Save
+submit-letterhead = Save
+submit-duty-done = Save
+submit-earlier = Import
+submit-erase = Erase permanently

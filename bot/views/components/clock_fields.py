@@ -49,7 +49,7 @@ def which_of(finding: Finding, words: Words, entered: str = "") -> Block:
     for name in ("first", "second"):
         moment = datetime.fromisoformat(str(finding.facts[name]))
         season = "summer" if in_summer(moment, ZoneInfo(zone)) else "winter"
-        said = words.say(f"clock-{name}", time=words.time(moment, zone), season=words.say(f"clock-{season}"))
+        said = words.say(f"clock-{name}", time=words.clock(moment, zone), season=words.say(f"clock-{season}"))
         choices.append((name, said, ""))
     return form.picked(Field(name=WHICH, label=words.say("clock-which")), choices, entered=entered)
 
@@ -63,7 +63,7 @@ def bank_holiday(entered: str, terms: Terms, words: Words) -> list[Block]:
     off = bank_holidays(terms.holidays, chosen.year) if chosen.year in CALENDAR else ()
     if is_working(chosen, terms.meetings.off(off)) or not is_working(chosen, terms.meetings.off(())):
         return []
-    return [context(words.say("bank-holiday", day=words.day(chosen)))]
+    return [context(words.say("bank-holiday", day=words.due(chosen)))]
 
 
 def how_long(entered: str, words: Words) -> Block:

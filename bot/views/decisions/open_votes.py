@@ -1,12 +1,12 @@
-"""The question whether an interest concerns an open vote, and the receipt that says which votes it covers."""
+"""The question whether an interest concerns an open vote, and the confirmation that says which votes it leaves out."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own
+from bot.text import Words, own, strong
 from bot.views.components import fields, form, pages
-from bot.views.components.blocks import Block, actions, button, paragraph, rich
+from bot.views.components.blocks import Block, Message, button, message, section
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 FIELD = "open_votes"
 NO_VOTE = "none"
 MAX_TITLE_LENGTH = 150
-MAX_OFFERS = 10
+MAX_OFFERS = 3
 
 
 def render_question(votes: Sequence[OpenVote], words: Words) -> list[Block]:
@@ -38,20 +38,23 @@ def render_own_ruling(votes: Sequence[OpenVote], words: Words) -> list[Block]:
     return [fields.own_ruling(words)] if any(vote.own_ruling for vote in votes) else []
 
 
-def render_receipt(lines: list[str], uncovered: Sequence[OpenVote], words: Words) -> Block:
-    """Say what was recorded, and offer a declaration on each open vote that it does not cover."""
-    return add_offers(pages.page(words, "receipt", lines), uncovered, words)
+def render_confirmation(lines: Sequence[str], uncovered: Sequence[OpenVote], words: Words) -> Message:
+    """Say what was recorded, and offer a declaration on the open votes that it does not cover."""
+    warning = words.say("interest-not-covered", count=len(uncovered)) if uncovered else ""
+    label = words.say("interest-not-covered.button")
+    offers = [
+        section(
+            strong(own(words.called(vote.title), MAX_TITLE_LENGTH)),
+            accessory=button("conflict.declare", label, vote.id, words.say("colon", label=label, said=vote.ref)),
+        )
+        for vote in uncovered[:MAX_OFFERS]
+    ]
+    return message([*lines, warning], [section(*lines, warning), *offers])
 
 
-def add_offers(page: Block, votes: Sequence[OpenVote], words: Words) -> Block:
-    """Add a button to the page for declaring an interest in each of these votes."""
-    blocks = list(page["blocks"])
-    label = words.say("button-declare-for-vote")
-    for index, vote in enumerate(votes[:MAX_OFFERS]):
-        declare = button("conflict.declare", label, vote.id, words.say("button-about", label=label, ref=vote.ref))
-        text = words.say("open-vote-not-covered", vote=_name_vote(vote, words))
-        blocks += [rich(paragraph(text)), actions(f"open-vote.{index}", declare)]
-    return {**page, "blocks": blocks}
+def render_problems(lines: list[str], words: Words) -> Block:
+    """Say which parts of a declaration were recorded and which were not."""
+    return pages.page(words, "interest", lines)
 
 
 def _name_vote(vote: OpenVote, words: Words) -> str:

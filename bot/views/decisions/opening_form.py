@@ -1,22 +1,24 @@
-"""The form that opens a decision: it says, while it is filled in, what the terms ask of the choices made."""
+"""The form that starts a vote or takes chair's action. It shows what the rules make of each choice as it is made."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from datetime import timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.conduct.periods import open_for
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT
-from bot.text import Words, body_words, own
+from bot.services.decisions.decision_types import find_default_types, list_types
+from bot.text import Words, own
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, context, paragraph, rich
+from bot.views.components.blocks import Block, actions, button, context, paragraph, rich, section
 from bot.views.components.clock_fields import WHICH, bank_holiday, twice, which_of
+from bot.views.components.committee_field import render_committee
 from bot.views.components.form import Field, question
 from bot.views.decisions import consulted, funding, translation
 from bot.views.decisions.money import MONEY, commits
-from bot.views.decisions.rule import class_needs, class_of
+from bot.views.decisions.rule import class_needs
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
@@ -29,7 +31,13 @@ FORMS = {
     "urgent": ("decision.urgent", Channel.URGENT),
     "mistake": ("decision.correct", Channel.REMOTE),
 }
-"""What each form is called when it is sent, and how the decision is then taken."""
+"""Each form's callback ID, and the channel in which its decision is taken."""
+MORE = "more"
+"""Set this among the entered values to show the rarely used fields."""
+MAX_FIELDS = 7
+TIME_TO_FILL_IN = timedelta(minutes=30)
+
+Values = Mapping[str, str]
 
 
 def opening(
@@ -42,168 +50,155 @@ def opening(
     after: str = "",
     proposal: str = "",
 ) -> Block:
-    """The form, with what was entered so far and, beneath each field, what the terms make of it.
+    """Render the form with the values `entered` so far, and each error below its field.
 
-    `form_of`: opening, again (of the ended decision `after`) or urgent. `proposal`: what it takes up.
+    `form_of` is a key of FORMS. `after` is the decision that it reopens or corrects, and `proposal` is the member's
+    proposal that it takes up.
     """
-    typed = entered or {}
-    wrong = errors or {}
-    body = _body(bodies, typed.get("body", ""))
-    if len(bodies) == 1 and not body.may_open.met:
-        return pages.refusal(body.may_open, body.terms, words)
-    blocks: list[Block] = []
-    callback, way = FORMS[form_of]
-    for name, block in _questions(bodies, body, words, typed, way):
-        blocks.append(block)
-        if name == "amount" and MONEY in wrong:
-            blocks.append(commits(wrong[MONEY], words, typed.get(MONEY, "")))
-        elif name == "time" and twice(wrong.get("time")):
-            blocks.append(which_of(wrong["time"], words, typed.get(WHICH, "")))
-        elif name in wrong:
-            blocks.append(rich(paragraph(words.field_error(wrong[name], body.terms), bold=True)))
-    if body.terms.channels[way].alone:
-        blocks.insert(0, rich(paragraph(_alone(body, words, way))))
-    if form_of == "mistake" and (amended := body.terms.channels[way].amended) is not None:
+    values, errors = entered or {}, errors or {}
+    brief = _choose_committee(bodies, values.get("body", ""))
+    if len(bodies) == 1 and not brief.may_open.met:
+        return pages.refusal(brief.may_open, brief.terms, words)
+    callback, channel = FORMS[form_of]
+    rule = brief.terms.channels[channel]
+    blocks = [render_committee([(each.body.id, each.body.name) for each in bodies], brief.body.id, "open.body", words)]
+    if not brief.may_open.met:
+        blocks.append(context(words.finding(brief.may_open, brief.terms)))
+    if rule.alone:
+        blocks.append(section(words.say("urgent-intro")))
+    elif form_of == "urgent":
+        form_of = "opening"
+    if form_of == "mistake" and rule.amended is not None:
         form_of = "amend"
-        blocks.insert(0, rich(paragraph(words.say("amend-intro", cited=words.cited(amended.clause)))))
+        blocks.append(section(words.say("amend-intro")))
+    blocks += _render_main_fields(brief, channel, values, errors, words)
+    room = MAX_FIELDS - sum(block["type"] == "input" for block in blocks)
+    blocks += _render_extra_fields(brief, channel, values, errors, words, has_room=room > 0)
     return form.modal(
         callback,
         words.say(f"title-{form_of}"),
-        blocks,
-        submit=words.say(f"submit-{form_of if form_of in ('urgent', 'mistake', 'amend') else 'opening'}"),
+        [shown for block in blocks for shown in (block, *_render_error(block, brief, values, errors, words))],
+        submit=words.say(f"submit-{'opening' if form_of == 'again' else form_of}"),
         close=words.say("close-form"),
-        about=f"{body.body.id} {after} {proposal}".strip(),
+        about=f"{brief.body.id} {after} {proposal}".strip(),
     )
 
 
-def _alone(body: OpeningBrief, words: Words, way: Channel) -> str:
-    return words.say("urgent-intro", cited=words.cited(body.terms.channels[way].clause))
+def preset_earliest_close(brief: OpeningBrief) -> dict[str, str]:
+    """Return the date and time for an urgent vote: the first full hour still allowed once the form is filled in."""
+    defaults = find_default_types(brief.terms, Channel.REMOTE) or ()
+    earliest = max((brief.earliest_of.get(kind.id, brief.earliest) for kind in defaults), default=brief.earliest)
+    close = (earliest + TIME_TO_FILL_IN + timedelta(minutes=59)).replace(minute=0).astimezone(ZoneInfo(brief.zone))
+    time = f"{close:%H:%M}"
+    return {"date": close.date().isoformat(), "time": "00:30" if time == "00:00" else time}  # Midnight is refused.
 
 
-def _body(bodies: Sequence[OpeningBrief], chosen: str) -> OpeningBrief:
-    """The body chosen; else the first in which the reader may open a decision."""
-    named = next((one for one in bodies if one.body.id == chosen), None)
-    return named or next((one for one in bodies if one.may_open.met), bodies[0])
+def _choose_committee(bodies: Sequence[OpeningBrief], chosen: str) -> OpeningBrief:
+    named = next((brief for brief in bodies if brief.body.id == chosen), None)
+    return named or next((brief for brief in bodies if brief.may_open.met), bodies[0])
 
 
-def _questions(
-    bodies: Sequence[OpeningBrief], body: OpeningBrief, words: Words, typed: Mapping[str, str], way: Channel
-) -> list[tuple[str, Block]]:
-    """The fields in their order, by name; a note has the name of the field above it with a dot."""
-    asked: list[tuple[str, Block]] = []
-    if len(bodies) > 1:
-        field = Field(name="body", label=words.say("open-body"), action="open.body")
-        choices = [(one.body.id, own(one.body.name, 75)) for one in bodies]
-        asked.append(("body", form.chosen(field, choices, entered=body.body.id, at_once=True)))
-        if not body.may_open.met:
-            asked.append(("body.note", context(words.finding(body.may_open, body.terms))))
-    asked += [
-        ("title", form.typed(_field("title", words), entered=typed.get("title", ""), most=TITLE)),
-        ("text", form.typed(_text(body, words, way), entered=typed.get("text", ""), lines=True, most=TEXT)),
-        *translation.asked(body, words, typed),
-        ("papers", form.typed(_papers(words), entered=typed.get("papers", ""), lines=True, most=PAPERS_LIMIT)),
-        ("class", _classes(body, words, typed, way)),
-        ("amount", form.typed(_amount(body, words, typed), entered=typed.get("amount", ""), most=AMOUNT)),
+def _render_error(
+    block: Block, brief: OpeningBrief, values: Values, errors: Mapping[str, Finding], words: Words
+) -> list[Block]:
+    """Render what is wrong with a field, or the further question that it raises."""
+    name = block.get("block_id", "")
+    if name == "amount" and MONEY in errors:
+        return [commits(errors[MONEY], words, values.get(MONEY, ""))]
+    if name == "time" and twice(errors.get("time")):
+        return [which_of(errors["time"], words, values.get(WHICH, ""))]
+    return [rich(paragraph(words.field_error(errors[name], brief.terms), bold=True))] if name in errors else []
+
+
+def _render_text(field: Field, values: Values, most: int = REASON, *, lines: bool = False) -> Block:
+    return form.typed(field, entered=values.get(field.name, ""), lines=lines, most=most)
+
+
+def _render_main_fields(
+    brief: OpeningBrief, channel: Channel, values: Values, errors: Mapping[str, Finding], words: Words
+) -> list[Block]:
+    rule, kind = brief.terms.channels[channel], brief.terms.classes.get(values.get("class", ""))
+    is_spending = kind is not None and kind.financial
+    cost_hint = words.say("open-amount.needed" if is_spending else "open-amount.hint")
+    cost = Field(name="amount", label=words.say("open-amount"), hint=cost_hint, optional=not is_spending)
+    blocks = [
+        _render_text(question("title", "open-title", words), values, TITLE),
+        _render_text(
+            question("text", "urgent-text" if rule.alone else "open-proposal", words), values, TEXT, lines=True
+        ),
+        _render_text(cost, values, AMOUNT),
     ]
-    asked += _money(body, words, typed)
-    asked += _plan(body, words, typed, way)
-    asked += [("consulted", one) for one in consulted.asked(body.terms, words, typed.get("consulted", ""), way)]
-    why = question("confidential", "open-confidential", words, optional=True)
-    asked.append(("confidential", form.typed(why, entered=typed.get("confidential", ""), most=REASON)))
-    return asked if body.terms.channels[way].alone else [*asked, *_deadline(body, words, typed)]
-
-
-def _classes(body: OpeningBrief, words: Words, typed: Mapping[str, str], way: Channel) -> Block:
-    choices = [
-        (
-            name,
-            words.say("dash", first=own(kind.title, 40), second=class_needs(body.terms, kind, way, words)),
-        )
-        for name, kind in body.terms.classes.items()
-        if not (body.terms.channels[way].alone and kind.ratification_only)
-        and (kind.taken_in(way) or not body.may_open.met)
-    ]
-    field = Field(
-        name="class", label=words.say("open-class"), hint=_class_hint(body, words, typed), action="open.class"
-    )
-    return form.chosen(field, choices, entered=typed.get("class", ""), at_once=True)
-
-
-def _class_hint(body: OpeningBrief, words: Words, typed: Mapping[str, str]) -> str:
-    kind = class_of(body.terms, typed.get("class", ""))
-    if kind is None:
-        return words.say("open-class.hint")
-    return words.say("open-class-clause", said=own(kind.words, 500), clause=kind.clause)
-
-
-def _money(body: OpeningBrief, words: Words, typed: Mapping[str, str]) -> list[tuple[str, Block]]:
-    """Where the money comes from, under what it falls, and a project's evaluation: of the kinds that commit money."""
-    kind = class_of(body.terms, typed.get("class", ""))
-    if kind is None or not kind.financial:
-        return []
-    asked = [("budget", one) for one in funding.asked(body.budgets, words, typed, optional=False)]
-    if not kind.needs_plan_line:
-        field = question("plan_line", "open-falls-under", words, optional=True)
-        asked.append(("plan_line", form.typed(field, entered=typed.get("plan_line", ""), most=REASON)))
-    return [*asked, ("project", funding.project(words, typed))]
-
-
-def _plan(body: OpeningBrief, words: Words, typed: Mapping[str, str], way: Channel) -> list[tuple[str, Block]]:
-    """The line of the plan and the reason, only where the terms ask for them."""
-    asked: list[tuple[str, Block]] = []
-    kind = class_of(body.terms, typed.get("class", ""))
+    if len(brief.budgets) == 1 or is_spending or values.get("amount") or values.get("budget"):
+        blocks += funding.asked(brief.budgets, words, values, optional=not is_spending)
+    blocks += _render_type(brief, channel, values, words, has_error="class" in errors)
     if kind is not None and kind.needs_plan_line:
-        asked.append(
-            ("plan_line", form.typed(_field("plan_line", words), entered=typed.get("plan_line", ""), most=REASON))
-        )
-    if body.terms.channels[way].needs_reason:
-        field = _field("reason", words)
-        if body.terms.channels[way].alone:
-            field = question("reason", "urgent-reason", words)
-        asked.append(("reason", form.typed(field, entered=typed.get("reason", ""), lines=True, most=REASON)))
-    return asked
+        blocks.append(_render_text(question("plan_line", "open-plan_line", words), values))
+    if rule.needs_reason:
+        reason = question("reason", "urgent-reason" if rule.alone else "open-reason", words)
+        blocks.append(_render_text(reason, values, lines=True))
+    consultation = consulted.asked(brief.terms, words, values.get("consulted", ""), channel)
+    blocks += [block for block in consultation if not block["optional"]]
+    return blocks if rule.alone else [*blocks, *_render_deadline(brief, values, words)]
 
 
-def _deadline(body: OpeningBrief, words: Words, typed: Mapping[str, str]) -> list[tuple[str, Block]]:
-    date = Field(name="date", label=words.say("open-date"), action="open.date")
-    time = Field(name="time", label=words.say("open-time"), hint=words.say("open-time.hint"), action="open.time")
-    usual = "" if body.usual is None else f"{body.usual.astimezone(ZoneInfo(body.zone)):%Y-%m-%d %H:%M}"
+def _render_type(
+    brief: OpeningBrief, channel: Channel, values: Values, words: Words, *, has_error: bool
+) -> list[Block]:
+    """Ask for the type, unless the cost decides it and the committee has no others."""
+    terms = brief.terms
+    kinds, defaults = list_types(terms, channel), find_default_types(terms, channel)
+    chosen = terms.classes.get(values.get("class", ""))
+    if defaults and len(kinds) == len({kind.id for kind in defaults}) and chosen is None and not has_error:
+        return []
+    if chosen is not None:
+        hint = words.say("open-class-clause", said=own(chosen.words, 500)) if chosen.words else ""
+    else:
+        hint = words.say("open-class.by-cost" if defaults else "open-class.hint")
+    field = Field(name="class", label=words.say("open-class"), hint=hint, optional=bool(defaults), action="open.class")
+    choices = [
+        (kind.id, words.say("dash", first=own(kind.title, 40), second=class_needs(terms, kind, channel, words)))
+        for kind in kinds or terms.classes.values()
+    ]
+    return [form.chosen(field, choices, entered=values.get("class", ""), at_once=True)]
+
+
+def _render_deadline(brief: OpeningBrief, values: Values, words: Words) -> list[Block]:
+    usual = "" if brief.usual is None else f"{brief.usual.astimezone(ZoneInfo(brief.zone)):%Y-%m-%d %H:%M}"
     usual_day, _, usual_time = usual.partition(" ")
-    day = typed.get("date", usual_day)
-    rule, chosen = body.terms.channels[Channel.REMOTE], typed.get("class", "")
-    kind = class_of(body.terms, chosen)
-    how = rule.open_for if kind is None else open_for(body.terms, kind, Channel.REMOTE)
-    earliest = words.say(
-        "open-earliest",
-        moment=words.moment(body.earliest_of.get(chosen, body.earliest), body.zone),
-        cited=words.cited(how.clause or rule.clause),
-        **body_words(body.terms),
-    )
+    day = values.get("date", usual_day)
+    earliest = words.deadline(brief.earliest_of.get(values.get("class", ""), brief.earliest), brief.zone)
+    hint = words.say("open-earliest", moment=earliest)
+    date = Field(name="date", label=words.say("open-date"), hint=hint, action="open.date")
+    time = question("time", "open-time", words, action="open.time")
     return [
-        ("date", form.day(date, entered=day, at_once=True)),
-        *(("date.note", one) for one in bank_holiday(day, body.terms, words)),
-        ("time", form.clock_time(time, entered=typed.get("time", usual_time))),
-        ("time.note", context(earliest)),
+        form.day(date, entered=day, at_once=True),
+        *bank_holiday(day, brief.terms, words),
+        form.clock_time(time, entered=values.get("time", usual_time)),
     ]
 
 
-def _text(body: OpeningBrief, words: Words, way: Channel) -> Field:
-    """The words to be decided; on what one person decides alone nobody votes."""
-    hint = words.say("urgent-text-hint" if body.terms.channels[way].alone else "open-text.hint")
-    return Field(name="text", label=words.say("open-text"), hint=hint)
-
-
-def _papers(words: Words) -> Field:
-    return question("papers", "item-papers-field", words, optional=True)
-
-
-def _amount(body: OpeningBrief, words: Words, typed: Mapping[str, str]) -> Field:
-    """The amount; it may be left empty until a kind of decision is chosen that needs one."""
-    kind = class_of(body.terms, typed.get("class", ""))
-    needed = kind is not None and kind.financial
-    hint = words.say("open-amount.needed" if needed else "open-amount.hint")
-    return Field(name="amount", label=words.say("open-amount"), hint=hint, optional=not needed)
-
-
-def _field(name: str, words: Words) -> Field:
-    return question(name, f"open-{name}", words)
+def _render_extra_fields(
+    brief: OpeningBrief,
+    channel: Channel,
+    values: Values,
+    errors: Mapping[str, Finding],
+    words: Words,
+    *,
+    has_room: bool,
+) -> list[Block]:
+    """Render the optional fields, or a button for them if none has a value or an error."""
+    terms, kind = brief.terms, brief.terms.classes.get(values.get("class", ""))
+    papers = _render_text(question("papers", "open-papers", words, optional=True), values, PAPERS_LIMIT, lines=True)
+    shown, extras = ([papers], []) if has_room or values.get("papers") else ([], [papers])
+    extras.append(_render_text(question("confidential", "open-confidential", words, optional=True), values))
+    extras += [block for _, block in translation.asked(brief, words, values)]
+    extras += [
+        block for block in consulted.asked(terms, words, values.get("consulted", ""), channel) if block["optional"]
+    ]
+    if any(each.financial for each in ([kind] if kind else list_types(terms, channel))):
+        if kind is None or not kind.needs_plan_line:
+            extras.append(_render_text(question("plan_line", "open-falls-under", words, optional=True), values))
+        extras.append(funding.project(words, values))
+    if values.get(MORE) or any(values.get(block["block_id"]) or block["block_id"] in errors for block in extras):
+        return [*shown, *extras]
+    return [*shown, actions(MORE, button("open.more", words.say("open-more"), MORE, words.say("open-more.accessible")))]

@@ -30,7 +30,7 @@ def name_occasion(occasion: Mapping[str, object], words: Words) -> str:
     if ref := text_of(occasion, "ref"):
         return words.say("same-matter-decision", title=title, ref=own(ref, TITLE))
     if held_at := text_of(occasion, "held_at"):
-        date = words.date(datetime.fromisoformat(held_at), text_of(occasion, "zone"))
+        date = words.past(datetime.fromisoformat(held_at), text_of(occasion, "zone"))
         return words.say("same-matter-item", title=title, date=date)
     return title
 

@@ -1,11 +1,11 @@
-"""Declared interests: the forms in which people declare them, and the register that members read."""
+"""The register of interests, and the forms that change or end an entry in it."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
 from bot.services.interests.form import late
-from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, titles_of
+from bot.text import HOME_ZONE, Words, body_words, own, person, titles_of
 from bot.views.components import form, pages
 from bot.views.components.blocks import (
     Block,
@@ -16,21 +16,22 @@ from bot.views.components.blocks import (
     fitted,
     header,
     paragraph,
+    quote,
     rich,
-    spaced,
 )
 from bot.views.components.earlier import marked
 from bot.views.components.files import as_a_file
 from bot.views.components.form import Field, question
 from bot.views.decisions.conflicts import on_matters
 from bot.views.decisions.open_votes import render_own_ruling, render_question
+from bot.views.people.declaration_form import render_register_fields
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Sequence
 
     from bot.rules.terms.parts import Terms
     from bot.services.interests.open_votes import OpenVote
-    from bot.services.interests.register import DeclaredBy, DeclareIn, InterestsBrief, Outstanding
+    from bot.services.interests.register import DeclaredBy, InterestsBrief, Outstanding
     from storage.facts import Body, Interest
 
 KINDS = ("financial", "professional", "personal", "indirect")
@@ -38,27 +39,6 @@ NOTHING = "nothing"
 NATURE, ORGANISATION, NAME = 500, 150, 100
 MAX_PEOPLE, ROOM = 80, 60_000
 """People, and characters about them, that one page shows."""
-
-
-def declaring(places: Sequence[DeclareIn], words: Words, *, chosen: str = "", votes: Sequence[OpenVote] = ()) -> Block:
-    """Render the form for a new interest. It asks first about the person's open `votes`, if there are any."""
-    about = chosen or places[0].body.id
-    kinds = [*_kinds(words), (NOTHING, words.say("interest-kind-nothing"), words.say("interest-kind-nothing.gloss"))]
-    which: list[Block] = []
-    if len(places) > 1:
-        choices = [(place.body.id, own(place.body.name, NAME)) for place in places]
-        which = [form.chosen(Field(name="body", label=words.say("interest-body")), choices, entered=about)]
-    fields = [*which, form.picked(Field(name="kind", label=words.say("interest-kind")), kinds), *_fields(words, {})]
-    within = [place.within for place in places if place.within is not None]
-    when = [words.say("interest-within", days=min(within))] if within else []
-    intro = rich(*map(paragraph, spaced([words.say("interest-intro"), *when])))
-    return form.sheet(
-        "interest.declare", "interest", [intro, *_ask_about_votes(fields, votes, words)], words, about=about
-    )
-
-
-def _ask_about_votes(fields: Sequence[Block], votes: Sequence[OpenVote], words: Words) -> list[Block]:
-    return [*render_question(votes, words), *fields, *render_own_ruling(votes, words)]
 
 
 def changing(interest: Interest, words: Words, votes: Sequence[OpenVote] = ()) -> Block:
@@ -70,18 +50,20 @@ def changing(interest: Interest, words: Words, votes: Sequence[OpenVote] = ()) -
         "starts_on": interest.starts_on.isoformat() if interest.starts_on else "",
         "ends_on": interest.ends_on.isoformat() if interest.ends_on else "",
     }
-    kind = Field(name="kind", label=words.say("interest-kind"))
-    changed = question("changed_on", "interest-changed_on", words, optional=True)
-    asked = [form.picked(kind, _kinds(words), entered=entered["kind"]), *_fields(words, entered, needed=True)]
-    fields = _ask_about_votes([*asked, form.day(changed)], votes, words)
-    intro = rich(paragraph(words.say("interest-change-intro")))
-    return form.sheet("interest.change", "interest-change", [intro, *fields], words, about=interest.id)
+    blocks = [
+        rich(paragraph(words.say("interest-change-intro"))),
+        *render_question(votes, words),
+        *render_register_fields(entered, words),
+        form.day(question("changed_on", "interest-changed_on", words, optional=True)),
+        *render_own_ruling(votes, words),
+    ]
+    return form.sheet("interest.change", "interest-change", blocks, words, about=interest.id)
 
 
 def ending(interest: Interest, today: str, words: Words) -> Block:
     """Which was its last day; `today` (ISO) stands there."""
-    intro = rich(paragraph(words.say("interest-end-intro")), bullets([entry(interest, words)]))
-    field = Field(name="ends_on", label=words.say("interest-last-day"))
+    intro = rich(paragraph(words.say("interest-end-intro")), quote(own(interest.nature, NATURE)))
+    field = Field(name="ends_on", label=words.say("interest-ends_on"))
     return form.sheet("interest.end", "interest-end", [intro, form.day(field, entered=today)], words, about=interest.id)
 
 
@@ -89,10 +71,9 @@ def register(brief: InterestsBrief, words: Words) -> Block:
     """Who has declared what; the reader's own first, with what can be done about each."""
     if brief.barred is not None:
         return pages.refusal(brief.barred, brief.terms, words)
-    cited = words.cited(brief.terms.conflicts.clause)
     blocks = [
         header(own(brief.body.name, NAME)),
-        rich(paragraph(words.say("interests-open", cited=cited))),
+        rich(paragraph(words.say("interests-open"))),
         *_mine(brief, words),
         *(block for one in brief.outstanding for block in _silent(one, words)),
         divider(),
@@ -113,7 +94,7 @@ def register(brief: InterestsBrief, words: Words) -> Block:
 
 def nobody(words: Words) -> Block:
     """The reader belongs to no body here."""
-    return pages.page(words, "interests", [words.say("home-no-body")])
+    return pages.page(words, "interests", [words.say("interests-no-committee")])
 
 
 def entry(interest: Interest, words: Words, terms: Terms | None = None) -> str:
@@ -124,20 +105,20 @@ def entry(interest: Interest, words: Words, terms: Terms | None = None) -> str:
     kind = words.say(f"conflict-kind-{interest.kind}")
     said = [words.say("interest-entry", kind=kind, nature=own(interest.nature, NATURE))]
     if interest.organisation:
-        said.append(words.say("interest-of", organisation=own(interest.organisation, ORGANISATION)))
+        said.append(words.say("interest-organisation.named", organisation=own(interest.organisation, ORGANISATION)))
     if interest.starts_on is not None:
-        said.append(words.say("interest-since", date=words.day(interest.starts_on)))
+        said.append(words.say("interest-since", date=words.past(interest.starts_on)))
     if interest.ends_on is not None:
-        said.append(words.say("interest-until", date=words.day(interest.ends_on)))
+        said.append(words.say("interest-until", date=words.past(interest.ends_on)))
     return marked(" ".join([*said, _declared_on(interest, words, terms)]), interest.earlier, words)
 
 
 def _declared_on(interest: Interest, words: Words, terms: Terms | None) -> str:
-    declared = words.date(interest.declared_at, HOME_ZONE)
+    declared = words.past(interest.declared_at, HOME_ZONE)
     days = None if terms is None else late(interest, terms)
-    if terms is not None and days is not None:
+    if days is not None:
         key = "interest-declared-late" if interest.replaces is None else "interest-changed-late"
-        return words.say(key, date=declared, days=days, cited=words.cited(terms.conflicts.clause))
+        return words.say(key, date=declared, days=days)
     return words.say("interest-declared", date=declared)
 
 
@@ -146,7 +127,7 @@ def own_entries(mine: DeclaredBy | None, words: Words, terms: Terms | None = Non
     if mine is not None and mine.interests:
         return [entry(one, words, terms) for one in mine.interests]
     if mine is not None and mine.nothing is not None:
-        said = words.say("interests-nothing", date=words.date(mine.nothing, HOME_ZONE))
+        said = words.say("interests-nothing", date=words.past(mine.nothing, HOME_ZONE))
         return [marked(said, mine.nothing_before, words)]
     return [words.say("interests-none-standing" if mine is not None and mine.on_matters else "interests-none-yet")]
 
@@ -155,31 +136,9 @@ def declare_buttons(body: str, words: Words, *, nothing: bool) -> Block:
     """Declare one, or say that there is none."""
     return actions(
         "interest",
-        button("interest.declare", words.say("button-declare"), body),
+        button("interest.declare", words.say("button-declare-interest"), body),
         button("interest.nothing", words.say("button-nothing"), body) if nothing else None,
     )
-
-
-def _kinds(words: Words) -> list[tuple[str, str, str]]:
-    return [(kind, words.say(f"conflict-kind-{kind}"), words.say(f"conflict-kind-{kind}.gloss")) for kind in KINDS]
-
-
-def _fields(words: Words, entered: Mapping[str, str], *, needed: bool = False) -> list[Block]:
-    """What it is, where and since when. The nature is `needed` where it cannot be that there is nothing to declare."""
-
-    def field(name: str) -> Field:
-        key = f"interest-{name}"
-        optional = not (needed and name == "nature")
-        return Field(name=name, label=words.say(key), hint=words.say(f"{key}.hint"), optional=optional)
-
-    return [
-        form.typed(field("nature"), entered=own_lines(entered.get("nature", ""), NATURE), lines=True, most=NATURE),
-        form.typed(
-            field("organisation"), entered=own(entered.get("organisation", ""), ORGANISATION), most=ORGANISATION
-        ),
-        form.day(field("starts_on"), entered=entered.get("starts_on", "")),
-        form.day(field("ends_on"), entered=entered.get("ends_on", "")),
-    ]
 
 
 def _mine(brief: InterestsBrief, words: Words) -> list[Block]:
@@ -219,8 +178,7 @@ def _silent(one: Outstanding, words: Words) -> list[Block]:
     said = words.say(
         f"confirm-silent-{one.asked.confirms}",
         people=words.listing(person(who, words.say("somebody")) for who in one.people),
-        date=words.day(one.asked.due_on),
-        cited=words.cited(one.asked.clause),
+        date=words.due(one.asked.due_on),
     )
     return [rich(paragraph(said))]
 
@@ -229,7 +187,7 @@ def _person(one: DeclaredBy, brief: InterestsBrief, words: Words) -> Block:
     said = own_entries(one, words, brief.terms) + on_matters(one.on_matters, brief.terms, words)
     said += [words.say("interests-inherited", entry=entry(other, words)) for other in one.inherited]
     if one.confirmed_at is not None:
-        said.append(words.say("interests-confirmed", date=words.date(one.confirmed_at, HOME_ZONE)))
+        said.append(words.say("interests-confirmed", date=words.past(one.confirmed_at, HOME_ZONE)))
     if one.goes_on is False:
         said.append(words.say("interests-stops"))
     return rich(paragraph(_who(one, brief, words), bold=True), bullets(said))

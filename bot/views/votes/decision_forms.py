@@ -8,7 +8,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.record.ratification_votes import EVERYBODY
-from bot.text import Words, body_words, holder_of, own, person, plainly, title_of
+from bot.text import Words, body_words, holder_of, own, plainly, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, context, paragraph, rich
 from bot.views.components.fields import asked_how
@@ -32,39 +32,6 @@ KINDS = ("financial", "professional", "personal", "indirect")
 NOT_AGREED = ("against", "abstained")
 PROXY_FIELD = "proxy."
 """Followed by a seat, this names the field for that seat's free proxy."""
-
-
-def conflict(brief: DecisionBrief, words: Words, *, entered: Mapping[str, str] | None = None) -> Block:
-    """What kind of interest, and what it is; `entered`: a standing one that the decision seems to concern."""
-    before = entered or {}
-    if (stop := no_seat(brief, words)) is not None:
-        return stop
-    kinds = [(kind, words.say(f"conflict-kind-{kind}"), words.say(f"conflict-kind-{kind}.gloss")) for kind in KINDS]
-    rules = brief.presiding if brief.reader is None or brief.presiding != brief.reader.person.id else None
-    asked = words.say("conflict-asked", who=person(rules)) if rules else words.say("conflict-asked-another")
-    own_ruling = brief.terms.conflicts.members_decide
-    intro = "conflict-intro-own" if own_ruling else "conflict-intro"
-    return about_decision(
-        brief,
-        words,
-        ("conflict.declare", "conflict"),
-        words.say(intro, decision=in_short(brief, words), asked=asked),
-        [
-            form.picked(Field(name="kind", label=words.say("conflict-kind")), kinds, entered=before.get("kind", "")),
-            form.typed(
-                question("nature", "conflict-nature", words), entered=_before(before, words), lines=True, most=REASON
-            ),
-            *([fields.own_ruling(words)] if own_ruling else []),
-        ],
-    )
-
-
-def _before(entered: Mapping[str, str], words: Words) -> str:
-    """What was declared before, with its organisation; the member may say it otherwise."""
-    nature, organisation = entered.get("nature", ""), entered.get("organisation", "")
-    if not organisation:
-        return nature
-    return f"{nature}\n{plainly(words.say('interest-of', organisation=own(organisation, ORGANISATION)))}".strip()
 
 
 def decline_signature(brief: DecisionBrief, words: Words) -> Block:

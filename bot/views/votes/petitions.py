@@ -6,15 +6,16 @@ from collections.abc import Mapping
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 
-from bot.text import HOME_ZONE, Words, own, own_lines, person
+from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, button, note, paragraph, quote, rich
-from bot.views.components.form import question
+from bot.views.components.blocks import Block, Message, actions, button, context, message, quote, rich, section
+from bot.views.components.form import Field
 from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
     from bot.services.petitions.meeting_requests import AskingBrief
     from bot.services.read_models.decision import DecisionBrief
+    from storage.facts import Body
 
 Data = Mapping[str, object]
 TITLE, TEXT = 150, 2900
@@ -22,14 +23,12 @@ TITLE, TEXT = 150, 2900
 
 def shown(brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """To the channel: what is asked for, who asks, and how many more it takes; a tap joins them."""
-    said = _said(data, words)
-    about = [rich(quote(text))] if (text := own_lines(text_of(data, "text"), TEXT)) else []
     ended = wants_stop(data) and brief is not None and brief.state != "open"
     if data.get("enough") or data.get("over") or ended:
-        return note(said, *about)
+        return _render(data, words)
     key = "button-petition-second" if data.get("wants") == "vote" else "button-petition-join"
     row = button("petition.join", words.say(key), text_of(data, "petition") or "-")
-    return note(said, *about, actions("petition", row))
+    return _render(data, words, actions("petition", row))
 
 
 def wants_stop(data: Data) -> bool:
@@ -42,52 +41,70 @@ def due(_brief: object, data: Data, words: Words) -> Message:
 
     To whoever proposed a decision: that it could not be opened.
     """
-    said = _said(data, words)
     if data.get("over"):
-        return note(said)
-    call = button("petition.call", words.say("button-petition-call"), text_of(data, "petition") or "-")
-    return note([*said, words.say("petition-please-call")], actions("petition", call))
+        return _render(data, words)
+    if body := text_of(data, "call"):
+        return _render_request(body, data, words)
+    call = button("petition.call", words.say("button-set-date"), text_of(data, "petition") or "-")
+    return _render(data, words, actions("petition", call))
 
 
 def asking(brief: AskingBrief, words: Words) -> Block:
-    """The form in which a member says what the meeting is to be about."""
-    said = brief.terms.meetings.on_request
-    cited = words.cited(said.clause if said else "")
-    intro = [words.say("petition-ask-intro", needed=brief.needed, cited=cited)]
-    if brief.days is not None:
-        intro.append(words.say("petition-ask-days", days=brief.days))
+    """Render the form in which a member requests a meeting."""
+    hint = words.say("petition-ask-days", days=brief.days) if brief.days is not None else ""
     blocks = [
-        rich(paragraph(own(brief.body.name, 100), bold=True), paragraph(" ".join(intro))),
-        form.typed(question("title", "petition-ask-title", words), most=TITLE),
+        context(own(brief.body.name, 100)),
+        section(words.say("petition-ask-intro", needed=brief.needed)),
+        form.typed(Field(name="title", label=words.say("petition-ask-title"), hint=hint), most=TITLE),
     ]
     return form.sheet("petition.ask", "petition-ask", blocks, words, about=brief.body.id)
 
 
-def _said(data: Data, words: Words) -> list[str]:
-    wants, zone = text_of(data, "wants") or "meeting", text_of(data, "zone") or HOME_ZONE
+def render_request_form(body: Body, words: Words) -> Block:
+    """Render the form in which a member asks the Chair for a meeting, where the rules give no right to one."""
+    field = Field(name="title", label=words.say("petition-ask-title"), hint=words.say("petition-ask-title.to-chair"))
+    blocks = [context(own(body.name, 100)), form.typed(field, most=TITLE)]
+    return form.sheet("meeting.request", "petition-ask", blocks, words, about=body.id)
+
+
+def _render_request(body: str, data: Data, words: Words) -> Message:
+    lead = words.say("petition-meeting", who=person(text_of(data, "by"), words.say("somebody")))
+    title, committee = own(text_of(data, "title"), TITLE), own(text_of(data, "body"), 100)
+    row = actions("petition", button("meeting.call-extra", words.say("button-set-date"), body))
+    return message([lead, title, committee], [section(lead, strong(title)), row], footer=committee)
+
+
+def _render(data: Data, words: Words, *controls: Block) -> Message:
+    """Say who asks for what, quote any proposal, and give the support so far."""
     who = person(text_of(data, "by"), words.say("somebody"))
-    cited = words.cited(text_of(data, "clause"))
-    said = [words.say(f"petition-{wants}", who=who, title=own(text_of(data, "title"), TITLE), cited=cited)]
-    people = _people(data, words)
-    if wants == "vote" and data.get("over"):
-        ref = own(text_of(data, "ref"), 60)
-        return [*said, words.say(f"petition-vote-{'opened' if ref else 'not-opened'}", people=people, ref=ref, who=who)]
+    lead = words.say(f"petition-{text_of(data, 'wants') or 'meeting'}", who=who)
+    title, text = own(text_of(data, "title"), TITLE), own_lines(text_of(data, "text"), TEXT)
+    status = _describe_status(data, words)
+    blocks = [section(lead, strong(title)), *([rich(quote(text))] if text else []), section(*status), *controls]
+    return message([lead, title, *status], blocks)
+
+
+def _describe_status(data: Data, words: Words) -> list[str]:
+    is_vote, zone = data.get("wants") == "vote", text_of(data, "zone") or HOME_ZONE
+    supporters = words.say("petition-supporters", people=_people(data, words))
+    if is_vote and data.get("over"):
+        ref, who = own(text_of(data, "ref"), 60), person(text_of(data, "by"), words.say("somebody"))
+        return [words.say("petition-vote-opened" if ref else "petition-vote-not-opened", ref=ref, who=who), supporters]
     if held := text_of(data, "held_at"):
-        return [*said, words.say("petition-meeting-called", moment=words.moment(datetime.fromisoformat(held), zone))]
+        return [words.say("petition-meeting-called", moment=words.deadline(datetime.fromisoformat(held), zone))]
     counts = {"count": _number(data, "count"), "needed": _number(data, "needed")}
-    so_far = "petition-vote-so-far" if wants == "vote" else "petition-so-far"
-    said.append(words.say("petition-enough" if data.get("enough") else so_far, people=people, **counts))
+    lines = [words.say("petition-enough" if data.get("enough") else "petition-so-far", **counts), supporters]
     if wants_stop(data) and data.get("over"):
-        said.append(words.say("petition-stopped"))
+        lines.append(words.say("petition-stopped"))
     if data.get("to_meeting"):
         at = text_of(data, "at")
-        moment = words.moment(datetime.fromisoformat(at), zone) if at else ""
-        said.append(words.say("petition-to-meeting" if at else "petition-no-meeting", moment=moment))
+        moment = words.deadline(datetime.fromisoformat(at), zone) if at else ""
+        lines.append(words.say("petition-to-meeting" if at else "petition-no-meeting", moment=moment))
     if due := text_of(data, "due"):
-        said.append(words.say("petition-meeting-by", day=words.day(date.fromisoformat(due))))
+        lines.append(words.say("petition-meeting-by", day=words.due(date.fromisoformat(due))))
     if until := text_of(data, "until"):
-        said.append(words.say("petition-meeting-until", day=words.day(date.fromisoformat(until))))
-    return said
+        lines.append(words.say("petition-meeting-until", day=words.due(date.fromisoformat(until))))
+    return lines
 
 
 def _people(data: Data, words: Words) -> str:

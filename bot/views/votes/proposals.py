@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, own_lines, person
+from bot.text import Words, body_words, own, own_lines, person, strong
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich
-from bot.views.components.form import question
+from bot.views.components.blocks import Block, Message, actions, button, context, header, message, quote, rich, section
+from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
@@ -19,38 +19,41 @@ TITLE, TEXT, AMOUNT, REASON = 150, 2900, 30, 500
 
 
 def proposing(about: OpeningBrief, words: Words) -> Block:
-    """Why the reader opens none, and what they would have decided."""
-    intro = words.say("propose-intro", why=words.finding(about.may_open, about.terms))
-    fields = [
+    """Render the form in which a member proposes a vote that they cannot start themselves."""
+    blocks = [
+        context(own(about.body.name, 100)),
+        section(words.say("new-vote.proposed", **body_words(about.terms))),
         form.typed(question("title", "open-title", words), most=TITLE),
-        form.typed(question("text", "open-text", words), lines=True, most=TEXT),
+        form.typed(Field(name="text", label=words.say("open-proposal")), lines=True, most=TEXT),
         form.typed(question("amount", "open-amount", words, optional=True), most=AMOUNT),
     ]
-    return form.sheet("decision.propose", "propose", [rich(paragraph(intro)), *fields], words, about=about.body.id)
+    return form.sheet("decision.propose", "propose", blocks, words, about=about.body.id)
 
 
 def made(_brief: object, data: Data, words: Words) -> Message:
-    """To those who may open it: one tap fills in the form; once it is answered, what became of it."""
-    facts = _facts(data, words)
-    lead = words.say("proposal-made", **facts)
-    text = own_lines(text_of(data, "text"), TEXT)
-    shown = rich(paragraph(lead), quote(text))
+    """Ask those who can start a vote to do so or decline. Once answered, the outcome replaces the question."""
+    facts, text = _facts(data, words), own_lines(text_of(data, "text"), TEXT)
+    amount = own(text_of(data, "amount"), AMOUNT)
+    cost = words.say("proposal-amount", amount=amount) if amount else ""
+    proposal = [section(strong(facts["title"]), cost), rich(quote(text))]
+    footer = words.say("proposal-made.footer", **facts)
     if text_of(data, "by"):
-        over = words.say("proposal-taken-up" if text_of(data, "ref") else "proposal-declined", **facts)
-        return message([lead, text, over], [shown, rich(paragraph(over))])
-    ident = text_of(data, "proposal") or "-"
+        outcome = words.say("proposal-taken-up" if text_of(data, "ref") else "proposal-declined", **facts)
+        return message([outcome, facts["title"], footer], [section(outcome), *proposal], footer=footer)
+    question, proposal_id = words.say("proposal-made"), text_of(data, "proposal") or "-"
     row = actions(
         "proposal",
-        button("proposal.take", words.say("button-proposal-take"), ident),
-        button("proposal.decline", words.say("button-proposal-decline"), ident),
+        button("proposal.take", words.say("submit-opening"), proposal_id),
+        button("proposal.decline", words.say("submit-proposal-decline"), proposal_id),
     )
-    return message([lead, text], [shown, row])
+    return message([question, facts["title"], cost, footer, text], [header(question), *proposal, row], footer=footer)
 
 
 def answered(_brief: object, data: Data, words: Words) -> Message:
-    """To whoever proposed it."""
-    key = "proposal-taken-up" if text_of(data, "ref") else "proposal-declined"
-    return note([words.say(f"{key}-yours", **_facts(data, words))])
+    """Tell the proposer whether the vote has started."""
+    facts = _facts(data, words)
+    outcome = words.say("proposal-taken-up" if text_of(data, "ref") else "proposal-declined", **facts)
+    return message([outcome, facts["title"]], [section(strong(facts["title"]), outcome)])
 
 
 def declining(ident: str, words: Words) -> Block:
@@ -60,7 +63,6 @@ def declining(ident: str, words: Words) -> Block:
 
 
 def _facts(data: Data, words: Words) -> dict[str, str]:
-    amount = own(text_of(data, "amount"), AMOUNT)
     return {
         "who": person(text_of(data, "person"), words.say("somebody")),
         "by": person(text_of(data, "by"), words.say("somebody")),
@@ -68,7 +70,6 @@ def _facts(data: Data, words: Words) -> dict[str, str]:
         "body": own(text_of(data, "body"), 100),
         "ref": own(text_of(data, "ref"), 60),
         "reason": own(text_of(data, "reason"), REASON),
-        "amount": words.say("proposal-amount", amount=amount) if amount else "",
     }
 
 

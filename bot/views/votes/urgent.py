@@ -1,18 +1,18 @@
-"""What one person decided alone, without a vote: who, for how much, why it could not wait, and what follows."""
+"""The announcement of a chair's action: who took it, its cost, why it could not wait, and what follows."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
-from bot.text import own, own_lines
-from bot.views.components.blocks import Message, message, paragraph, quote, rich, spaced
+from bot.text import own, own_lines, strong
+from bot.views.components.blocks import Message, header, message, paragraph, quote, rich, section, spaced
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.card import card, history
 from bot.views.decisions.details import to_read
 from bot.views.decisions.same_matter import describe_denied_links
-from bot.views.decisions.wording import named, reason_kept, what_follows
+from bot.views.decisions.wording import reason_kept, what_follows
 from bot.views.votes.naming import by_name
 
 if TYPE_CHECKING:
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 REASON, TEXT = 500, 2900
+TITLE = 150
 
 
 def announced(brief: DecisionBrief, words: Words) -> Message:
@@ -34,43 +35,29 @@ def _alone(brief: DecisionBrief) -> bool:
 
 
 def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message:
-    """To the channel, and to every member at once; in the channel it is drawn anew when it is signed."""
-    lead = words.say(
-        "full-stop", sentence=words.say(_lead(brief), who=by_name(brief, brief.opened_by), decision=_what(brief, words))
-    )
-    why = _why(brief, words)
+    """Announce a chair's action to the channel and to each member. The channel's copy is updated when it is signed."""
+    heading, title = words.say(_choose_heading(brief)), own(brief.title, TITLE)
+    cost = words.money(brief.amount_pence) if brief.amount_pence else ""
+    facts = " · ".join(filter(None, (cost, words.say("urgent-by", who=by_name(brief, brief.opened_by)))))
     text = own_lines(brief.text, TEXT, words.say("cut-here-closed"))
-    denied = describe_denied_links(brief, words)
-    after = [
-        line
-        for line in (to_read(brief, words), _kept(brief, words), _before(data, words), *denied, *_now(brief, words))
-        if line
-    ]
-    shown = rich(
-        paragraph(f"{lead}\n", bold=True),
-        paragraph(f"{why}\n") if why else None,
-        quote(text) if text else None,
-        *(paragraph(line) for line in spaced(after)),
-    )
-    return message([lead, why, text, *after], [shown, buttons.explain(brief, words)])
+    reason = own(brief.reason, REASON)
+    notes = [to_read(brief, words), _kept(brief, words), _before(data, words), *describe_denied_links(brief, words)]
+    notes = [line for line in (*notes, *_describe_progress(brief, words)) if line]
+    blocks = [header(heading), section(strong(title), facts)]
+    blocks += [rich(quote(text))] if text else []
+    blocks += [rich(paragraph(words.say("urgent-why")), quote(reason))] if reason else []
+    blocks += [rich(*map(paragraph, spaced(notes)))] if notes else []
+    why = f"{words.say('urgent-why')} {reason}" if reason else ""
+    lines = [words.say("colon", label=heading, said=title), facts, text, why, *notes, brief.ref]
+    return message(lines, [*blocks, buttons.explain(brief, words)], footer=brief.ref)
 
 
-def _why(brief: DecisionBrief, words: Words) -> str:
-    return words.say("urgent-why", reason=own(brief.reason, REASON)) if brief.reason else ""
-
-
-def _lead(brief: DecisionBrief) -> str:
-    """Decided; or only wanted, while it waits for a ruling or a signature without which it is not decided at all."""
+def _choose_heading(brief: DecisionBrief) -> str:
+    """An action that still needs a ruling or a signature has not been taken yet."""
     outcome = brief.outcome
     if outcome is None or outcome.result is Result.CARRIED:
-        return "urgent-decided"
+        return "urgent-taken"
     return "urgent-proposed" if outcome.waiting_for else "urgent-fallen"
-
-
-def _what(brief: DecisionBrief, words: Words) -> str:
-    """Its title and reference, and the sum."""
-    called = named(brief, words)
-    return words.say("dash", first=called, second=words.money(brief.amount_pence)) if brief.amount_pence else called
 
 
 def _kept(brief: DecisionBrief, words: Words) -> str:
@@ -79,12 +66,10 @@ def _kept(brief: DecisionBrief, words: Words) -> str:
     return words.say("card-withheld" if brief.withheld else "card-confidential", reason=reason_kept(brief.confidential))
 
 
-def _now(brief: DecisionBrief, words: Words) -> list[str]:
-    """What it still waits for; once that is nothing, who signed it; and the clause that lets one person decide."""
+def _describe_progress(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say what the action still needs or, once that is nothing, who signed it."""
     waits = brief.outcome is not None and bool(brief.outcome.waiting_for)
-    cited = words.cited(brief.terms.channels[brief.channel].clause)
-    done = [] if waits else history(brief, words)
-    return [*done, what_follows(brief, words), words.say("urgent-no-vote", cited=cited)]
+    return [*([] if waits else history(brief, words)), what_follows(brief, words)]
 
 
 def _before(data: Mapping[str, object], words: Words) -> str:

@@ -1,0 +1,65 @@
+"""The "New decision" chooser, and its routes to an extraordinary meeting."""
+
+from __future__ import annotations
+
+from bot.handlers.core.answers import respond_to_form
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
+from bot.services.decision_routes import read_routes
+from bot.services.petitions.meeting_requests import AskForMeeting, ask_chair_for_meeting
+from bot.services.read_models.register import BodiesQuery
+from bot.views.components import pages
+from bot.views.components.blocks import Block
+from bot.views.decisions.new_decision import CHOOSER, render_chooser
+from bot.views.meetings import forms as meeting_forms
+from bot.views.votes.petitions import render_request_form
+
+
+async def open_chooser(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the chooser. The button's value is a committee's ID, or `any`."""
+    await desk.open_modal(tap, await _render(desk, tap, tap.value))
+    return None
+
+
+async def change_committee(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.update_modal(tap, await _render(desk, tap, tap.entered("body") or tap.value))
+    return None
+
+
+async def open_meeting_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form that calls a meeting, with the committee, the kind and the earliest date filled in."""
+    routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=tap.value))
+    if routes is None or routes.calling is None:
+        return await open_chooser(desk, tap)
+    earliest = routes.calling.earliest
+    entered = {"date": earliest.isoformat()} if earliest else {}
+    await desk.open_modal(tap, meeting_forms.calling(routes.calling, await desk.words(tap), entered))
+    return None
+
+
+async def open_request_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=tap.value))
+    if routes is None or not routes.is_member:
+        return await open_chooser(desk, tap)
+    await desk.open_modal(tap, render_request_form(routes.vote.body, await desk.words(tap)))
+    return None
+
+
+async def send_request(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = AskForMeeting(act=tap.act, body=tap.value, title=tap.entered("title"))
+    return await respond_to_form(desk, tap, await desk.run(ask_chair_for_meeting, command), "meeting-requested-done")
+
+
+async def _render(desk: HandlerContext, tap: Interaction, body: str) -> Block:
+    routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=body, channel=tap.channel))
+    words = await desk.words(tap)
+    return pages.nothing_to_open(words) if routes is None else render_chooser(routes, words)
+
+
+ACTIONS = {
+    CHOOSER: open_chooser,
+    "new.body": change_committee,
+    "meeting.call-extra": open_meeting_form,
+    "meeting.request": open_request_form,
+}
+VIEWS = {"meeting.request": send_request}

@@ -1,0 +1,222 @@
+"""Open the "Declare an interest" form from any entry point, and record what it declares."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.handlers.core.answers import render_refusal_page, respond_to_form
+from bot.rules.facts.findings import Refusal
+from bot.rules.terms.interests import NOTHING
+from bot.services.common.fields import REASON_LIMIT, FieldErrors
+from bot.services.conflicts.declaration_options import (
+    DeclarationQuery,
+    SubjectQuery,
+    check_vote,
+    find_name,
+    is_confidential,
+    read_declaration_options,
+)
+from bot.services.conflicts.on_decisions import ConflictDeclared, DeclareConflict, declare_conflict
+from bot.services.conflicts.on_items import DeclareOnItem, ItemConflictDeclared, declare_on_item
+from bot.services.interests.declarations import (
+    ChangeInterest,
+    DeclareInterest,
+    InterestDeclared,
+    change_interest,
+    declare_interest,
+)
+from bot.services.interests.form import read_interest
+from bot.services.interests.open_votes import OpenVote, OpenVotesQuery, list_open_votes
+from bot.services.read_models.register import BriefQuery, brief
+from bot.text import own, person, stress
+from bot.views.components import fields, pages
+from bot.views.decisions.open_votes import FIELD, NO_VOTE, render_confirmation, render_problems
+from bot.views.people import interests
+from bot.views.people.declaration_form import CALLBACK, MEETING, REGISTER, VOTE, render_form
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from bot.handlers.core.context import Answer, HandlerContext
+    from bot.handlers.core.interactions import Interaction
+    from bot.text import Words
+    from bot.views.components.blocks import Block
+    from storage.facts import Act
+
+Entry = DeclareInterest | ChangeInterest
+
+
+async def open_form(
+    desk: HandlerContext, tap: Interaction, query: DeclarationQuery, entered: Mapping[str, str]
+) -> None:
+    await desk.open_modal(tap, await _render(desk, tap, query, entered))
+
+
+async def open_for_vote(desk: HandlerContext, tap: Interaction, entered: Mapping[str, str] | None = None) -> Answer:
+    """Open the form for the vote whose ID or reference is `tap.value`, or say why that is not possible."""
+    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, outlook=False)
+    decision = await desk.read(brief, query)
+    if decision is None:
+        await desk.open_modal(tap, pages.not_found(await desk.words(tap)))
+    elif (finding := await desk.read(check_vote, SubjectQuery(act=tap.act, id=decision.id))) is not None:
+        await desk.open_modal(tap, await render_refusal_page(desk, tap, finding))
+    else:
+        values = {**(entered or {}), "about": f"{VOTE}:{decision.id}"}
+        await open_form(desk, tap, DeclarationQuery(act=tap.act, vote=decision.id), values)
+    return None
+
+
+async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.update_modal(tap, await _render_as_entered(desk, tap))
+    return None
+
+
+async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
+    scope, _, subject = tap.entered("about").partition(":")
+    body = tap.entered("body") or tap.value
+    if body != tap.value or (scope == MEETING) != ("item" in tap.all_entered):
+        # The form was submitted before it could be redrawn for the latest choice.
+        return {"response_action": "update", "view": await _render_as_entered(desk, tap)}
+    entry = DeclareInterest(act=tap.act, body=body, **read_register_fields(tap))
+    return await record(
+        desk,
+        tap,
+        votes=[subject] if scope == VOTE else [],
+        item=tap.entered("item"),
+        entry=entry if scope == REGISTER or tap.entered(REGISTER) else None,
+    )
+
+
+def read_register_fields(tap: Interaction) -> dict[str, str]:
+    return {
+        name: tap.entered(name) for name in ("kind", "nature", "organisation", "starts_on", "ends_on", "changed_on")
+    }
+
+
+def list_chosen_votes(tap: Interaction) -> list[str]:
+    """Return the IDs of the votes chosen in a form that asks which open votes an interest concerns."""
+    return [vote for vote in tap.entered(FIELD).split(",") if vote not in {"", NO_VOTE}]
+
+
+async def record(
+    desk: HandlerContext, tap: Interaction, *, votes: Sequence[str] = (), item: str = "", entry: Entry | None = None
+) -> Answer:
+    """Declare the form's interest on an agenda item and on votes, store `entry` in the register, and say so.
+
+    A new interest in confidential business is kept out of the register, which more people can read.
+    """
+    words = await desk.words(tap)
+    subjects = [*([item] if item else []), *votes]
+    if tap.entered("kind") == NOTHING and subjects:
+        return {"response_action": "errors", "errors": {"kind": words.say("open-votes-need-interest")}}
+    if entry and isinstance(errors := read_interest(entry, nothing=isinstance(entry, DeclareInterest)), FieldErrors):
+        return await respond_to_form(desk, tap, errors, "")
+    lines: list[str] = []
+    results: list[object] = []
+    is_sole = len(subjects) == 1 and entry is None
+    for subject in subjects:
+        # Each declaration is deduplicated separately.
+        act = tap.act if is_sole else replace(tap.act, request=f"{tap.act.request}:{subject}")
+        result = await _declare(desk, tap, act, subject, is_item=subject == item)
+        if isinstance(result, FieldErrors) or (is_sole and isinstance(result, Refusal)):
+            return await respond_to_form(desk, tap if subject == item else replace(tap, value=subject), result, "")
+        results.append(result)
+        lines.append(await _describe_declaration(desk, tap, result, words))
+    secrets = [
+        subject for subject in subjects if await desk.read(is_confidential, SubjectQuery(act=tap.act, id=subject))
+    ]
+    if secrets and isinstance(entry, DeclareInterest):
+        lines.append(words.say("open-vote-confidential"))
+    elif entry is not None:
+        stored = await (
+            desk.run(declare_interest, entry)
+            if isinstance(entry, DeclareInterest)
+            else desk.run(change_interest, entry)
+        )
+        if not subjects and not isinstance(stored, InterestDeclared):
+            return await respond_to_form(desk, tap, stored, "")
+        results.append(stored)
+        lines += _describe_entry(stored, entry, words)
+    if any(isinstance(result, Refusal) for result in results):
+        return {"response_action": "update", "view": render_problems(lines, words)}
+    return await confirm(desk, tap, lines, offer_votes=tap.entered("kind") != NOTHING)
+
+
+async def confirm(desk: HandlerContext, tap: Interaction, lines: list[str], *, offer_votes: bool = True) -> Answer:
+    """Close the form and show its outcome, with the open votes that still have no declaration from this person."""
+    votes = await read_open_votes(desk, tap) if offer_votes else ()
+    uncovered = [vote for vote in votes if not vote.declared]
+    return await desk.confirm(tap, render_confirmation(list(dict.fromkeys(lines)), uncovered, await desk.words(tap)))
+
+
+async def read_open_votes(desk: HandlerContext, tap: Interaction) -> tuple[OpenVote, ...]:
+    return await desk.read(list_open_votes, OpenVotesQuery(act=tap.act))
+
+
+async def _render(desk: HandlerContext, tap: Interaction, query: DeclarationQuery, entered: Mapping[str, str]) -> Block:
+    options, words = await desk.read(read_declaration_options, query), await desk.words(tap)
+    return interests.nobody(words) if options is None else render_form(options, words, entered)
+
+
+async def _render_as_entered(desk: HandlerContext, tap: Interaction) -> Block:
+    body, entered = tap.entered("body") or tap.value, tap.all_entered
+    if body != tap.value:
+        entered["about"] = ""
+    scope, _, subject = entered.get("about", "").partition(":")
+    query = DeclarationQuery(act=tap.act, body=body, vote=subject if scope == VOTE else "")
+    return await _render(desk, tap, query, entered)
+
+
+async def _declare(
+    desk: HandlerContext, tap: Interaction, act: Act, subject: str, *, is_item: bool
+) -> ConflictDeclared | ItemConflictDeclared | Refusal | FieldErrors:
+    kind, votes = tap.entered("kind"), fields.VOTES.get(tap.entered("votes"), False)
+    nature, organisation = tap.entered("nature").strip(), tap.entered("organisation").strip()
+    if organisation not in nature and len(with_organisation := f"{nature} ({organisation})") <= REASON_LIMIT:
+        nature = with_organisation
+    if is_item:
+        return await desk.run(
+            declare_on_item, DeclareOnItem(act=act, item=subject, kind=kind, nature=nature, votes=votes)
+        )
+    return await desk.run(
+        declare_conflict, DeclareConflict(act=act, decision=subject, kind=kind, nature=nature, votes=votes)
+    )
+
+
+async def _describe_declaration(
+    desk: HandlerContext, tap: Interaction, result: ConflictDeclared | ItemConflictDeclared | Refusal, words: Words
+) -> str:
+    if isinstance(result, Refusal):
+        return words.say("open-vote-not-declared", reason=words.finding(result.finding, None, marked=True))
+    if result.ruling is not None:
+        outcome = words.say(f"own-ruling-done-{result.ruling.value}")
+    elif result.asked is None:
+        outcome = words.say("interest-done.no-one")
+    else:
+        who = own(await desk.read(find_name, SubjectQuery(act=tap.act, id=result.asked))) or person(result.asked)
+        outcome = words.say(
+            "interest-done.vote" if isinstance(result, ConflictDeclared) else "interest-done.item", who=who
+        )
+    return f"{stress(words.say('interest-done'))} {outcome}"
+
+
+def _describe_entry(result: InterestDeclared | Refusal | FieldErrors, entry: Entry, words: Words) -> list[str]:
+    if not isinstance(result, InterestDeclared):
+        return [
+            words.say("interest-not-registered"),
+            words.finding(result.finding, None) if isinstance(result, Refusal) else "",
+        ]
+    is_change = isinstance(entry, ChangeInterest)
+    done = "changed" if is_change else "nothing" if entry.kind == NOTHING else "declared"
+    lines = [stress(words.say(f"interest-{done}-done"))]
+    if result.late is not None:
+        lines.append(words.say("interest-change-late-done" if is_change else "interest-late-done", days=result.late))
+    return lines
+
+
+ACTIONS = {
+    "conflict.declare": open_for_vote,
+    **dict.fromkeys(("interest.body", "interest.about", "interest.register"), redraw),
+}
+VIEWS = {CALLBACK: submit}

@@ -1,0 +1,46 @@
+"""Which types of decision a form offers, and which one its cost implies."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.common.fields import parse_amount
+from bot.services.decisions.amounts import SOME
+
+if TYPE_CHECKING:
+    from bot.rules.facts.record import Channel
+    from bot.rules.terms.parts import DecisionClass, Terms
+
+
+def list_types(terms: Terms, channel: Channel) -> list[DecisionClass]:
+    """List the types of decision that can be taken in this channel."""
+    alone = terms.channels[channel].alone
+    return [
+        kind for kind in terms.classes.values() if kind.taken_in(channel) and not (alone and kind.ratification_only)
+    ]
+
+
+def find_default_types(terms: Terms, channel: Channel) -> tuple[DecisionClass, DecisionClass] | None:
+    """Return the type for a decision without a cost and the type for one with a cost, or None if there is a choice.
+
+    A type that relies on an agreed plan is never a default, because it can carry without a vote.
+    """
+    candidates = [kind for kind in list_types(terms, channel) if not (kind.ratification_only or kind.needs_plan_line)]
+    free = [kind for kind in candidates if not kind.financial]
+    spending = [kind for kind in candidates if kind.financial]
+    if not candidates or len(free) > 1 or len(spending) > 1:
+        return None
+    return (free or spending)[0], (spending or free)[0]
+
+
+def infer_type(terms: Terms, channel: Channel, amount: str, money: str = "") -> str:
+    """Return the ID of the type that a form's cost implies, or "" if the type must be chosen.
+
+    A cost that cannot be read counts as spending. `money` is the answer to "does this involve spending?".
+    """
+    defaults = find_default_types(terms, channel)
+    if defaults is None:
+        return ""
+    free, spending = defaults
+    has_cost = bool(amount.strip()) and parse_amount(amount.strip()) != 0
+    return spending.id if has_cost or money == SOME else free.id

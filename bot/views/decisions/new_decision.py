@@ -1,0 +1,149 @@
+"""The "New decision" chooser: one line for each way of deciding that the committee's rules allow."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.conduct.periods import discussion, open_for
+from bot.rules.facts.record import Channel
+from bot.services.decision_routes import ORDINARY
+from bot.services.decisions.decision_types import list_types
+from bot.text import body_words, kind_of_meeting, strong
+from bot.views.components import form
+from bot.views.components.blocks import button, context, divider, section
+from bot.views.components.committee_field import render_committee
+
+if TYPE_CHECKING:
+    from bot.rules.terms.parts import Terms
+    from bot.services.decision_routes import DecisionRoutes
+    from bot.services.decisions.proposal import OpeningBrief
+    from bot.text import Words
+    from bot.views.components.blocks import Block
+
+CHOOSER = "decision.new"
+URGENT_VOTE = "decision.urgent-vote"
+
+
+def render_chooser(routes: DecisionRoutes, words: Words) -> Block:
+    body = routes.vote.body
+    committees = [(committee.id, committee.name) for committee in routes.committees]
+    blocks = [
+        render_committee(committees, body.id, "new.body", words, in_form=False),
+        *_render_votes(routes, words),
+        *_render_urgent_route(routes, words),
+        *_render_extra_meeting(routes, words),
+        *_render_next_meeting(routes, words),
+    ]
+    return form.modal(CHOOSER, words.say("button-new-decision"), blocks, close=words.say("close-form"), about=body.id)
+
+
+def _render_route(heading: str, lines: list[str], action: Block | None) -> Block:
+    return section(strong(heading), " ".join(line for line in lines if line), accessory=action)
+
+
+def _make_button(action_id: str, key: str, value: str, heading: str, words: Words) -> Block:
+    label = words.say(key)
+    return button(action_id, label, value, words.say("colon", label=label, said=heading))
+
+
+def _render_votes(routes: DecisionRoutes, words: Words) -> list[Block]:
+    vote, terms = routes.vote, routes.vote.terms
+    rule = terms.channels[Channel.REMOTE]
+    if not rule.allowed:
+        return [context(words.say("new-no-votes" if terms.channels[Channel.URGENT].allowed else "new-meetings-only"))]
+    heading = words.say("new-vote")
+    lines = [words.say("new-vote.how"), words.say("new-vote.ratified") if rule.needs_ratification else ""]
+    if vote.proposes:
+        lines.append(words.say("new-vote.proposed", **body_words(terms)))
+        return [
+            _render_route(heading, lines, _make_button("decision.open", "submit-propose", vote.body.id, heading, words))
+        ]
+    if not vote.may_open.met:
+        return [context(words.finding(vote.may_open, terms))]
+    blocks = [
+        _render_route(heading, lines, _make_button("decision.open", "submit-opening", vote.body.id, heading, words))
+    ]
+    if routes.can_act_urgently and not terms.channels[Channel.URGENT].alone:
+        return blocks  # The rules have an urgent vote of their own.
+    heading = words.say("new-urgent")
+    lines = [_describe_shortest_vote(vote, words), words.say("new-urgent.ratified") if rule.needs_ratification else ""]
+    return [
+        *blocks,
+        _render_route(heading, lines, _make_button(URGENT_VOTE, "submit-opening", vote.body.id, heading, words)),
+    ]
+
+
+def _name_period(count: int, unit: str, words: Words) -> str:
+    return words.say("length-hours" if unit == "hours" else f"new-period-{unit}", count=count)
+
+
+def _describe_shortest_vote(vote: OpeningBrief, words: Words) -> str:
+    """Give the minimum voting period if one figure holds for every type of decision, and otherwise a date."""
+    terms, kinds = vote.terms, list_types(vote.terms, Channel.REMOTE)
+    periods = {
+        (period.at_least_hours, "hours") if period.at_least_hours else (period.at_least_days, period.days)
+        for period in (open_for(terms, kind, Channel.REMOTE) for kind in kinds)
+    }
+    if len(periods) == 1 and not any(discussion(terms, kind, Channel.REMOTE) for kind in kinds):
+        ((count, unit),) = periods
+        if count:
+            return words.say("new-urgent.period", period=_name_period(count, unit, words))
+    return words.say("new-urgent.from", moment=words.deadline(vote.earliest, vote.zone))
+
+
+def _render_urgent_route(routes: DecisionRoutes, words: Words) -> list[Block]:
+    if not routes.can_act_urgently:
+        return []
+    terms = routes.vote.terms
+    rule = terms.channels[Channel.URGENT]
+    needs_signature = any(kind.needs_signature for kind in list_types(terms, Channel.URGENT))
+    heading = words.say("title-urgent" if rule.alone else "new-urgent")
+    lines = [
+        words.say("urgent-intro" if rule.alone else "new-vote.how"),
+        words.say("new-action-signed") if needs_signature else "",
+        words.say("new-vote.ratified") if rule.needs_ratification else "",
+    ]
+    label = "submit-urgent" if rule.alone else "submit-opening"
+    return [_render_route(heading, lines, _make_button("decision.urgent", label, routes.vote.body.id, heading, words))]
+
+
+def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
+    terms, kind, body = routes.vote.terms, routes.meeting_kind, routes.vote.body.id
+    if not kind:
+        return []
+    heading = kind_of_meeting(terms, kind, words) if kind == ORDINARY else words.say("new-meeting")
+    lines, action = [_describe_notice(terms, kind, words)], None
+    if routes.calling is not None:
+        earliest = routes.calling.earliest
+        lines.append(words.say("new-meeting.earliest", day=words.due(earliest)) if earliest else "")
+        action = _make_button("meeting.call-extra", "button-set-date", body, heading, words)
+    elif routes.is_member:
+        action = _make_button(
+            "petition.ask" if routes.can_petition else "meeting.request", "submit-petition-ask", body, heading, words
+        )
+    else:
+        lines.append(words.say("new-meeting.ask", **body_words(terms)))
+    return [_render_route(heading, lines, action)]
+
+
+def _describe_notice(terms: Terms, kind: str, words: Words) -> str:
+    rule = terms.meetings.kinds[kind]
+    periods = {
+        "clear": rule.clear_days,
+        "working" if rule.working else "calendar": rule.days,
+        "hours": rule.hours,
+        **({"working": rule.working_days} if rule.working_days else {}),
+    }
+    for unit, count in periods.items():
+        if count:
+            period = _name_period(count, unit, words)
+            return words.say("new-meeting.notice", period=period, count=count)
+    return words.say("new-meeting.no-notice")
+
+
+def _render_next_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
+    meeting = routes.next_meeting
+    if meeting is None:
+        return []
+    add = button("agenda.add", words.say("new-wait.button"), meeting.id, words.say("new-wait.accessible"))
+    return [divider(), section(words.say("new-wait", day=words.due(meeting.held_at, meeting.zone)), accessory=add)]

@@ -1,0 +1,154 @@
+"""Every entry point to "New decision" reaches the same forms, and stores the same decision."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+import pytest
+
+from bot.rules.facts.record import Channel
+from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
+from tests.stories.meetings.running import day
+from tests.stories.workspace import CHANNEL, open_prepared_workspace
+from tests.views.reading import buttons
+
+LEAD, MEMBER = "U0LEAD", "U0GP"
+FRIDGE = {"title": "Vaccine fridge", "text": "That we buy a vaccine fridge."}
+
+
+@pytest.fixture
+async def workspace(tmp_path):
+    async with open_prepared_workspace(tmp_path) as opened:
+        opened.now = datetime.fromisoformat((await opened.move(seconds=1))["now"])
+        yield opened
+
+
+async def follow(workspace, route, user=LEAD, channel=CHANNEL):
+    """Type a command or open Home, then press each of the route's buttons."""
+    start, *presses = route.split(" > ")
+    if start == "home":
+        await workspace.slack.home(user)
+        await workspace.slack.press_view(user, presses.pop(0), home=True)
+    else:
+        await workspace.slack.command(user, channel, f"/quorate {start}")
+    for action in presses:
+        await workspace.slack.press_view(user, action)
+
+
+async def find_decision(workspace, title):
+    decisions = await read_store(workspace, lambda tx: tx.decisions(limit=20))
+    return next((decision for decision in decisions if decision.title == title), None)
+
+
+def list_buttons(workspace, user):
+    return [button["text"]["text"] for button in buttons(workspace.slack.view(user)["blocks"])]
+
+
+async def test_every_route_to_a_vote_stores_the_same_spending_decision(workspace):
+    stored = set()
+    routes = {"Fridge": "open", "Rota": "new > decision.open", "Signs": "new > decision.urgent-vote"}
+    routes["Leaflets"] = "home > decision.new > decision.open"
+    for title, route in routes.items():
+        await follow(workspace, route)
+        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "class", "date", "time", "papers"]
+        await submit(workspace, LEAD, title=title, text=title, amount="450", date=day(workspace, 9), time="17:00")
+        assert workspace.slack.view(LEAD) is None, route
+        vote = await find_decision(workspace, title)
+        stored.add((vote.body, vote.closes_at, vote.decision_class, vote.amount_pence, vote.channel))
+    assert [facts[2:] for facts in stored] == [("financial", 45_000, Channel.REMOTE)]
+    await wait_for_confirmation(workspace, LEAD, "Vote started.")
+
+
+async def test_an_urgent_vote_without_a_cost_is_ordinary_and_its_preset_close_outlasts_the_typing(workspace):
+    await follow(workspace, "new > decision.urgent-vote")
+    await workspace.advance(timedelta(minutes=25))
+    assert (await submit(workspace, LEAD, **FRIDGE)).errors == {}
+    vote = await find_decision(workspace, FRIDGE["title"])
+    assert vote.decision_class == "ordinary"
+    assert timedelta(days=1) <= vote.closes_at - vote.opened_at < timedelta(days=1, hours=2)
+
+
+async def test_a_sum_in_the_proposal_cannot_pass_as_ordinary_by_leaving_the_cost_blank(workspace):
+    await follow(workspace, "open")
+    await submit(workspace, LEAD, title="Chairs", text="That we buy chairs for £3,000.")
+    assert set((await submit(workspace, LEAD, money="some")).errors) == {"amount"}
+    assert await find_decision(workspace, "Chairs") is None
+    await submit(workspace, LEAD, amount="3,000")
+    assert (await find_decision(workspace, "Chairs")).decision_class == "financial"
+
+
+async def test_more_options_keeps_what_was_typed_and_can_make_the_vote_confidential(workspace):
+    await follow(workspace, "open")
+    assert "date" in (await submit(workspace, LEAD, **FRIDGE, date="2020-01-01")).errors
+    await workspace.slack.press_view(LEAD, "open.more")
+    await workspace.slack.press_view(LEAD, "open.date", day(workspace, 9))
+    await submit(workspace, LEAD, confidential="Commercial")
+    assert (await find_decision(workspace, FRIDGE["title"])).confidential == "Commercial"
+
+
+async def test_every_route_to_chairs_action_stores_the_same_decision(workspace):
+    for title, route in {"Boiler": "urgent", "Locum": "new > decision.urgent"}.items():
+        await follow(workspace, route)
+        assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "reason", "papers"]
+        await submit(workspace, LEAD, title=title, text=title, amount="900", reason="It is needed today.")
+        action = await find_decision(workspace, title)
+        assert (action.channel, action.decision_class, action.amount_pence) == (Channel.URGENT, "financial", 90_000)
+
+
+async def test_a_hidden_field_appears_with_its_error(workspace):
+    await follow(workspace, "urgent")
+    await submit(workspace, LEAD, title="Boiler", text="Spend £900 on the boiler.", reason="It is broken.")
+    assert "class" in list_fields(workspace, LEAD)
+    assert "“£900”" in read_page(workspace, LEAD)
+    assert await find_decision(workspace, "Boiler") is None
+
+
+async def test_the_chooser_follows_the_rules_of_the_chosen_committee(workspace):
+    await follow(workspace, "new")
+    lines = read_page(workspace, LEAD).split("\n")
+    assert lines[:8] == [
+        "Committee",
+        "Vote between meetings",
+        "Members vote in Slack. The next meeting ratifies it.",
+        "Urgent vote",
+        "Closes in 1 day, the shortest time allowed. Also needs ratifying.",
+        "Chair’s action",
+        "You decide now and members are told. Spending needs a signatory.",
+        "Extraordinary meeting",
+    ]
+    assert lines[8].startswith("Needs 7 clear days’ notice. Earliest date: ")
+    assert list_buttons(workspace, LEAD) == ["Start vote", "Start vote", "Take action", "Set date", "Add item"]
+    options = workspace.slack.view(LEAD)["blocks"][0]["accessory"]["options"]
+    await workspace.slack.press_view(LEAD, "new.body", next(o for o in options if "Planning" in o["text"]["text"]))
+    assert "Your terms of reference allow decisions only at meetings." in read_page(workspace, LEAD)
+    assert "Start vote" not in list_buttons(workspace, LEAD)
+
+
+async def test_a_member_proposes_and_the_chair_starts_the_vote(workspace):
+    await follow(workspace, "new", MEMBER)
+    assert list_buttons(workspace, MEMBER) == ["Propose", "Request", "Add item"]
+    await workspace.slack.press_view(MEMBER, "decision.open")
+    await submit(workspace, MEMBER, **FRIDGE, amount="450")
+    await workspace.answer(LEAD, "Will you start this vote?", "proposal.take")
+    await submit(workspace, LEAD)
+    assert (await find_decision(workspace, FRIDGE["title"])).decision_class == "financial"
+    await workspace.told(MEMBER, "started the vote")
+
+
+async def test_a_member_requests_a_meeting_and_the_chair_sets_its_date(workspace):
+    await follow(workspace, "new > meeting.request", MEMBER)
+    assert set((await submit(workspace, MEMBER, title=" ")).errors) == {"title"}
+    await submit(workspace, MEMBER, title="Flooded clinic")
+    await wait_for_confirmation(workspace, MEMBER, "Request sent")
+    await workspace.answer(LEAD, "Flooded clinic", "meeting.call-extra")
+    assert list_fields(workspace, LEAD)["kind"]["element"]["initial_option"]["value"] == "additional"
+
+
+async def test_a_committee_that_decides_only_at_meetings_offers_an_extraordinary_one(workspace):
+    member = "U0CCGCHIEFFINANCEOFFICER"
+    await follow(workspace, "open", member, "C0PMG")
+    assert list_buttons(workspace, member) == ["Set date", "Add item"]
+    await workspace.slack.press_view(member, "meeting.call-extra")
+    assert "pooled funds" not in read_page(workspace, member)
+    assert (await submit(workspace, member, time="14:00", matters="Winter pressures")).errors == {}
+    await wait_for_confirmation(workspace, member, "Extraordinary meeting")
