@@ -1,4 +1,4 @@
-"""Turns the ids that rules weigh (seats, offices, shares) into the names by which people know them."""
+"""Turn the facts of a finding (IDs, shares, dates) into the names and forms that people read."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Why an act was refused, in words that know who sits where, and the button that does what can be done instead."""
+"""Show a refusal with members' names, and with the buttons for what the reader can do instead."""
 
 from __future__ import annotations
 

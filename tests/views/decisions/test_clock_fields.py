@@ -46,7 +46,7 @@ def test_both_forms_say_which_are_the_nearest_to_a_time_that_does_not_exist():
         check_view(view, kind="modal")
         said = " ".join(read(view["blocks"]))
         assert "the time you chose doesn’t exist" in said
-        assert "Sunday 28 March 2027 at 00:30 GMT and Sunday 28 March 2027 at 02:30 BST" in said
+        assert "Sunday 28 March 2027 at 00:30 GMT or Sunday 28 March 2027 at 02:30 BST" in said
         assert "comes twice" not in said
 
 

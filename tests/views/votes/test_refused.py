@@ -15,7 +15,7 @@ from bot.text import words
 from bot.views.votes import refused
 from tests.views import briefs as b
 from tests.views.decisions.private import as_read
-from tests.views.decisions.test_messages import UNTIL, VOTING
+from tests.views.decisions.test_messages import VOTING
 from tests.views.reading import buttons, read
 
 NAMES = {b.person("gp").id: "Ffion Morris", b.person("dental").id: "Anita Desai"}
@@ -39,7 +39,7 @@ def test_who_has_voted_already_is_you_and_can_change_it_there():
             "Nothing was recorded. You’ve already voted, so no one else can vote for you (clause 3). "
             "You can change your vote until voting closes."
         ),
-        f"This is about “Wound-care clinic” (cluster-2026-3), open until {UNTIL}.",
+        "“Wound-care clinic” (cluster-2026-3). Voting closes Tue 1 Dec 2026, 5pm.",
     ]
     assert tapped == VOTING
 
