@@ -13,6 +13,7 @@ from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.text import own
 from bot.views.bodies import parents
 from bot.views.components import pages
+from bot.views.components.blocks import note
 from bot.views.duties import sending as views
 from bot.views.people.members import nothing_to_appoint, which_body
 
@@ -67,7 +68,7 @@ async def name(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, FieldErrors | Refusal):
         return await not_recorded(desk, tap, result)
     said = await desk.words(tap)
-    return {"response_action": "update", "view": pages.receipt(said.say("parent-named", name=own(result.name)), said)}
+    return await desk.confirm(tap, note([said.say("parent-named", name=own(result.name))]))
 
 
 ACTIONS = {"report.up": ask_report, "parent.ask": ask_parent}

@@ -11,6 +11,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
 from bot.views.bodies import budgets as views
 from bot.views.components import pages
+from bot.views.components.blocks import note
 
 
 async def show(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -48,7 +49,7 @@ async def enter(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, FieldErrors | Refusal):
         return await not_recorded(desk, tap, result)
     said = await desk.words(tap)
-    return {"response_action": "update", "view": pages.receipt(views.entered(result, said), said)}
+    return await desk.confirm(tap, note([views.entered(result, said)]))
 
 
 ACTIONS = {"budgets.show": show, "budget.enter": ask, "budget.change": ask}

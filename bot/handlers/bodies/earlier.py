@@ -15,7 +15,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.imports.taking_in import TakeEarlier, take_earlier
 from bot.text import plainly
 from bot.views.bodies import earlier as views
-from bot.views.components import pages
+from bot.views.components.blocks import note
 
 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -38,7 +38,7 @@ async def give(desk: HandlerContext, tap: Interaction) -> Answer:
         return _wrong("\n".join(views.doubts(result.errors, said)))
     if isinstance(result, Refusal):
         return await not_recorded(desk, tap, result)
-    return {"response_action": "update", "view": pages.receipt(views.taken(result, said), said)}
+    return await desk.confirm(tap, note([views.taken(result, said)]))
 
 
 def _wrong(words: str) -> Answer:

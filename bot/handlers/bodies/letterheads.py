@@ -13,7 +13,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.read_models.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, letterhead_of
 from bot.text import plainly
 from bot.views.bodies import letterheads as views
-from bot.views.components import pages
+from bot.views.components.blocks import note
 from bot.writers.letterhead import MAX_BYTES, unfit
 
 
@@ -42,7 +42,7 @@ async def give(desk: HandlerContext, tap: Interaction) -> Answer:
         return await not_recorded(desk, tap, result)
     brief = await desk.read(letterhead_of, LetterheadQuery(act=tap.act, body=result.body))
     told = views.kept(brief.body.name if brief else "", name, said, shown=bool(result.shown))
-    return {"response_action": "update", "view": pages.receipt(told, said)}
+    return await desk.confirm(tap, note([told]))
 
 
 def _wrong(words: str) -> Answer:

@@ -19,6 +19,7 @@ from bot.services.common.fields import FieldErrors
 from bot.text import own
 from bot.views.bodies import matters as views
 from bot.views.components import pages
+from bot.views.components.blocks import note
 
 
 async def show(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -58,7 +59,7 @@ async def _kept(desk: HandlerContext, tap: Interaction, result: object, key: str
     if isinstance(result, FieldErrors | Refusal):
         return await not_recorded(desk, tap, result)
     said = await desk.words(tap)
-    return {"response_action": "update", "view": pages.receipt(said.say(key), said)}
+    return await desk.confirm(tap, note([said.say(key)]))
 
 
 async def show_groups(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -88,12 +89,13 @@ async def keep_group(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def end_group(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(end_sub_group, EndSubGroup(act=tap.act, group=tap.value))
-    said = await desk.words(tap)
+    words = await desk.words(tap)
     if isinstance(result, Refusal):
-        page = pages.refusal(result.finding, None, said)
-    else:
-        page = pages.receipt(said.say("group-ended", name=own(result.name, 100)), said)
-    await desk.open_modal(tap, page)
+        await desk.open_modal(tap, pages.refusal(result.finding, None, words))
+    elif tap.view.get("callback_id") != "page.groups":
+        await desk.confirm(tap, note([words.say("group-ended", name=own(result.name, 100))]))
+    elif brief := await desk.read(sub_groups, SubGroupsQuery(act=tap.act, body=tap.view.get("private_metadata", ""))):
+        await desk.update_modal(tap, views.groups(brief, words))
     return None
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date
 
 from bot.handlers.core.answers import render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
@@ -19,7 +20,7 @@ from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.text import Words, person
 from bot.views.bodies import handovers, setup
 from bot.views.components import pages
-from bot.views.components.blocks import Block
+from bot.views.components.blocks import Block, note
 from bot.views.people import contacts
 from bot.views.people import members as views
 
@@ -69,7 +70,7 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         return await not_recorded(desk, tap, result)
     said = await desk.words(tap)
     told = handovers.receipt(result, said) if isinstance(result, HandoverAsked) else _recorded(result, said)
-    return {"response_action": "update", "view": pages.receipt(told, said)}
+    return await desk.confirm(tap, note([told]))
 
 
 async def second(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -89,7 +90,7 @@ async def not_recorded(desk: HandlerContext, tap: Interaction, result: FieldErro
 
 def _recorded(result: Appointed | AppointmentEnded, said: Words) -> str:
     key = "appointed" if isinstance(result, Appointed) else "appointment-ended"
-    day = said.iso_date(f"{result.since}T12:00:00+00:00", "UTC")
+    day = said.due(date.fromisoformat(result.since))
     return said.say(f"{key}-{'now' if result.now else 'later'}", who=person(result.person), day=day)
 
 
@@ -116,7 +117,7 @@ async def keep_outside(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, FieldErrors | Refusal):
         return await not_recorded(desk, tap, result)
     said = await desk.words(tap)
-    return {"response_action": "update", "view": pages.receipt(contacts.kept(result, said), said)}
+    return await desk.confirm(tap, note([contacts.kept(result, said)]))
 
 
 ACTIONS = {

@@ -1,102 +1,193 @@
 ### Members, budgets and other administration.
 
-appointed-now = Recorded: { $who } is in post from { $day }. They are told, and so is the channel.
-appointed-later = Recorded: { $who } takes the place on { $day }. They are told, and so is the channel.
-appointment-ended-now = Recorded: { $who } has left the place. They are told, and so is the channel.
-appointment-ended-later = Recorded: { $who } leaves the place on { $day }. They are told, and so is the channel.
+## Members
 
-## Between
+members-title = Members of { $body }
+members-none = You’re not on a committee yet. To see a committee’s members, type this command in its channel.
+members-vacancies = { $count ->
+    [one] 1 vacancy
+   *[other] { $count } vacancies
+ }
+members-alternates-missing = { $count ->
+    [one] 1 member has no { $alternate }
+   *[other] { $count } members have no { $alternate }
+ }
+members-chair-since = { CAP($chair) } in post since { $day }
+members-terms-coming = New terms of reference from { $day }
+members-held = { $title }: { $who }{ $since ->
+    [none] { "" }
+   *[other] , since { $since }
+ }{ $until ->
+    [none] { "" }
+   *[other] , until { $until }
+ }
+members-vacant = { $title }: vacant
+members-gone = { $who } (account closed)
+members-coming = From { $day }: { $who }
+members-alternates = { CAP($alternate) }: { $who }
+members-no-alternate = No { $alternate }
+members-chair = { CAP($chair) }
+members-vice-chair = Vice-chair
+members-alternate-chair = Alternate chair
+members-no-vote = No vote
+members-attending = In attendance
+members-officers = Officers
+members-outside = { $name } ({ $email }), not in Slack
+office-capital = { CAP($office) }
+button-read-terms = Terms of reference
+button-came = Attendance
+button-contact = Officers not in Slack
+button-change-terms = Change rules
+button-letterhead = Letterhead
+button-evidence = Audit evidence
+title-change-terms = Change rules
 
-parent-named = Saved. Reports now go to { $name }.
+## Appointments
 
-## Channels
+title-appoint = Appointments
+appoint-body = Which committee?
+appoint-nobody = Only a committee’s Chair, vice-chair or secretary can do this.
+appoint-what = What has changed?
+appoint-what-takes = Someone is appointed
+appoint-what-leaves = Someone is leaving
+    .gloss = Votes already cast still count
+appoint-place = Role
+appoint-place-held = { $title } ({ $who })
+appoint-place-vacant = { $title } (vacant)
+appoint-person = Person
+    .hint = Choose who is appointed, or who is leaving a shared role.
+appoint-since = From
+    .hint = Leave blank if it applies now.
+appoint-until = Last day
+    .hint = Leave blank if there’s no end date.
+appoint-agreed = Who agreed it, and when?
+    .hint = For example: meeting of 14 April, minute 7.
+appointed-now = { $who } is in post from { $day }.
+appointed-later = { $who } starts on { $day }.
+appointment-ended-now = { $who } has left the role.
+appointment-ended-later = { $who } leaves the role on { $day }.
 
-move-which = Which body is to meet in this channel? Type /quorate move and its short name. Yours are: { $keys }.
-moved-done = { $body } meets in this channel from now on. Its open decisions are being posted here.
+## Appointments that need a second person
 
-## Earlier
+handover-ends = { $who } stops being { $place }.
+handover-takes = { $who } becomes { $place } straight away.
+handover-takes-from = { $who } becomes { $place } on { $day }.
+handover-agreed-where = Agreed by: { $agreed }
+handover-what = Nothing changes until a second person agrees.
+handover-agreed = { $who } agreed, so the change has been made.
+handover-declined = { $who } did not agree, so nothing has changed.
+handover-sent = Request sent to { $who }. Nothing changes until a second person agrees.
+handover-sent-ends = Request sent to { $who }. { $leaving } would lose this role, so nothing changes until a second person agrees.
 
-earlier-no-workbook = This is no Excel workbook. Please fill in the empty one, and save it as .xlsx.
+## Officers who are not in Slack
 
-## Erasing
-
-erase-done = Erased. Your name and your reason stay on record.
-
-## Letterheads
-
-letterhead-missing = Please choose a file.
-
-## Matters
-
-matter-kept = Recorded. Each agenda shows it until it is closed.
-matter-over = Recorded. Agendas no longer show it.
-group-kept = Recorded. On its last day those who run the body are asked whether it ends or goes on.
-group-ended = Recorded: { $name } has ended.
-
-## Publishing
-
-publish-done = Recorded. The pages change when they are next written.
+title-contact = Outside officers
+contact-intro = { $body } · Officers outside Slack get no Slack messages.
+contact-who = Officer
+contact-new = Someone new
+contact-what = What has changed?
+contact-what-kept = Add or update their details
+contact-what-leaves = They have left the role
+contact-office = Role
+    .hint = For an existing officer, leave blank anything that hasn’t changed.
+contact-name = Name
+contact-email = Email address
+    .hint = Needed for someone new.
+contact-called = { $name } ({ $email })
+contact-named = Officer added. { $who }
+contact-changed = Officer updated. { $who }
+contact-ended = Officer removed. { $who }
 
 ## Attendance
 
-came-none = You hold no seat here, so there is nothing to count.
+title-came = Attendance
+came-none = You’re not a member here, so you have no attendance record.
+came-intro = { $body }: { $count ->
+    [0] no meetings
+    [one] 1 meeting
+   *[other] { $count } meetings
+ } since { $since }
+came-who = { $title }, { $who }
+came-line = Present: { $member } of { $of }
+    .alternate = Covered: { $count }
+    .apologies = Apologies: { $count }
+    .neither = Absent: { $count }
+came-own = Only officers can see everyone’s attendance.
 
 ## Budgets
 
-button-budget = Enter a budget
-button-budget-change = Add to a budget, or cut it
-budgets-title = Budgets of { $body }
-budgets-none = No budget is entered. Once there is one, each decision about money says what is left.
-budgets-nowhere = You belong to no body whose budgets you can see.
-budget-period = { $amount } from { $source }, for { $begins } to { $ends }. Entered by { $who }.
-budget-more = { $amount } more from { $source }: { $name }. Entered by { $who }.
-budget-less = { $amount } less, by { $source }: { $name }. Entered by { $who }.
-budget-used = { $ref }, “{ $title }”: { $amount }
-budget-used-refused = { $ref }, “{ $title }”: { $amount }, not ratified but counted as committed
-budget-used-withheld = { $ref }: a confidential matter. Its cost is not included in these figures.
+budgets-title = { $body } budgets
+budgets-none = No budgets yet. With a budget, each spending decision shows what is left.
+budgets-nowhere = You’re not on a committee with budgets you can see.
+budget-period = { $amount } from { $source }, { $begins } to { $ends }. Added by { $who }.
+budget-more = Increased by { $amount } ({ $source }): { $name }. Added by { $who }.
+budget-less = Reduced by { $amount } ({ $source }): { $name }. Added by { $who }.
+budget-before = Decided before Quorate: { $amount }
+budget-used = { $title }: { $amount } ({ $ref })
+budget-used-refused = { $title }: { $amount }, not ratified but counted as committed ({ $ref })
+budget-used-withheld = Confidential decision, not included in these figures ({ $ref })
 budget-used-more = { $count ->
-    [one] one earlier decision
+    [one] 1 earlier decision
    *[other] { $count } earlier decisions
  }
-budget-entered = Recorded. Left of “{ $budget }” now: { $left }.
-budget-intro = Money that { $body } can decide on. Everybody in the body sees this entry, and decisions about money count against it. To correct an entry, add to it or cut it.
-budget-name = What is it called?
-    .hint = For example: Cluster money 2026/27
-budget-source = Who gives the money?
+button-budget = Add budget
+button-budget-change = Adjust budget
+budget-intro = { $body } · The whole committee can see this budget.
+budget-name = Name
+    .hint = For example: Cluster budget 2026/27
+budget-source = Funded by
 budget-amount = Amount in pounds
-budget-begins = From which day?
-budget-ends = Until which day?
-budget-which = Which budget?
-budget-way = What changes?
-budget-way-more = There is more money
-budget-way-less = There is less money
-budget-why = What for, or why?
-budget-before = { $amount } was decided before Quorate
+budget-begins = First day
+budget-ends = Last day
+budget-which = Budget
+budget-way = Adjustment
+budget-way-more = Increase
+budget-way-less = Reduction
+budget-why = Reason
+budget-entered = Budget saved. { $budget }: { $left } left.
 
-## Channels
+## The committee’s channel
 
-channel-alert-archived = The channel of { $body } has been archived, so I cannot post there.
-    .mend = Please have it restored, then type /invite @Quorate in it. Or choose another channel: invite Quorate there, and type /quorate move { $key } in it.
-channel-alert-restored = The channel of { $body } has been restored, but Quorate is not in it yet, so I cannot post there.
-    .mend = Please type /invite @Quorate in that channel. Or choose another channel: invite Quorate there, and type /quorate move { $key } in it.
-channel-alert-removed = Quorate is no longer in the channel of { $body }, so I cannot post there.
-    .mend = Please type /invite @Quorate in that channel. Or choose another channel: invite Quorate there, and type /quorate move { $key } in it.
-channel-alert-gone = The channel of { $body } cannot be found any more, so I cannot post there.
-    .mend = Please choose another channel: invite Quorate there, and type /quorate move { $key } in it.
-channel-alert-barred = Slack does not let me post in the channel of { $body }.
-    .mend = Please ask whoever looks after your Slack to let Quorate post there. Or choose another channel: invite Quorate there, and type /quorate move { $key } in it.
-channel-alert-shared = The channel of { $body } is now shared with another Slack workspace: people there can read decisions and results.
-    .mend = Still only those who hold a seat can vote. If others should not read along, type /quorate move { $key } in a channel of your own.
-channel-alert-goes-on = Open votes go on until their deadlines. Members who have not voted yet get the buttons in a private message.
-person-alert-seat = Seat: { $seats }. Votes already cast still count.
-person-alert-mend = Type /quorate appoint to record who takes the place, or that it is vacant.
-message-alert-late = For a quarter of an hour Slack has not taken a message about { $body } to { $who }. What was recorded still holds, and I am still trying.
+move-which = Add the committee’s short name after /quorate move: { $keys }.
+moved-done = { $body } now uses this channel. Its open votes will appear here.
+channel-alert-lead = Quorate can’t post in the { $body } channel.
+channel-alert-archived = The channel is archived. Restore it, then type /invite @Quorate there.
+channel-alert-restored = The channel was restored without Quorate. Type /invite @Quorate there.
+channel-alert-removed = Quorate was removed from the channel. Type /invite @Quorate there.
+channel-alert-gone = The channel can’t be found.
+channel-alert-barred = Ask your Slack admin to let Quorate post there.
+channel-alert-move = To use another channel, invite Quorate to it and type /quorate move { $key } there.
+channel-alert-goes-on = Open votes continue. Members who haven’t voted are asked privately.
+channel-alert-shared = The { $body } channel is now shared with another workspace.
+    .effect = People there can read proposals and results, but only members can vote.
+person-alert-seat = Role: { $seats }. Votes already cast still count.
+person-alert-mend = Type /quorate appoint to record a replacement or a vacancy.
+message-alert-late = A message about { $body } has not reached { $who } after 15 minutes. The record is not affected, and Quorate is still trying.
 message-alert-channel = the channel
 message-alert-code = Slack’s reason: { $code }.
-reminder-until = Voting closes on { $moment }. You can vote here.
+reminder-until = Voting closes { $moment }.
 
-## Earlier
+## Importing earlier records
 
+title-earlier = Import records
+earlier-intro = { $body } · Import decisions, minutes, actions, interests and budgets.
+earlier-by-command = Quorate can’t read uploads here. Ask your Quorate administrator to import the workbook with quorate adopt.
+earlier-file = Completed workbook (.xlsx)
+    .hint = Type /quorate file earlier for the template. Nothing is imported until every row is valid.
+earlier-no-workbook = Fill in the template and save it as .xlsx. This file is not an Excel workbook.
+earlier-at-row = { $sheet }, row { $row }: { $said }
+earlier-at-sheet = { $sheet }: { $said }
+earlier-more = { $count ->
+    [one] There is 1 more problem.
+   *[other] There are { $count } more problems.
+ }
+earlier-taken = { $count ->
+    [0] Everything in the workbook had already been imported.
+    [one] 1 row imported and marked as recorded before Quorate.
+   *[other] { $count } rows imported and marked as recorded before Quorate.
+ }
+earlier-none = Nothing was imported. Fill in at least one row below a sheet’s example.
+earlier-unknown = Sheets not imported: { $names }.
 earlier-column-decisions-title = Decision
 earlier-column-decisions-day = Decided on
 earlier-column-decisions-result = Result
@@ -109,7 +200,7 @@ earlier-column-actions-who = Who
 earlier-column-actions-due = By when
 earlier-column-actions-day = Agreed on
 earlier-column-interests-who = Name
-earlier-column-interests-kind = Kind
+earlier-column-interests-kind = Type
 earlier-column-interests-title = Interest
 earlier-column-interests-organisation = Organisation
 earlier-column-interests-begins = Since
@@ -121,222 +212,110 @@ earlier-column-budgets-begins = First day
 earlier-column-budgets-ends = Last day
 earlier-column-budgets-amount = Amount
 earlier-column-budgets-decided = Decided so far
-earlier-at-row = { $sheet }, row { $row }: { $said }
-earlier-at-sheet = { $sheet }: { $said }
-earlier-more = { $count ->
-    [one] There is one more.
-   *[other] There are { $count } more.
- }
-earlier-taken = { $count ->
-    [0] Everything in the workbook was here already.
-    [one] One row was taken in, marked as recorded before Quorate.
-   *[other] { $count } rows were taken in, marked as recorded before Quorate.
- }
-earlier-none = There is nothing in the workbook to take in. Please fill in a row below the example of a sheet.
-earlier-unknown = I did not use these sheets: { $names }.
-title-earlier = Before Quorate
-earlier-intro = What { $body } had decided, was to do, declared and budgeted before Quorate can be taken in from a workbook. It is marked as that everywhere, and never counted again. /quorate file earlier gives you the empty workbook.
-earlier-by-command = Quorate may not read files here. Whoever runs it can take the workbook in with quorate adopt.
-earlier-file = The workbook, filled in
-    .hint = .xlsx. Nothing is kept until every row is clear.
 
 ## Erasing
 
-erase-words = Which words are to go?
-    .hint = Copy them exactly as they are shown. They disappear wherever this body’s record shows them. This cannot be undone.
-erase-person = Or whose data?
-    .hint = Somebody who no longer belongs to any group here: their name, and the interests that they declared.
-erase-reason = Why?
-    .hint = Everybody sees this reason where the words stood. Do not repeat the words here.
+title-erase = Erase
+erase-words = Text to erase
+    .hint = Copy it exactly. It is removed throughout this committee’s record. You can’t undo this.
+erase-person = Or a person to erase
+    .hint = This erases their name and declared interests. They must have left every committee here.
+erase-reason = Reason
+    .hint = Everyone sees this instead of the erased text, so don’t repeat that text.
+erase-done = Erased. Your name and reason stay on record.
 erased-here = [Erased on { $day }: { $reason }]
-
-## Handovers
-
-handover-ends = { $who } stops being { $place }.
-handover-takes = { $who } becomes { $place } at once.
-handover-takes-from = { $who } becomes { $place } on { $day }.
-handover-agreed-where = Where this was agreed: { $agreed }
-handover-what = This place gives power over others, so a second person must agree. Nothing changes until then.
-handover-agreed = { $who } has agreed, and it applies.
-handover-declined = { $who } has not agreed. Nothing has changed.
-handover-sent = Nothing has changed yet: a second person must agree first. Asked: { $who }.
-handover-sent-ends = Nothing has changed yet: { $leaving } would lose this place, so a second person must agree first. Asked: { $who }.
 
 ## Letterheads
 
-letterhead-given = The Word files of { $body } are written into “{ $name }” from now on.
-letterhead-ended = The Word files of { $body } are written without a letterhead again.
-letterhead-refused = “{ $name }” cannot be the letterhead:
-letterhead-not-word = It is not a Word file that can be opened. Please save it in Word as .docx.
-letterhead-macros = It contains macros. Please save it in Word as .docx, without them.
-letterhead-too-big = It is { $size } MB; at most { $most } MB can be used. Smaller pictures help.
-letterhead-too-big-unpacked = Unpacked it is { $size } MB; at most { $most } MB can be used. Smaller pictures help.
-letterhead-no-place = It does not say where the text goes. Write { $place } in a line of its own there.
-letterhead-unknown-name = { $name } is not a name that I know. Did you mean { $nearest }?
-letterhead-place-inside = { $name } must stand in a line of its own, outside tables, text boxes, headers and footers.
-letterhead-intro = The Word files of { $body } can be written into a file of your own, with its logo, header and styles. In it, write { $place } in a line of its own where the text goes.
-letterhead-by-command = Quorate may not read files here. Whoever runs it can type this, with your file: quorate letterhead FILE --body { $key }
-letterhead-file = Your Word file
-    .hint = .docx, at most 5 MB
-letterhead-what = What do you want?
-letterhead-what-given = Use this file
-letterhead-what-ended = Use no letterhead any more
 title-letterhead = Letterhead
-letterhead-shown = You get the latest paper in it now, to look at.
+letterhead-intro = { $body } · Use your own letterhead for Word documents.
+letterhead-by-command = Quorate can’t read uploads here. Ask your Quorate administrator to run: quorate letterhead FILE --body { $key }
+letterhead-what = Letterhead
+letterhead-what-given = Use this file
+letterhead-what-ended = Remove the letterhead
+letterhead-file = Word file (.docx, up to 5 MB)
+    .hint = Put { $place } on its own line where the text should go.
+letterhead-missing = Choose a file.
+letterhead-given = Word documents for { $body } now use “{ $name }”.
+letterhead-ended = Word documents for { $body } no longer use a letterhead.
+letterhead-shown = A sample is on its way to you.
+letterhead-refused = “{ $name }” can’t be used as the letterhead.
+letterhead-not-word = Save the file in Word as .docx. It can’t be opened as it is.
+letterhead-macros = Save the file in Word as .docx, without macros.
+letterhead-too-big = Use smaller pictures. The file is { $size } MB and the limit is { $most } MB.
+letterhead-too-big-unpacked = Use smaller pictures. The file is { $size } MB uncompressed and the limit is { $most } MB.
+letterhead-no-place = Put { $place } on its own line where the text should go.
+letterhead-unknown-name = { $name } is not a placeholder. Did you mean { $nearest }?
+letterhead-place-inside = Put { $name } on its own line, outside tables, text boxes, headers and footers.
 
-## Matters
+## Risks and issues
 
-title-matters = Risks and matters
-matters-intro = { $body }: each agenda shows these until they are closed.
-matters-none = { $body }: no risk or matter for attention is open.
-button-matter-mark = Add a risk or matter
-button-matter-close = Close it
-matter-calls = What is it?
-matter-calls-risk = A risk
-matter-calls-attention = A matter that needs somebody’s attention
-matter-item = Which agenda item is it about?
+title-matters = Risks and issues
+matters-intro = { $body } · These stay on every agenda until closed.
+matters-none = { $body } has no open risks or issues.
+button-matter-mark = Add risk or issue
+button-matter-close = Mark as closed
+matter-calls = Type
+matter-calls-risk = Risk
+matter-calls-attention = Issue that needs attention
+matter-item = Agenda item
 matter-no-item = None of these
-matter-title = In a few words
-    .hint = Leave it empty to use the name of the agenda item.
-matter-person = Who should see to it, if they are in this Slack?
-matter-whom = Or whose attention does it need?
-    .hint = For example a board, an executive, or elected members.
-matter-note = How did it end?
-matter-told-risk = { $by } asks you to see to a risk in { $body }: { $title }
-matter-told-attention = { $by } asks for your attention in { $body }: { $title }
+matter-title = Title
+    .hint = Leave blank to use the agenda item’s title.
+matter-person = Who should deal with it?
+matter-whom = Or who outside Slack?
+    .hint = For example: a board, an executive or elected members.
+matter-note = Outcome
+matter-kept = Added. It stays on every agenda until closed.
+matter-over = Closed. It will not appear on future agendas.
+matter-told-risk = { $by } has asked you to deal with a risk.
+matter-told-attention = { $by } has raised an issue for your attention.
+
+## Sub-groups
+
 title-groups = Sub-groups
-groups-intro = Sub-groups of { $body }:
 groups-none = { $body } has no sub-groups.
-group-line = { $name }: { $purpose } – { $who }, until { $day }
-group-nobody = nobody named yet
-button-group-new = Set up a sub-group
-group-end-title = Has it ended?
-group-end-sure = It will no longer be listed. What it was stays on record.
-group-name = What is it called?
-group-purpose = What is it for?
-group-people = Who is in it?
-group-ends = Its last day
-    .hint = On that day you are asked whether it ends or goes on.
+group-line = { $who } · Until { $day }
+group-nobody = No members yet
+button-group-new = Add sub-group
+group-name = Name
+group-purpose = Purpose
+group-people = Members
+group-ends = Last day
+    .hint = You’ll be asked then whether it should continue.
+group-kept = Sub-group saved.
+group-end-title = End this sub-group?
+group-end-sure = It will leave the list but stay on record.
+group-ended = { $name } has ended.
 
-## Parents
+## The parent committee
 
-parent-none = Nobody has said yet to which body yours reports.
-parent-which = To which body does it report?
-parent-outside = Another, which is not in this Slack
-parent-name = Name of that other body
-    .hint = Only if it is not in this Slack.
-parent-email = E-mail address of somebody there
-    .hint = Only if it is not in this Slack. Whoever sends a report is shown it.
+title-parent = Parent committee
+parent-none = No parent committee is named yet.
+parent-which = Parent committee
+parent-outside = One outside this Slack workspace
+parent-name = Name of the outside committee
+parent-email = Contact email at the outside committee
+    .hint = Anyone who sends a report sees this.
+parent-named = Reports now go to { $name }.
 
 ## Publishing
 
-title-publish = Publish decisions
-publish-what = Published are: decisions with their results, approved minutes, declared interests, budgets and the terms of reference. Not published are: how each member voted, drafts, and anything confidential.
-publish-off = { $body }: nothing is published.
-publish-on = { $body }: decisions are published.
-publish-sure = Everybody on the web will be able to read them, with the names of the members.
-publish-nobody = Only those in charge of a body can say whether its decisions are published.
-button-publish = Publish decisions
+title-publish = Publishing
+publish-what = Published: decisions and results, approved minutes, declared interests, budgets and terms of reference.
+    .never = Never published: how each member voted, drafts and anything confidential.
+publish-off = Publishing is off
+publish-on = Publishing is on
+publish-sure = Anyone on the web will be able to read these records, including members’ names.
+publish-nobody = Only a committee’s Chair, vice-chair or secretary can change what is published.
+publish-done = Saved. The public pages change at their next update.
+button-publish = Start publishing
 button-publish-stop = Stop publishing
 
-## Restored
+## After a backup is restored
 
-record-restored-mend = If there is a newer backup, ask whoever runs Quorate to restore that one. If there is none, go on without it, and do again what is missing.
-record-restored-accepted = { $body } goes on. { $who } has accepted that what was done after { $when } is lost.
-button-accept-loss = Go on without it
-title-accept-loss = Is it lost?
-accept-loss-sure = Votes and decisions after { $when } will not count. Your name stays on record. This cannot be taken back.
-
-## Attendance
-
-title-came = Attendance
-came-intro = { $body }: { $count ->
-    [0] no meeting was held
-    [one] one meeting was held
-   *[other] { $count } meetings were held
- } since { $since }.
-came-who = { $title }, { $who }
-came-line = { $who }. Came: { $member } of { $of }. Somebody came for them: { $alternate }. Sent apologies: { $apologies }. Did not come or send word: { $neither }.
-came-own = You see your own attendance. Those who run the body see everybody’s.
-
-## Contacts
-
-office-capital = { CAP($office) }
-appoint-agreed = Who agreed it, and when?
-    .hint = For example: the meeting of 14 April 2026, minute 7.
-contact-intro = People outside this Slack who hold an office of { $body }. They get no messages from me. Whoever sends them papers finds their address here.
-contact-who = Who is it?
-contact-new = Somebody new
-contact-what = What has changed?
-contact-what-kept = They hold the office, as entered here
-contact-what-leaves = They no longer hold the office
-contact-office = Office
-    .hint = Needed for somebody new. For others, leave it empty if it stays the same.
-contact-name = Name
-    .hint = For somebody on the list, leave it empty if it stays the same.
-contact-email = E-mail address
-    .hint = Needed for somebody new. For others, leave it empty if it stays the same.
-contact-called = { $name } ({ $email })
-contact-named = Recorded. { $who }. To see it, type /quorate members.
-contact-changed = Recorded. From now on: { $who }. The earlier entry stays in the log.
-contact-ended = Recorded. No longer in office: { $who }. The entry stays in the log.
-
-## Members
-
-title-erase = Erase
-title-parent = The body above
-button-letterhead = Letterhead
-button-evidence = Evidence for an auditor
-title-appoint = Appointments
-title-change-terms = Change the terms
-members-title = Members of { $body }
-members-held = { $title }: { $who }{ $since ->
-    [none] { "" }
-   *[other] , since { $since }
- }{ $until ->
-    [none] { "" }
-   *[other] , until { $until }
- }
-members-vacant = { $title }: vacant
-members-gone = { $who } (account closed)
-members-alternates = { CAP($alternate) }: { $who }
-members-no-alternate = No { $alternate } is named
-members-chair = { CAP($chair) }
-members-vice-chair = Vice-chair
-members-alternate-chair = Alternate chair
-members-no-vote = No vote
-members-coming = From { $day }: { $who }
-members-vacancies = { $count ->
-    [one] One seat is vacant.
-   *[other] { $count } seats are vacant.
- }
-members-alternates-missing = { $count ->
-    [one] One member has named no { $alternate }.
-   *[other] { $count } members have named no { $alternate }.
- }
-members-attending = In attendance
-members-officers = Officers
-members-outside = { $name } ({ $email }), outside this workspace
-members-chair-since = The { $chair } has been in office since { $day }.
-members-terms-coming = New terms of reference apply from { $day }.
-members-none = You belong to no body here. Type this in the channel of a body to see its members.
-button-change-terms = Change the terms
-button-read-terms = Read the terms
-appoint-intro = For { $body }. Votes already cast still count, whoever leaves.
-appoint-body = Body
-appoint-what = What has changed?
-appoint-what-takes = Somebody takes a place
-appoint-what-leaves = Somebody leaves a place
-appoint-place = Place
-appoint-place-held = { $title } ({ $who })
-appoint-place-vacant = { $title } (vacant)
-appoint-person = Person
-    .hint = Who takes the place. Where several people hold an office: who leaves it.
-appoint-since = From which day?
-    .hint = Today, if you leave it empty.
-appoint-until = Until which day?
-    .hint = The last day, if there is one.
-appoint-nobody = You look after no body here. People are appointed by a body’s secretariat, or by whoever takes the chair in it.
-title-contact = People outside
-button-contact = Change people outside Slack
-button-came = Attendance
+record-restored-mend = If there’s a newer backup, ask your Quorate administrator to restore it. Otherwise, continue and redo what is missing.
+record-restored-accepted = { $body } can continue. { $who } accepted that everything after { $when } is missing.
+button-accept-loss = Continue without it
+title-accept-loss = Accept the loss?
+accept-loss-sure = Votes and decisions after { $when } will not count. Your name is recorded. You can’t undo this.

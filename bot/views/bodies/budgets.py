@@ -6,7 +6,18 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    bullets,
+    button,
+    context,
+    header,
+    message,
+    paragraph,
+    rich,
+)
 from bot.views.components.earlier import marked
 from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
@@ -54,7 +65,7 @@ def _buttons(brief: BudgetsBrief, at: int, words: Words) -> Block:
 
 
 def _period(one: BudgetBrief, words: Words) -> str:
-    facts = {"begins": words.day(one.budget.begins), "ends": words.day(one.budget.ends)}
+    facts = {"begins": words.past(one.budget.begins), "ends": words.past(one.budget.ends)}
     source = own(one.budget.source, SOURCE)
     given = words.money(one.budget.amount_pence)
     said = words.say("budget-period", amount=given, source=source, who=person(one.budget.entered_by), **facts)
@@ -103,7 +114,7 @@ def entering(brief: BudgetsBrief, words: Words) -> Block:
         form.day(Field(name="begins", label=words.say("budget-begins"))),
         form.day(Field(name="ends", label=words.say("budget-ends"))),
     ]
-    intro = rich(paragraph(words.say("budget-intro", body=own(brief.body.name, 100))))
+    intro = context(words.say("budget-intro", body=own(brief.body.name, 100)))
     return form.sheet("budget.enter", "budget", [intro, *fields], words, about=brief.body.id)
 
 

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.services.bodies.channels import LATE, NOT_DRAWN
-from bot.text import Words, own, person
-from bot.views.components.blocks import Message, note
+from bot.text import Words, own, person, strong
+from bot.views.components.blocks import Message, message, note, section
 from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
@@ -17,13 +17,16 @@ Data = Mapping[str, object]
 
 
 def channel_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """To those in charge: what is the matter with the channel, what goes on all the same, and what to do."""
-    facts = {"body": _body(data), "key": own(text_of(data, "key"), 30)}
+    """Tell the officers what is wrong with the committee's channel, and how to put it right."""
     why = text_of(data, "why")
-    lines = [words.say(f"channel-alert-{why}", **facts)]
-    if why != "shared":
-        lines.append(words.say("channel-alert-goes-on"))
-    return note([*lines, words.say(f"channel-alert-{why}.mend", **facts)])
+    move = words.say("channel-alert-move", key=own(text_of(data, "key"), 30))
+    if why == "shared":
+        lead = words.say("channel-alert-shared", body=_body(data))
+        notes = [words.say("channel-alert-shared.effect"), move]
+    else:
+        lead = words.say("channel-alert-lead", body=_body(data))
+        notes = [words.say(f"channel-alert-{why}"), move, words.say("channel-alert-goes-on")]
+    return message([lead, *notes], [section(strong(lead), *notes)])
 
 
 def channel_back(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

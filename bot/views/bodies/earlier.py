@@ -9,7 +9,7 @@ from bot.imports.earlier import part_of
 from bot.services.imports.earlier import doubts_in_order
 from bot.text import own
 from bot.views.components import form
-from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.blocks import Block, context, paragraph, rich
 from bot.views.components.form import question
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ NAME, MAX_PROBLEMS = 100, 10
 
 def asking(brief: MembersBrief, words: Words, *, reads_files: bool = True) -> Block:
     """The form with one file field; where Slack hands out no files, the command that does the same."""
-    intro = rich(paragraph(words.say("earlier-intro", body=own(brief.body.name, NAME))))
+    intro = context(words.say("earlier-intro", body=own(brief.body.name, NAME)))
     if not reads_files:
         blocks = [intro, rich(paragraph(words.say("earlier-by-command")))]
         return form.modal("earlier.none", words.say("title-earlier"), blocks, close=words.say("close-page"))

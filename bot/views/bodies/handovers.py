@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person
@@ -56,7 +57,7 @@ def _changes(data: Data, words: Words) -> list[str]:
     if data.get("leaves"):
         return lines
     since = text_of(data, "since")
-    day = {"day": words.iso_date(f"{since}T12:00:00+00:00", "UTC")} if since else {}
+    day = {"day": words.due(date.fromisoformat(since))} if since else {}
     key = "handover-takes-from" if since else "handover-takes"
     return [*lines, words.say(key, who=person(text_of(data, "person")), place=place, **day)]
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import own
 from bot.views.components import form
-from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.blocks import Block, context, section
 from bot.views.components.form import Field, question
 
 if TYPE_CHECKING:
@@ -23,18 +23,24 @@ GIVEN, ENDED = "given", "ended"
 def asking(brief: MembersBrief, words: Words, *, reads_files: bool = True) -> Block:
     """The form with one file field; where Slack hands out no files, the command that does the same."""
     name, place = own(brief.body.name, NAME), "{{paper}}"
-    intro = rich(paragraph(words.say("letterhead-intro", body=name, place=place)))
+    intro = context(words.say("letterhead-intro", body=name))
     if not reads_files:
         return form.modal(
             "letterhead.none",
             words.say("title-letterhead"),
-            [intro, rich(paragraph(words.say("letterhead-by-command", key=brief.body.key)))],
+            [
+                intro,
+                section(
+                    words.say("letterhead-file.hint", place=place),
+                    words.say("letterhead-by-command", key=brief.body.key),
+                ),
+            ],
             close=words.say("close-page"),
         )
     what = [(one, words.say(f"letterhead-what-{one}"), "") for one in (GIVEN, ENDED)]
     fields = [
         form.picked(Field(name="what", label=words.say("letterhead-what")), what, entered=GIVEN),
-        form.file(question("file", "letterhead-file", words, optional=True), "docx"),
+        form.file(question("file", "letterhead-file", words, optional=True, own={"place": place}), "docx"),
     ]
     return form.sheet("letterhead.give", "letterhead", [intro, *fields], words, about=brief.body.id)
 

@@ -3,11 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date
 from typing import TYPE_CHECKING
 
-from bot.text import HOME_ZONE, Words, own, own_lines, person, stress
+from bot.text import HOME_ZONE, Words, own, person, strong
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, asking_first, bullets, button, note, paragraph, rich
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    asking_first,
+    button,
+    context,
+    message,
+    section,
+)
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.meetings.recalled import mark_line
@@ -24,13 +34,12 @@ NO_ITEM = "-"
 
 
 def matters(brief: MattersBrief, words: Words) -> Block:
-    """What is open, each with its button for those who may close it; and one to mark something new."""
-    said = words.say("matters-intro" if brief.marks else "matters-none", body=own(brief.body.name, NAME))
-    blocks: list[Block] = [rich(paragraph(said))]
-    for one in brief.marks[:EACH]:
-        blocks.append(rich(bullets([mark_line(one, HOME_ZONE, words)])))
-        if brief.may_close:
-            blocks.append(actions(f"mark.{one.id}", button("matter.close", words.say("button-matter-close"), one.id)))
+    """List the open risks and issues, each with a button for those who may close it."""
+    intro = words.say("matters-intro" if brief.marks else "matters-none", body=own(brief.body.name, NAME))
+    blocks = [context(intro) if brief.marks else section(intro)]
+    for mark in brief.marks[:EACH]:
+        close = button("matter.close", words.say("button-matter-close"), mark.id) if brief.may_close else None
+        blocks.append(section(mark_line(mark, HOME_ZONE, words), accessory=close))
     blocks.append(actions("new", button("matter.mark", words.say("button-matter-mark"), brief.body.id)))
     return form.modal("page.matters", words.say("title-matters"), blocks, close=words.say("close-page"))
 
@@ -60,32 +69,34 @@ def closing(mark: str, words: Words) -> Block:
 
 
 def marked(_brief: object, data: Data, words: Words) -> Message | None:
-    """To whoever's attention it needs."""
+    """Tell someone that a risk or issue needs their attention."""
     calls = text_of(data, "calls")
     if not calls:
         return None
-    facts = {"title": own(text_of(data, "title"), TITLE), "by": person(text_of(data, "by"))}
-    return note([words.say(f"matter-told-{calls}", body=own(text_of(data, "body"), NAME), **facts)])
+    lead = words.say(f"matter-told-{calls}", by=person(text_of(data, "by")))
+    title, committee = own(text_of(data, "title"), TITLE), own(text_of(data, "body"), NAME)
+    return message([lead, title, committee], [section(lead, strong(title))], footer=committee)
 
 
 def groups(brief: SubGroupsBrief, words: Words) -> Block:
-    """Each with its purpose, its people and its last day."""
-    said = words.say("groups-intro" if brief.groups else "groups-none", body=own(brief.body.name, NAME))
-    blocks: list[Block] = [rich(paragraph(said))]
-    for one in brief.groups[:EACH]:
-        blocks.append(rich(bullets([_group(one, words)])))
+    """List the sub-groups, each with its purpose, members and last day."""
+    committee = words.called(own(brief.body.name, NAME))
+    blocks = [context(committee) if brief.groups else section(words.say("groups-none", body=committee))]
+    for group in brief.groups[:EACH]:
+        blocks.append(_render_group(group, words))
         if brief.may_keep:
-            blocks.append(actions(f"group.{one.id}", *group_buttons(one.id, words)))
+            blocks.append(actions(f"group.{group.id}", *group_buttons(group.id, words)))
     if brief.may_keep:
         blocks.append(actions("new", button("group.new", words.say("button-group-new"), brief.body.id)))
-    return form.modal("page.groups", words.say("title-groups"), blocks, close=words.say("close-page"))
+    return form.modal(
+        "page.groups", words.say("title-groups"), blocks, close=words.say("close-page"), about=brief.body.id
+    )
 
 
-def _group(one: SubGroup, words: Words) -> str:
-    who = words.listing([person(who) for who in one.people]) if one.people else words.say("group-nobody")
-    day = words.iso_date(f"{one.ends_on}T12:00:00+00:00", "UTC")
-    facts = {"name": stress(own(one.name, NAME)), "purpose": own_lines(one.purpose, NOTE), "who": who, "day": day}
-    return words.say("group-line", **facts)
+def _render_group(group: SubGroup, words: Words) -> Block:
+    members = words.listing(map(person, group.people)) if group.people else words.say("group-nobody")
+    details = words.say("group-line", who=members, day=words.due(date.fromisoformat(group.ends_on)))
+    return section(strong(own(group.name, NAME)), own(group.purpose, NOTE), details)
 
 
 def group_buttons(group: str, words: Words) -> list[Block]:

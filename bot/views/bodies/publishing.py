@@ -4,8 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import own
-from bot.views.components.blocks import Block, actions, asking_first, button, divider, paragraph, rich
+from bot.text import own, strong
+from bot.views.components.blocks import (
+    Block,
+    asking_first,
+    button,
+    section,
+)
 from bot.views.components.form import modal
 
 if TYPE_CHECKING:
@@ -18,16 +23,13 @@ NAME, MAX_BODIES = 100, 20
 
 
 def page(bodies: Sequence[Body], words: Words, *, first: str = "") -> Block:
-    """What would be public, how it stands with each body, and the button that changes it."""
-    blocks = [rich(paragraph(first))] if first else []
-    if not bodies:
-        blocks.append(rich(paragraph(words.say("publish-nobody"))))
-    else:
-        blocks.append(rich(paragraph(words.say("publish-what"))))
+    """List each committee with its publishing switch, and say what is and is not published."""
+    blocks = [section(strong(first))] if first else []
     for body in bodies[:MAX_BODIES]:
-        name, key = own(body.name, NAME), "on" if body.public else "off"
-        said = rich(paragraph(words.say(f"publish-{key}", body=name)))
-        blocks += [divider(), said, actions(f"publish-{body.id}", _switch(body, words))]
+        status = words.say("publish-on" if body.public else "publish-off")
+        blocks.append(section(strong(words.called(own(body.name, NAME))), status, accessory=_switch(body, words)))
+    explanation = ("publish-what", "publish-what.never") if bodies else ("publish-nobody",)
+    blocks.append(section(*map(words.say, explanation)))
     return modal("publish", words.say("title-publish"), blocks, close=words.say("close-page"))
 
 

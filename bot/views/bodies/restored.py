@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 def restored(_brief: DecisionBrief | None, data: Mapping[str, object], words: Words) -> Message:
     """What is missing, and one button; then who has accepted it."""
-    when = words.moment(datetime.fromisoformat(text_of(data, "since")), HOME_ZONE)
+    when = words.deadline(datetime.fromisoformat(text_of(data, "since")), HOME_ZONE)
     facts = {"body": own(text_of(data, "body_name"), 100), "when": when}
     if by := text_of(data, "by"):
         return note([words.say("record-restored-accepted", who=person(by), **facts)])

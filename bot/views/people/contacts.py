@@ -8,7 +8,7 @@ from bot.services.people.places import offices_of
 from bot.text import Words, own
 from bot.views.bodies.setup import office_title
 from bot.views.components import form
-from bot.views.components.blocks import Block, paragraph, rich
+from bot.views.components.blocks import Block, context
 from bot.views.components.form import Field, question
 
 if TYPE_CHECKING:
@@ -33,7 +33,7 @@ def keeping(brief: MembersBrief, words: Words) -> Block:
         form.typed(_field("email", words), most=ADDRESS),
         form.typed(Field(name="agreed", label=words.say("appoint-agreed")), lines=True, most=AGREED),
     ]
-    intro = rich(paragraph(words.say("contact-intro", body=own(brief.body.name, 100))))
+    intro = context(words.say("contact-intro", body=own(brief.body.name, 100)))
     return form.sheet("members.outside", "contact", [intro, *asked], words, about=brief.body.id)
 
 

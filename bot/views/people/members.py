@@ -2,12 +2,25 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, own, person, stress
 from bot.views.bodies.setup import office_title
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, actions, bullets, button, header, message, paragraph, rich
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    bullets,
+    button,
+    context,
+    header,
+    menu,
+    message,
+    paragraph,
+    rich,
+)
 from bot.views.components.form import Field, question
 from storage.facts import PlaceKind
 
@@ -59,11 +72,13 @@ def _buttons(brief: MembersBrief, at: int, words: Words) -> Block:
         f"members.{at}",
         read,
         appoint,
-        button("members.outside", words.say("button-contact"), brief.body.id),
         button("attendance.show", words.say("button-came"), brief.body.id),
-        button("terms.change", words.say("button-change-terms"), brief.body.id),
-        button("letterhead.ask", words.say("button-letterhead"), brief.body.id),
-        button("file.ask", words.say("button-evidence"), f"evidence ={brief.body.id}"),
+        menu(
+            button("members.outside", words.say("button-contact"), brief.body.id),
+            button("terms.change", words.say("button-change-terms"), brief.body.id),
+            button("letterhead.ask", words.say("button-letterhead"), brief.body.id),
+            button("file.ask", words.say("button-evidence"), f"evidence ={brief.body.id}"),
+        ),
     )
 
 
@@ -78,9 +93,9 @@ def _told(brief: MembersBrief, words: Words) -> list[tuple[str, list[str]]]:
     if brief.above:
         first.append(words.say("parent-now", name=own(brief.above, 100)))
     if brief.chair_since is not None:
-        first.append(words.say("members-chair-since", day=words.day(brief.chair_since), **own_words))
+        first.append(words.say("members-chair-since", day=words.past(brief.chair_since), **own_words))
     zone = brief.terms.time_zone
-    first += [words.say("members-terms-coming", day=words.date(one.holds_from, zone)) for one in brief.coming]
+    first += [words.say("members-terms-coming", day=words.due(one.holds_from, zone)) for one in brief.coming]
     attending = [one for one in brief.places if one.kind is PlaceKind.ATTENDEE and (one.people or one.coming)]
     offices = [one for one in brief.places if one.kind is PlaceKind.OFFICE]
     named = [_held(one, brief, words) for one in offices if one.people or one.coming]
@@ -135,7 +150,7 @@ def _who(name: str, one: Held, words: Words) -> str:
 
 
 def _day(day: str, words: Words) -> str:
-    return words.iso_date(f"{day}T12:00:00+00:00", "UTC")
+    return words.past(date.fromisoformat(day))
 
 
 def _title(one: Held, words: Words) -> str:
@@ -149,7 +164,10 @@ def appointing(brief: MembersBrief, words: Words) -> Block:
     theirs = brief.names_signatory and not brief.may_appoint
     offered = [one for one in brief.places if _signs(one, brief)] if theirs else brief.places
     places = [(f"{one.kind.value}:{one.place}", _choice(one, brief.names, words)) for one in offered]
-    what = [(name, words.say(f"appoint-what-{name}"), "") for name in ("takes", "leaves")]
+    what = [
+        ("takes", words.say("appoint-what-takes"), ""),
+        ("leaves", words.say("appoint-what-leaves"), words.say("appoint-what-leaves.gloss")),
+    ]
     asked = [
         form.picked(Field(name="what", label=words.say("appoint-what")), what, entered="takes"),
         form.chosen(Field(name="place", label=words.say("appoint-place")), places),
@@ -158,7 +176,7 @@ def appointing(brief: MembersBrief, words: Words) -> Block:
         form.day(_field("until", words, optional=True)),
         form.typed(_field("agreed", words), lines=True, most=AGREED),
     ]
-    intro = rich(paragraph(words.say("appoint-intro", body=own(brief.body.name, 100))))
+    intro = context(words.called(own(brief.body.name, 100)))
     return form.sheet("members.appoint", "appoint", [intro, *asked], words, about=brief.body.id)
 
 
