@@ -567,6 +567,7 @@ finding-notice = Mae angen { $clear_days ->
        *[other] { " " }clir
      } o rybudd ar gyfer { $kind ->
         [ordinary] cyfarfod cyffredin
+        [additional] cyfarfod ychwanegol
         [extraordinary] cyfarfod arbennig
        *[other] y math hwn o gyfarfod
      }
@@ -577,6 +578,7 @@ finding-notice-hours = Mae angen { $hours } awr o rybudd, { $met ->
     .next = Dewiswch amser diweddarach.
     .field = Dewiswch { MEDDAL($earliest) } neu wedyn. Mae angen { $hours } awr o rybudd ar gyfer { $kind ->
         [ordinary] cyfarfod cyffredin
+        [additional] cyfarfod ychwanegol
         [extraordinary] cyfarfod arbennig
        *[other] y math hwn o gyfarfod
      }

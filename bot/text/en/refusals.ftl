@@ -613,6 +613,7 @@ finding-notice = { $met ->
     .next = Choose a later date.
     .field = Choose { $earliest } or later. { $kind ->
         [ordinary] Ordinary meetings need
+        [additional] Additional meetings need
         [extraordinary] Extraordinary meetings need
        *[other] This type of meeting needs
      } { $clear_days ->
@@ -640,6 +641,7 @@ finding-notice-hours = { $met ->
     .next = Choose a later time.
     .field = Choose { $earliest } or later. { $kind ->
         [ordinary] Ordinary meetings need
+        [additional] Additional meetings need
         [extraordinary] Extraordinary meetings need
        *[other] This type of meeting needs
      } { $hours ->
