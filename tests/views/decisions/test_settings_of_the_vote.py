@@ -18,7 +18,7 @@ from bot.text import words
 from bot.views.decisions import opening_form
 from bot.views.decisions.card import card
 from bot.views.votes import explanation as pages
-from bot.views.votes.answers import receipt
+from bot.views.votes.receipts import receipt
 from tests.views import briefs as b
 from tests.views.reading import buttons, read
 
