@@ -136,4 +136,4 @@ def _answered(tx: Transaction, facts: DecisionFacts) -> bool:
     if seconded or moved_on or facts.statements or facts.conflicts or decision.money_class:
         return True
     sent = any(one.mandate is None for one in facts.nominations) or any(one.mandate is None for one in facts.proxies)
-    return sent or bool(tx.ballots(decision.id, live_only=False))
+    return sent or tx.has_ballot(decision.id)

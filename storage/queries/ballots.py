@@ -29,6 +29,8 @@ _FOR_SEAT_OR_VOTER = Prepared(
 )
 _ALL = Prepared(_of_decision.order_by(_table.c.number))
 _ALL_LIVE = Prepared(_of_decision.where(_live).order_by(_table.c.number))
+_ANY = Prepared(_of_decision.limit(1))
+_ANY_BY = Prepared(_of_decision.where(_table.c.cast_by == bindparam("person")).limit(1))
 _CAST_BY = Prepared(BALLOTS.select().where(_table.c.cast_by == bindparam("person")).order_by(_table.c.number))
 _END = Prepared(
     update(_table)
@@ -98,6 +100,12 @@ class BallotQueries(DecisionQueries):
     def ballots(self, decision: str, *, live_only: bool = True) -> tuple[CastBallotFact, ...]:
         """Return a decision's ballots in the order in which they were stored."""
         return self._all(BALLOTS, _ALL_LIVE if live_only else _ALL, decision=decision)
+
+    def has_ballot(self, decision: str, person: str | None = None) -> bool:
+        """Return whether anyone, or this person, has ever cast a ballot on a decision, without reading them all."""
+        if person is None:
+            return self._one(BALLOTS, _ANY, decision=decision) is not None
+        return self._one(BALLOTS, _ANY_BY, decision=decision, person=person) is not None
 
     def ballots_by(self, person: str) -> tuple[CastBallotFact, ...]:
         """Return every ballot cast by a person or recorded for them, in the order in which they were stored."""

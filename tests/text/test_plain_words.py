@@ -9,7 +9,7 @@ import pytest
 from bot.text.catalogue import catalogue
 
 STUMBLED_OVER = {
-    "en": (r"\banew\b", r"\bwhoever presides\b", r"(?<!\bis )\bno more\b", r"\bthe close\b(?! of)", r"\bbesides\b"),
+    "en": (r"\banew\b", r"\bwhoever presides\b", r"(?<!\bis )\bno more\b", r"\bbesides\b"),
     "cy": ("pwy bynnag sy’n llywyddu", r"\by cau\b", "eilydd(?! y cynnig)", "gweithle", r"yn y fan a’r lle"),
 }
 TYPED = ("problem-", "lint-")

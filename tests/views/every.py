@@ -22,7 +22,7 @@ from bot.views.messages import RENDER
 from bot.views.votes import decision_forms, rulings
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState
-from tests.views import acting_briefs, duty_briefs, interest_briefs
+from tests.views import acting_briefs, duty_briefs, interest_briefs, vote_briefs
 from tests.views import briefs as b
 from tests.views.votes.together import asked_together
 
@@ -198,6 +198,7 @@ def messages(own: str):
         drawn = RENDER[kind](None, {**told.get(kind, {}), "body": own}, SAY)
         assert drawn is not None
         yield f"{kind} (no decision)", drawn
+    yield from vote_briefs.messages(own, SAY)
     yield "register", register([line(own), line(own, amount_pence=None)] * 20, SAY)
     yield "register of nothing", register([], SAY)
     yield from acting_briefs.messages(own)
@@ -244,6 +245,7 @@ def views(own: str):
     waits = (duty_briefs.waiting(title=own),) * 20
     yield "home", home(duty_briefs.page(*waits, open=(line(own),), recent=(line(own),)), SAY)
     yield from interest_briefs.views(own)
+    yield from vote_briefs.views(own, SAY)
     yield from acting_briefs.views(own)
     yield "home of nobody", home(duty_briefs.page(bodies=()), SAY)
 

@@ -106,17 +106,17 @@ def test_a_card_in_both_languages_says_all_of_it_in_each_and_has_its_buttons_onc
         "O blaid / For",
         "Yn erbyn / Against",
         "Ymatal / Abstain",
-        "Datgan buddiant / Declare a conflict",
-        "Beth sydd ei angen? / What is still needed?",
-        "Anfon dirprwy / Send a deputy",
-        "Rhoi procsi / Give a proxy",
+        "Datgan buddiant / Declare an interest",
+        "Rwy’n absennol / I’m away",
+        "Manylion / Details",
+        "Gwirio fy mhleidlais / Check my vote",
     ]
     assert [one["value"] for one in buttons(card.blocks)] == [one["value"] for one in buttons(alone[0].blocks)]
 
 
 def test_in_welsh_a_deadline_and_a_meeting_have_their_days_written_out_once():
     shown = read(render("card", b.opened(), {}, (WELSH,)).blocks)
-    assert shown[1] == "Pleidleisiwch erbyn dydd Mawrth 1 Rhagfyr 2026 am 17:00 GMT."
+    assert shown[1] == "Pleidleisiwch erbyn dydd Mawrth 1 Rhagfyr 2026, 17:00 · £12,500"
     assert "dydd Mawrth" not in " ".join(shown[2:])
     meeting = test_meetings.brief()
     assert "*dydd Iau 3 Rhagfyr 2026 am 14:00 GMT*" in read(notice(meeting, {}, WELSH).blocks)
@@ -134,7 +134,7 @@ def test_no_heading_is_left_with_nothing_below_it():
 
 
 def test_a_share_in_welsh_is_of_the_members_without_a_word_between():
-    shown = " ".join(read(pages.needed(b.opened(), WELSH)["blocks"]))
+    shown = " ".join(read(pages.needed(b.opened(outlook=b.outlook(needed=None)), WELSH)["blocks"]))
     assert "tri chwarter yr aelodau" in shown
 
 

@@ -29,16 +29,15 @@ def shown(kind, brief, data=None, language="cy"):
     return "\n".join(read(render(kind, brief, data or {}, tongues(language)).blocks))
 
 
-def test_a_card_names_the_class_and_the_seats():
+def test_a_card_names_a_role_in_welsh():
     said = shown("card", b.opened(seats=b.seats(recused=("dental",))))
-    assert "Penderfyniad: Ariannol." in said
     assert "Arweinydd Cydweithredol Deintyddol" in said
 
 
 def test_a_receipt_names_the_vacant_seat_for_which_an_alternate_voted():
     receipt = {"ballot": "7Q3F-2K", "seat": "dental", "capacity": "alternate", "choice": "for"}
     vacant = b.opened(seats=b.seats(vacant=("dental",)))
-    assert "yn lle Arweinydd Cydweithredol Deintyddol" in shown("receipt", vacant, receipt)
+    assert "ar ran Arweinydd Cydweithredol Deintyddol" in shown("receipt", vacant, receipt)
 
 
 def test_a_refusal_names_the_seat():
@@ -69,9 +68,11 @@ def test_home_says_where_the_reader_sits():
 
 
 def test_a_channel_that_reads_both_has_each_name_in_its_own_half():
-    above, below = shown("card", b.closed(), language="both").split("Wound-care clinic: ")[1:3]
-    assert ("Ariannol" in above, "Financial" in above) == (True, False)
-    assert ("Ariannol" in below, "Financial" in below) == (False, True)
+    above, below = shown("card", b.opened(seats=b.seats(recused=("dental",))), language="both").split(
+        "Wound-care clinic\n"
+    )[1:3]
+    assert ("Deintyddol" in above, "Dental" in above) == (True, False)
+    assert ("Deintyddol" in below, "Dental" in below) == (False, True)
 
 
 @pytest.fixture

@@ -88,7 +88,7 @@ def find_visible_decision(tx: Transaction, named: str, person: str, channel: str
             if nomination.state in LIVE_OFFER_STATES
         ),
         *(proxy.holder_person for proxy in tx.proxies(decision_id) if proxy.state in LIVE_OFFER_STATES),
-        *(ballot.cast_by for ballot in tx.ballots(decision_id, live_only=False)),
+        person if tx.has_ballot(decision_id, person) else "",
     }
     invitations = tx.invitations(tabled.meeting if tabled else "")
     item = tabled.item if tabled else ""

@@ -15,19 +15,25 @@ card-confidential-title = Pleidlais gyfrinachol
 card-confidential = Cyfrinachol: { $reason }. I’r aelodau yn unig.
 card-withheld = Cyfrinachol: { $reason }. Mae’r aelodau wedi cael y manylion yn breifat.
 card-voted = { $unit ->
-    [organisation] Mae { $voted } o { $all } partner wedi pleidleisio
+    [organisation] Mae { $voted } o { $all } { $all ->
+        [2] bartner
+       *[other] sefydliad
+     } wedi pleidleisio
    *[other] Mae { $voted } o { $all } wedi pleidleisio
  }
-card-voted-all = { $unit ->
-    [organisation] Mae pob partner ({ $all }) wedi pleidleisio
+card-voted-all = { $all ->
+    [2] Mae’r ddau wedi pleidleisio
    *[other] Mae pob un o’r { $all } wedi pleidleisio
  }
 card-answered = { $unit ->
-    [organisation] Mae { $voted } o { $all } partner wedi ymateb
+    [organisation] Mae { $voted } o { $all } { $all ->
+        [2] bartner
+       *[other] sefydliad
+     } wedi ymateb
    *[other] Mae { $voted } o { $all } wedi ymateb
  }
-card-answered-all = { $unit ->
-    [organisation] Mae pob partner ({ $all }) wedi ymateb
+card-answered-all = { $all ->
+    [2] Mae’r ddau wedi ymateb
    *[other] Mae pob un o’r { $all } wedi ymateb
  }
 must-number = Angen { $needed } o blaid i’w dderbyn
@@ -176,6 +182,7 @@ receipt-recorded = Cofnodwyd: { $day }, { $time }
 receipt-change = Gallwch ei newid cyn { $moment }.
 receipt-change-open = Gallwch ei newid nes i’r bleidlais gau.
 receipt-stands = Ni allwch ei newid.
+receipt-shown-as-cast = Gall pawb ei gweld ar y cerdyn.
 receipt-no-vote = Dim ond os bydd aelod yn galw pleidlais y bydd eich pleidlais yn cyfrif.
 receipt-replaced = Mae’n cymryd lle eich pleidlais flaenorol: { $choice }.
 receipt-overtaken = Nid yw’r bleidlais hon yn cyfrif, am eich bod wedi pleidleisio eto wedyn.
@@ -197,7 +204,7 @@ you-answered = { $answer ->
  }
 you-attend = Gallwch siarad ond nid pleidleisio{ $cited }.
 you-have-no-seat = Dim ond aelodau sy’n cael pleidleisio{ $cited }.
-you-are-recused = Ni chewch bleidleisio, oherwydd buddiant.
+you-are-recused = Ni chewch bleidleisio, oherwydd buddiant{ $cited }.
 you-may-send = Caiff { $alternate } heb fuddiant bleidleisio yn eich lle.
 you-share-a-vote = Mae eich sefydliad wedi pleidleisio.
 you-need-not = Nid oes gofyn i chi bleidleisio.

@@ -15,32 +15,32 @@ card-confidential-title = Confidential vote
 card-confidential = Confidential: { $reason }. For members only.
 card-withheld = Confidential: { $reason }. Members have the details privately.
 card-voted = { $unit ->
-    [organisation] { $voted } of { $all } partners
+    [organisation] { $voted } of { $all } { $all ->
+        [2] partners
+       *[other] organisations
+     }
    *[other] { $voted } of { $all }
  } { $voted ->
     [one] has
    *[other] have
  } voted
 card-voted-all = { $all ->
-    [2] Both
-   *[other] All { $all }
- } { $unit ->
-    [organisation] partners have voted
-   *[other] have voted
+    [2] Both have voted
+   *[other] All { $all } have voted
  }
 card-answered = { $unit ->
-    [organisation] { $voted } of { $all } partners
+    [organisation] { $voted } of { $all } { $all ->
+        [2] partners
+       *[other] organisations
+     }
    *[other] { $voted } of { $all }
  } { $voted ->
     [one] has
    *[other] have
  } responded
 card-answered-all = { $all ->
-    [2] Both
-   *[other] All { $all }
- } { $unit ->
-    [organisation] partners have responded
-   *[other] have responded
+    [2] Both have responded
+   *[other] All { $all } have responded
  }
 must-number = Needs { $needed } in favour to carry
 must-all = { $base ->
@@ -203,6 +203,7 @@ receipt-recorded = Recorded { $day }, { $time }
 receipt-change = You can change it until { $moment }.
 receipt-change-open = You can change it until voting closes.
 receipt-stands = You can’t change it.
+receipt-shown-as-cast = Everyone can see it on the card.
 receipt-no-vote = It counts only if a member calls a vote.
 receipt-replaced = This replaces your earlier vote: { $choice }.
 receipt-overtaken = This vote does not count, because you voted again later.
@@ -224,7 +225,7 @@ you-answered = { $answer ->
  }
 you-attend = You can speak but not vote{ $cited }.
 you-have-no-seat = Only members can vote{ $cited }.
-you-are-recused = You can’t vote, because of an interest.
+you-are-recused = You can’t vote, because of an interest{ $cited }.
 you-may-send = { CAP(A($alternate)) } with no interest can vote instead.
 you-share-a-vote = Your organisation has voted.
 you-need-not = You’re not being asked to vote.

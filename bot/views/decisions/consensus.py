@@ -54,7 +54,8 @@ def render_choices(brief: DecisionBrief, words: Words) -> list[Block]:
 
 def consenting(decision: str, ref: str, words: Words, *, block: bool = False) -> list[Block]:
     """Return the buttons of the consensus stage. `ref` is what a screen reader calls the decision."""
-    labels = {answer: words.say(f"button-respond-{answer}") for answer in ("agree", "concern", "block")}
+    keys = {"agree": "button-respond-agree", "concern": "button-respond-concern", "block": "button-respond-block"}
+    labels = {answer: words.say(key) for answer, key in keys.items()}
     return [
         button(f"consensus.{answer}", label, decision, words.say("colon", label=label, said=ref))
         for answer, label in labels.items()

@@ -45,7 +45,7 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
         return []
     if reader.recused:
         deputy = [words.say("you-may-send", **body_words(brief.terms))] if _can_send_deputy(brief, reader) else []
-        return [words.say("you-are-recused"), *deputy]
+        return [words.say("you-are-recused", cited=words.cited(clause_of(brief, "conflicts"))), *deputy]
     if brief.periods.discussed_until and lodged(brief) is None:
         return [words.say("discussion-you")]
     if brief.consenting and (answer := find_own_response(brief)):

@@ -35,6 +35,8 @@ def receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = 
     if ended:
         return render_notice(brief, words, [ended, voted], summary=[ended])
     lines = [*_list_next_steps(brief, words), *own_lines_for(brief, seat, words), may_fall(brief, seat, words)]
+    if running(brief) and brief.terms.ballots.shown == "as-cast":
+        lines.append(words.say("receipt-shown-as-cast"))
     recorded = ""
     if brief.reader is not None and (cast_at := brief.reader.voted_at) is not None:
         day, time = words.past(cast_at, brief.zone), words.clock(cast_at, brief.zone)

@@ -14,7 +14,7 @@ from bot.views.decisions.conflicts import list_interest_rulings, many_recused
 from bot.views.decisions.consensus import concerns, deadline_words, own_lines_for, render_choices, rows
 from bot.views.decisions.details import by_when, closing_time, list_background
 from bot.views.decisions.presence import list_outstanding, silent
-from bot.views.decisions.prospects import lacking, prospects, rulings
+from bot.views.decisions.prospects import lacking, no_way, prospects, rulings
 from bot.views.decisions.readers import by_proxy, can_change_vote, can_vote, proxy_quorum, what_you_can_do
 from bot.views.decisions.rule import describe_majority, must
 from bot.views.decisions.titles import by_names, listed
@@ -106,8 +106,11 @@ def _describe_quorum(brief: DecisionBrief, words: Words) -> list[str]:
             "cited": words.cited(next((finding.clause for finding in reversed(deciding)), "")),
         }
         lines.append(words.say("details-quorum-met" if outlook.quorate else "details-quorum-not-met", **facts))
+    elif outlook.quorate is False:
+        lines.append(words.say("card-quorum-other"))
     others = [words.finding(finding, brief.terms) for finding in outlook.findings if finding.code not in _SUMMARISED]
-    return [*lines, *list_quorum_risks(brief, words, offices_only=True), *others, *lacking(brief, words)]
+    officers = list_quorum_risks(brief, words, offices_only=True)
+    return [*lines, *officers, *others, *lacking(brief, words), no_way(brief, words)]
 
 
 def _list_waiting(brief: DecisionBrief, words: Words) -> list[str]:

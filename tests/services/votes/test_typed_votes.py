@@ -6,7 +6,7 @@ import pytest
 
 from bot.services.decisions.reopening import ExtendQuery, extend
 from bot.services.votes.my_votes import MeantQuery, meant
-from bot.services.votes.typed_votes import Nudged, TypedWords, is_like_a_vote, nudge
+from bot.services.votes.typed_votes import Nudged, TypedWords, find_signature, is_like_a_vote, nudge
 from tests.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
 
 CARD = "1764000000.000100"
@@ -71,6 +71,37 @@ def test_a_word_of_assent_or_dissent_alone_is_taken_for_a_vote_that_was_meant(te
 )
 def test_what_is_more_than_that_is_left_alone(text):
     assert not is_like_a_vote(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "signature"),
+    [
+        *((text, "") for text in ("Agreed", "Agreed - Huw", "Agree – Dr Huw Bevan", "Cytuno -Siân", "+1 — H.B.")),
+        ("Agreed, Huw", "Huw"),
+        ("Agreed. Thanks, Huw Bevan", "Huw Bevan"),
+        ("I agree\nKind regards,\nHuw", "Huw"),
+        ("Agreed (HB)", "HB)"),
+        ("No - Carys", "Carys"),
+        ("Agreed - Monday", "Monday"),
+        ("Agreed - see you there", "see you there"),
+        *((text, None) for text in ("Agreed - Huw?", "Thanks - Huw", "Huw", "Agreed, but who is going to pay")),
+    ],
+)
+def test_a_vote_can_be_signed(text, signature):
+    assert find_signature(text) == signature
+
+
+async def test_words_after_a_vote_count_as_a_signature_only_if_they_are_the_senders_name(world):
+    await posted(world)
+    name = await world.look(lambda tx: tx.person(PEOPLE["dental"]).name)
+
+    async def sign(signature):
+        return await world.do(nudge, TypedWords, PEOPLE["dental"], channel=CHANNEL, thread=CARD, signature=signature)
+
+    for words in ("Carys", "see you there", f"{name} pays", "Dr"):
+        assert await sign(words) is None
+    for words in (name, f"Dr {name.split()[0].lower()}", "".join(part[0] for part in name.split())):
+        assert isinstance(await sign(words), Nudged)
 
 
 async def posted(world):

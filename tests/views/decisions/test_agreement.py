@@ -16,19 +16,20 @@ from tests.views.duty_briefs import waiting
 from tests.views.reading import buttons, read
 
 
-def test_the_card_asks_for_agreement_first_and_shows_each_concern_in_its_words():
+def test_the_card_asks_for_agreement_first_and_details_show_each_concern():
     drawn = card(seeking(), SAY)
     check_message(list(drawn.blocks))
     shown = "\n".join(read(drawn.blocks))
-    assert "One member agrees, one member has a concern.\nDental Collaborative Lead has a concern: “The rent" in shown
-    assert "Members first say whether they agree (clause 3.2.1)." in shown
-    assert "Agreement: enough members answer, and nobody disagrees" in "\n".join(
-        read(pages.needed(seeking(), SAY)["blocks"])
-    )
+    assert "5 of 12 have responded  ●●●●●○○○○○○○\nGoes to a vote unless everyone agrees\n1 concern raised" in shown
+    details = "\n".join(read(pages.needed(seeking(), SAY)["blocks"]))
+    assert "Members are first asked whether they agree (clause 3.2.1)." in details
+    assert "1 member agrees.\nDental Collaborative Lead raised a concern: “The rent" in details
+    assert "If it goes to a vote:\nNeeds 9 of 12 in favour" in details
+    assert [one["text"]["text"] for one in buttons(drawn.blocks)][:2] == ["Agree", "Raise a concern"]
     tapped = [one["action_id"] for one in buttons(drawn.blocks)]
     assert tapped[:2] == ["consensus.agree", "consensus.concern"]
     assert "vote.for" not in tapped
-    assert "Answer by" in drawn.text
+    assert drawn.text.startswith("Respond by Tue 1 Dec")
 
 
 def test_where_members_can_block_the_card_has_a_button_for_it():
@@ -36,7 +37,7 @@ def test_where_members_can_block_the_card_has_a_button_for_it():
     assert [one["action_id"] for one in buttons(drawn.blocks)][:3] == [
         f"consensus.{k}" for k in ("agree", "concern", "block")
     ]
-    assert "nobody blocks it" in drawn.text
+    assert "Goes to a vote if anyone blocks it" in drawn.text
 
 
 def test_a_concern_reaches_the_chair_with_the_step_to_the_vote():
@@ -76,11 +77,8 @@ def test_the_page_tells_each_reader_whether_they_have_answered_and_speaks_of_no_
     def you(seat, **changes):
         return read(pages.needed(seeking(reader=b.reader(seat, **changes)), SAY)["blocks"])
 
-    assert any("You have answered: I have a concern." in line for line in you("dental", owes=False))
-    assert any("You have not answered yet." in line for line in you("nursing"))
-    page = you("nursing")
-    at = page.index("What you can do")
-    assert not any("vote" in line for line in page[at : at + 3])
+    assert you("dental", owes=False)[1] == "You raised a concern."
+    assert you("nursing")[1] == "You haven’t responded."
 
 
 def test_after_a_search_for_agreement_in_vain_the_lead_is_offered_the_vote_and_nobody_else():

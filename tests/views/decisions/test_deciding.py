@@ -12,7 +12,7 @@ from bot.services.decisions.proposal import OpeningBrief
 from bot.services.votes.my_votes import MyVote
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.views.decisions import opening_form
-from bot.views.decisions.card import card
+from bot.views.decisions.card import history
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from bot.views.votes import statement_forms
@@ -21,7 +21,7 @@ from bot.views.votes.my_votes import my_votes
 from storage.facts import Said, StepKind
 from tests.views import briefs as b
 from tests.views.decisions.private import as_read
-from tests.views.decisions.seeking import IT, SAY, TIED, message, own_terms, seeking
+from tests.views.decisions.seeking import SAY, TIED, message, own_terms, seeking
 from tests.views.reading import buttons, read
 
 
@@ -45,31 +45,31 @@ def test_a_tie_is_put_to_whoever_presides_with_three_buttons_that_ask_first():
     assert "You gave the casting vote: For" in text
 
 
-def test_the_card_tells_who_gave_the_casting_vote_and_who_confirmed_the_result():
+def test_the_history_tells_who_gave_the_casting_vote_and_who_confirmed_the_result():
     terms = dataclasses.replace(b.terms(), confirmation=b.terms().membership)
     both = (b.step(), b.step(StepKind.CONFIRMED))
-    shown = "\n".join(read(card(b.closed(steps=both, terms=terms), SAY).blocks))
-    assert "@U0LEAD gave the casting vote on Tuesday 1 December 2026: For." in shown
-    assert "@U0LEAD confirmed on Tuesday 1 December 2026 that the vote was in order." in shown
+    shown = "\n".join(history(b.closed(steps=both, terms=terms), SAY))
+    assert "gave the casting vote on Tuesday 1 December 2026: For." in shown
+    assert "confirmed on Tuesday 1 December 2026 that the vote was in order." in shown
     noted = dataclasses.replace(b.step(StepKind.CONFIRMED), words="Counted by hand as well")
-    shown = "\n".join(read(card(b.closed(steps=(noted,), terms=terms), SAY).blocks))
+    shown = "\n".join(history(b.closed(steps=(noted,), terms=terms), SAY))
     assert "that the vote was in order, and noted: “Counted by hand as well”" in shown
-    shown = "\n".join(read(card(b.closed(terms=terms), SAY).blocks))
-    assert "The vote has still to be confirmed as in order" in shown
+    shown = "\n".join(history(b.closed(terms=terms), SAY))
+    assert "The vote is yet to be confirmed as in order" in shown
 
 
 def test_a_vote_taken_down_is_shown_without_its_choice_and_its_member_can_object():
     brief = b.opened(recorded=(b.recorded(),), taken_down=frozenset({"7Q3F-2K"}))
     text, tapped = message("vote-recorded", brief, {"ballot": "7Q3F-2K"})
-    assert f"has recorded a vote from Dental Collaborative Lead on {IT}, received by phone." in text
+    assert "recorded a vote from Dental Collaborative Lead, received by phone: Wound-care clinic" in text
     assert tapped == []
     lines, tapped, _ = as_read("recorded-receipt", brief, {"ballot": "7Q3F-2K", "choice": "against"})
     text = "\n".join(lines)
-    assert "received by phone: Against." in text
+    assert "recorded your vote as Against (by phone)." in text
     assert "Phoned at 10:15." in text
-    assert tapped == ["vote.object", "vote.for", "vote.against", "vote.abstain"]
+    assert tapped == ["vote.object", "vote.change"]
     page = " ".join(read(pages.needed(brief, SAY)["blocks"]))
-    assert "Recorded by the secretariat: Dental Collaborative Lead (by phone)." in page
+    assert "Recorded by the secretary Dental Collaborative Lead (by phone)" in page
 
 
 def test_who_had_no_vote_taken_down_is_told_so_before_a_form_opens():
@@ -84,16 +84,15 @@ def test_who_had_no_vote_taken_down_is_told_so_before_a_form_opens():
 def test_after_an_objection_the_receipt_says_so_and_offers_the_vote():
     brief = b.opened(recorded=(b.recorded(objected_at=b.OPENED, objection="Not me."),))
     text, tapped = message("recorded-receipt", brief, {"ballot": "7Q3F-2K", "voided": True})
-    assert "It no longer counts." in text
+    assert "That vote no longer counts." in text
     assert tapped == ["vote.for", "vote.against", "vote.abstain"]
-    text, _ = message("vote-objected", brief, {"ballot": "7Q3F-2K", "voided": True})
-    assert "In their own words: “Not me.”" in text
+    assert "> Not me." in as_read("vote-objected", brief, {"ballot": "7Q3F-2K", "voided": True})[0]
 
 
 def test_views_and_positions_are_shown_to_all_on_the_page():
     said = (b.statement(kind=Said.VIEW, words="Think of parking."),)
     shown = read(pages.needed(b.opened(statements=said, reader=b.reader()), SAY)["blocks"])
-    assert "- Dental Collaborative Lead: “Think of parking.”" in shown
+    assert "Dental Collaborative Lead: “Think of parking.”" in shown
 
 
 def test_each_reader_has_the_buttons_of_their_own_part():
@@ -101,10 +100,16 @@ def test_each_reader_has_the_buttons_of_their_own_part():
         return [one["action_id"] for one in buttons(found)]
 
     secretary = b.reader("finance", seats=(), is_secretariat=True)
-    assert tapped(acts(b.opened(reader=b.reader("gp")), SAY)) == ["view.share"]
+    assert tapped(acts(b.opened(reader=b.reader("gp")), SAY)) == ["conflict.declare", "away.open", "view.share"]
     assert tapped(acts(b.opened(reader=secretary), SAY)) == ["vote.record"]
     lead = seeking(reader=b.reader("lead"), presiding=b.person_of("lead"))
-    assert tapped(acts(lead, SAY)) == ["view.share", "consensus.vote", "decision.withdraw"]
+    assert tapped(acts(lead, SAY)) == [
+        "consensus.vote",
+        "decision.withdraw",
+        "conflict.declare",
+        "away.open",
+        "view.share",
+    ]
     tied = b.closed(outcome=TIED, announced=TIED, reader=b.reader("lead"), presiding=b.person_of("lead"))
     assert tapped(acts_after(tied, SAY)) == [
         "casting.for",
@@ -167,10 +172,16 @@ def test_ones_own_votes_say_which_count_and_why_others_do_not():
     ended = dataclasses.replace(made, ended="superseded", received="", acting=True)
     drawn = my_votes([made, ended], SAY)
     check_message(list(drawn.blocks))
-    assert "It counts. The secretariat recorded it for you, by phone." in drawn.text
-    assert "A later vote replaced it." in drawn.text
-    assert "in the place of Dental" in drawn.text
-    assert "You have not voted on anything yet." in my_votes([], SAY).text
+    assert read(drawn.blocks)[1:] == [
+        "A clinic",
+        "For · 24 Nov 2026 · Receipt 7Q3F-2K · cluster-2026-3",
+        "Recorded by the secretary (by phone).",
+        "A clinic",
+        "For, on behalf of Dental · 24 Nov 2026 · Receipt 7Q3F-2K · cluster-2026-3",
+        "Replaced by a later vote.",
+    ]
+    assert drawn.text == "Your votes"
+    assert "You haven’t voted on anything yet." in read(my_votes([], SAY).blocks)
 
 
 def test_where_an_organisation_has_one_vote_the_receipt_says_whose_it_is():
@@ -179,10 +190,10 @@ def test_where_an_organisation_has_one_vote_the_receipt_says_whose_it_is():
     seat = next(one for one in terms.seats if one.organisation)
     cast = {"ballot": "7Q3F-2K", "seat": lead or seat.id, "capacity": "self", "choice": "for"}
     lines, *_ = as_read("receipt", b.opened(terms=terms, decision_class="ordinary"), cast)
-    assert "vote" in lines[1]
+    assert lines[3].startswith("You voted on behalf of ")
     joint = next(one for one in terms.seats if len(one.organisations) != 1)
     lines, *_ = as_read("receipt", b.opened(terms=terms, decision_class="ordinary"), {**cast, "seat": joint.id})
-    assert "Your seat speaks for no single organisation" in "\n".join(lines)
+    assert "You represent no single organisation" in "\n".join(lines)
 
 
 @pytest.mark.parametrize("ended", [Result.LOST, Result.INQUORATE, Result.TIED])

@@ -81,7 +81,7 @@ def test_a_signatory_who_taps_a_vote_reads_that_they_will_be_asked_to_sign():
     barred = {"finding": {"code": "not-a-voting-member", "clause": "2.2", "met": False}}
     signatory = b.reader("signatory", is_signatory=True)
     assert as_read("refusal", b.opened(reader=signatory), barred)[0][-1].startswith(
-        "If it is carried, you will be asked"
+        "If this is carried, you’ll be asked"
     )
     for other in (b.opened(reader=b.reader()), b.opened(reader=signatory, decision_class="ordinary")):
         assert "asked to sign" not in as_read("refusal", other, barred)[2]
@@ -95,7 +95,7 @@ def test_an_alternate_is_asked_and_then_told_that_they_can_vote():
     assert tapped == ["alternate.accept", "alternate.decline"]
     signatory = replace(offered, reader=b.reader("nobody", is_signatory=True))
     warned, _, _ = as_read("alternate-offer", signatory, {"nomination": "N000000001"})
-    assert "Whoever votes on it cannot sign it as well." in " ".join(warned)
+    assert "You can’t both vote and sign." in " ".join(warned)
     accepted = b.nomination(state=b.OfferState.ACCEPTED)
     them = b.reader("nobody", person=Person(team="T0", id="U0ALTERNATE1", name="Somebody"), acting_for=("optometry",))
     told = as_read(
@@ -104,7 +104,7 @@ def test_an_alternate_is_asked_and_then_told_that_they_can_vote():
         {"nomination": "N000000001", "accepted": True},
     )
     assert told[0] == [
-        f"You can now vote on {IT} in place of @U0OPTOMETRY, until {UNTIL}.",
+        f"Vote on behalf of @U0OPTOMETRY by {UNTIL}: {IT}.",
         TEXT,
     ]
     assert told[1] == [*VOTING, "conflict.declare"]
@@ -114,8 +114,8 @@ def test_the_member_is_told_what_the_alternate_answered():
     brief = b.opened(nominations=(b.nomination(),), reader=b.reader("optometry"))
     yes = as_read("alternate-answered", brief, {"nomination": "N000000001", "accepted": True})[0]
     no = as_read("alternate-answered", brief, {"nomination": "N000000001", "accepted": False})[0]
-    assert yes == [f"@U0ALTERNATE1 will vote in your place on {IT}."]
-    assert no[0].endswith("You can vote yourself, or ask somebody else.")
+    assert yes == [f"@U0ALTERNATE1 will vote on your behalf: {IT}."]
+    assert no[0].endswith("Vote yourself, or ask someone else.")
 
 
 def test_whoever_is_asked_to_carry_a_vote_reads_on_what_for_how_much_until_when_and_what_it_counts_for():
@@ -123,7 +123,7 @@ def test_whoever_is_asked_to_carry_a_vote_reads_on_what_for_how_much_until_when_
     asks = f"@U0AHP (Allied Health Professional Collaborative Lead) asks you to carry their vote on {IT}."
     assert said[:2] == [f"{asks} Voting closes on {UNTIL}.", TEXT]
     assert said[2].startswith("They have already decided how it is cast.")
-    assert said[2].endswith("It does not count towards the quorum.")
+    assert said[2].endswith("A proxy does not count towards the quorum.")
 
 
 def test_the_holder_of_a_proxy_is_not_told_how_it_votes():
@@ -144,17 +144,17 @@ def test_whoever_gave_a_proxy_sees_how_it_votes_and_counts_as_answered_for_on_th
     given = b.proxy(state=b.OfferState.ACCEPTED, instruction=b.Choice.AGAINST)
     brief = b.opened(proxies=(given,), reader=b.reader("ahp", owes=False))
     told = as_read("proxy-answered", brief, {"proxy": "P000000001", "accepted": True})[0]
-    assert told[1] == "It does not count towards the quorum."
-    assert told[2].startswith("Your choice: Against (reference P000000001).")
+    assert told[1] == "A proxy does not count towards the quorum."
+    assert told[2].startswith("Your instruction: Against (reference P000000001).")
     seat = "@U0AHP"
     page = read(pages.needed(brief, SAY)["blocks"])
-    assert any("carries your vote. Your choice: Against (reference P000000001)." in line for line in page)
-    assert f"- {seat}" == page[page.index("Another member carries their vote") + 1]
-    assert seat not in next(line for line in page if "Not answered yet" in line)
+    assert page[1].endswith("holds your proxy.")
+    assert page[2].startswith("Your instruction: Against.")
+    assert seat not in page[page.index("Yet to vote") + 1]
     asked = b.opened(proxies=(replace(given, state=b.OfferState.OFFERED),), reader=b.reader("ahp"))
     page = read(pages.needed(asked, SAY)["blocks"])
-    assert any("It counts only once they accept." in line for line in page)
-    assert seat in next(line for line in page if "Not answered yet" in line)
+    assert any("has not yet accepted your proxy." in line for line in page)
+    assert seat in page[page.index("Yet to vote") + 1]
 
 
 @pytest.mark.parametrize(
@@ -173,42 +173,31 @@ def test_a_void_proxy_says_why(why, reason):
     assert said == [f"The proxy of @U0AHP on {IT} no longer counts{reason}."]
 
 
-def test_a_reminder_has_the_voting_buttons_in_it():
-    said, tapped, _ = as_read("reminder", b.opened(reader=b.reader()), {"seat": "dental"})
+@pytest.mark.parametrize("data", [{"slot": "opened"}, {"slot": "1d"}, {"here": True}])
+def test_a_request_to_vote_has_the_whole_vote_in_it(data):
+    brief = b.opened(reader=b.reader(), names={"U0LEAD": "Carys Llewellyn"})
+    said, tapped, text = as_read("reminder", brief, {"seat": "dental", **data})
     assert said == [
-        f"Please vote on {IT} by {UNTIL}.",
+        "Your vote is needed",
+        "Wound-care clinic",
+        "Vote by Tue 1 Dec 2026, 5pm · £12,500",
         TEXT,
-        "You have not answered yet.",
+        "Rhydfelin Cluster · Proposed by Carys Llewellyn · cluster-2026-3",
     ]
-    assert tapped[:3] == VOTING
-
-
-def test_when_a_vote_opens_nobody_is_told_that_they_have_not_voted_yet():
-    said, tapped, _ = as_read("reminder", b.opened(reader=b.reader()), {"seat": "dental", "slot": "opened"})
-    assert said == [f"Please vote on {IT} by {UNTIL}.", TEXT]
-    assert tapped[:3] == VOTING
+    assert tapped == [*VOTING, "conflict.declare", "away.open", "decision.needed", "vote.check"]
+    assert text == f"Vote by Tue 1 Dec 2026, 5pm: Wound-care clinic, £12,500. {b.TEXT}"
 
 
 def test_whoever_votes_in_somebodys_place_is_reminded_of_whose():
     acting = b.reader("nobody", seats=(), acting_for=("dental",))
     brief = b.opened(reader=acting, names={"U0DENTAL": "Huw Bevan"})
     said, _, _ = as_read("reminder", brief, {"seat": "dental"})
-    assert said[0] == f"Please vote on {IT} by {UNTIL}, in place of Huw Bevan."
-
-
-def test_whoever_acts_at_a_meeting_is_told_of_its_vote():
-    said, tapped, _ = as_read("reminder", b.opened(reader=b.reader()), {"seat": "dental", "here": True})
-    assert said == [
-        f"Please vote on {NAMED}. You are at the meeting for Dental Collaborative Lead.",
-        TEXT,
-    ]
-    assert tapped[:3] == VOTING
+    assert "You’re voting on behalf of Huw Bevan." in said
 
 
 def test_a_reminder_at_a_meeting_names_no_deadline():
     said, tapped, _ = as_read("reminder", b.opened(reader=b.reader(), closes_at=None), {"seat": "dental"})
-    assert said[0].startswith("Please vote on")
-    assert "no date" not in str(said)
+    assert said[2] == "Vote now · £12,500"
     assert "vote.for" in tapped
 
 
@@ -223,12 +212,12 @@ def test_what_was_sent_and_asks_for_nothing_more_says_so_without_a_voting_button
     tongue = (SAY,)
     assert render(kind, over, {}, tongue) is None
     told = render(kind, over, {}, tongue, again=True)
-    assert told.text == f"{NAMED}: this is over. There is nothing more for you to do here."
+    assert told.text == "Voting has closed: Wound-care clinic, £12,500."
     assert [one["action_id"] for one in buttons(told.blocks)] == ["decision.explain"]
     if kind not in {"nudge", "proxy-reminder"}:
         told = render(kind, answered, {}, tongue, again=True)
-        assert told.text.startswith(f"{NAMED}: you have answered. You can change your answer until")
-        assert not buttons(told.blocks)
+        assert told.text.startswith("Nothing more is needed from you: Wound-care clinic")
+        assert [one["action_id"] for one in buttons(told.blocks)] == ["decision.needed"]
 
 
 def test_the_rehearsal_begins_with_three_things_to_do():
@@ -242,5 +231,5 @@ def test_the_rehearsal_begins_with_three_things_to_do():
 def test_where_the_corrected_question_came_as_a_second_one_the_first_says_so_in_one_line():
     over = b.opened(state=DecisionState.WITHDRAWN, outlook=None, corrected_as="cluster-2026-4")
     told = render("reminder", over, {}, (SAY,), again=True)
-    said = f"{NAMED}: this was corrected. The question about cluster-2026-4 is below."
-    assert (read(told.blocks), told.text) == ([said], said)
+    assert read(told.blocks)[1] == "This proposal was corrected and replaced by cluster-2026-4."
+    assert not buttons(told.blocks)

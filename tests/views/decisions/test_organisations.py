@@ -34,12 +34,12 @@ def planning_group(*voted):
 def test_the_card_counts_organisations():
     voted = planning_group("county-director", "director-of-planning")
     shown = card(b.opened(outlook=b.outlook(needed=None, base=None), **voted), SAY)
-    assert "1 of 7 organisations has voted." in " ".join(read(shown.blocks))
+    assert "1 of 7 organisations has voted" in " ".join(read(shown.blocks))
 
 
 def test_both_partners_must_vote_for_it():
     partners = {**planning_group(), "outlook": b.outlook(needed=2, base=2)}
-    assert "Both partners must vote for it." in " ".join(read(card(b.opened(**partners), SAY).blocks))
+    assert "Needs both partners in favour to carry" in " ".join(read(card(b.opened(**partners), SAY).blocks))
 
 
 def test_whoever_has_no_vote_is_never_said_not_to_have_answered():
@@ -48,8 +48,8 @@ def test_whoever_has_no_vote_is_never_said_not_to_have_answered():
     told = read(pages.explanation(b.closed(outcome=outcome, **planning_group("county-director")), SAY)["blocks"])
     silent = [line for line in told[told.index("Did not answer") + 1 :] if line.startswith("- ")]
     quorate = b.outlook(quorate=True, missing_heads=0, missing_offices=())
-    page = " ".join(read(pages.needed(b.opened(outlook=quorate, **planning_group("county-director")), SAY)["blocks"]))
-    needed = page[page.index("Not answered yet") :].partition(". ")[0]
+    page = read(pages.needed(b.opened(outlook=quorate, **planning_group("county-director")), SAY)["blocks"])
+    needed = page[page.index("Yet to vote") + 1]
     without = ("Executive Sponsor", "Senior Community Nurse", "Director of Planning", "County / Locality Director")
     for title in without:
         assert not any(line.startswith(f"- {title}") for line in silent)
@@ -81,5 +81,5 @@ def test_a_member_whose_organisation_has_voted_reads_that_nothing_more_is_asked_
     reader = b.reader("director-of-planning", seats=("director-of-planning",), owes=False)
     brief = b.opened(outlook=b.outlook(quorate=True), reader=reader, **planning_group("county-director"))
     told = render("reminder", brief, {"seat": "director-of-planning"}, (SAY,), again=True)
-    assert told.text.endswith("your organisation has voted. You need do nothing more.")
-    assert "- Your organisation has voted. You need do nothing." in read(pages.needed(brief, SAY)["blocks"])
+    assert told.text.startswith("Your organisation has voted: ")
+    assert "Your organisation has voted." in read(pages.needed(brief, SAY)["blocks"])

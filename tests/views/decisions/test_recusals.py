@@ -22,9 +22,9 @@ ALL = [
     "vote.against",
     "vote.abstain",
     "conflict.declare",
+    "away.open",
     "decision.needed",
-    "alternate.send",
-    "proxy.give",
+    "vote.check",
 ]
 
 
@@ -42,28 +42,25 @@ def said(kind, brief, data):
 @pytest.mark.parametrize(
     ("awaits", "line"),
     [
-        (True, "There is no quorum yet: it needs a deputy in place of Cluster Lead."),
+        (True, "Not quorate until a deputy takes part for the Lead"),
         (
             False,
-            (
-                "This cannot be decided yet: Cluster Lead must take part, and may not vote because of a conflict. "
-                "A new ruling can let a deputy vote instead."
-            ),
+            ("Not quorate without the Lead, who can’t vote"),
         ),
     ],
 )
 def test_the_card_says_who_must_answer_where_the_chair_may_not(awaits, line):
     shown = " ".join(said("card", lead_out(awaits=awaits), {})[0])
     assert line in shown
-    assert ("A deputy who is free of the conflict may vote in place of Cluster Lead." in shown) is awaits
+    assert ("A deputy can vote for Cluster Lead." in shown) is awaits
 
 
 def test_what_is_still_needed_offers_a_deputy_only_where_one_may_vote():
     for awaits in (True, False):
         reader = b.reader("lead", recused=True, owes=False)
         page = " ".join(read(pages.needed(lead_out(awaits=awaits, reader=reader), SAY)["blocks"]))
-        assert ("Cluster Lead: a deputy who is free of the conflict may vote instead" in page) is awaits
-        assert (f"may vote in your place. You can send somebody until {UNTIL}." in page) is awaits
+        assert ("Not quorate until a deputy takes part for the Lead" in page) is awaits
+        assert ("A deputy with no interest can vote instead." in page) is awaits
 
 
 def test_a_member_who_may_send_somebody_is_told_so_with_the_button():
@@ -110,7 +107,7 @@ def test_whoever_is_sent_because_of_a_conflict_is_told_of_it_and_can_declare_the
     accepted = dataclasses.replace(offer, state=b.OfferState.ACCEPTED)
     brief = dataclasses.replace(brief, nominations=(accepted,), reader=acts)
     told, tapped = said("alternate-answered", brief, {"nomination": offer.id, "accepted": True})
-    assert told[-1].startswith("The member may not vote because of a conflict.")
+    assert told[-1].startswith("The member can’t vote, because of an interest.")
     assert tapped == ALL[:4]
 
 
@@ -119,4 +116,4 @@ def test_a_member_with_a_conflict_is_not_told_to_vote_when_nobody_comes_instead(
     offer = b.nomination(seat="dental", nominated_by="U0DENTAL", state=b.OfferState.DECLINED)
     brief = b.opened(conflicts=(ruled,), nominations=(offer,), reader=b.reader("dental", recused=True))
     told, _ = said("alternate-answered", brief, {"nomination": offer.id, "accepted": False})
-    assert told[0].endswith("Nobody votes for your seat now; you can ask somebody else.")
+    assert told[0].endswith("(£12,500). You can ask someone else.")

@@ -131,7 +131,8 @@ def test_an_amount_is_shown_where_there_is_one(pence, shown):
 def test_who_said_that_no_money_is_committed_is_named_on_the_card_and_in_the_explanation():
     none = {"decision_class": "ordinary", "amount_pence": 0}
     assert "It commits no money, says @U0LEAD" in " ".join(explained(b.closed(**none)))
-    said = "opened by @U0LEAD, who says that it commits no money."
+    none["names"] = {"U0LEAD": "Carys Llewellyn"}
+    said = "Proposed by Carys Llewellyn, who says it involves no spending"
     assert said in " ".join(read(card(b.opened(**none), SAY).blocks))
     assert said not in " ".join(read(card(b.opened(**none | {"amount_pence": None}), SAY).blocks))
 

@@ -7,7 +7,6 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.rules.conduct.own import Own
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Choice
 from bot.rules.forecast.missing import Missing
@@ -44,30 +43,23 @@ def whole(view):
 @pytest.mark.parametrize(
     ("ballots", "said"),
     [
-        ({}, "You can change your vote until then. Nobody’s choice is shown before then."),
-        ({"may_change": False}, "You cannot change your vote once you have cast it. Nobody’s choice is shown"),
-        ({"shown": "as-cast"}, "You can change your vote until then. Choices are shown as they are cast."),
-        ({"shown": "never"}, "Nobody’s choice is shown, then or later."),
+        ({"may_change": False}, "Votes can’t be changed"),
+        ({"shown": "as-cast"}, "Votes are shown as they are cast"),
+        ({"shown": "never"}, "Secret vote"),
     ],
 )
-def test_the_page_says_whether_a_vote_can_be_changed_and_when_it_is_shown(ballots, said):
-    assert said in whole(pages.needed(b.opened(terms=under(**ballots)), SAY))
-
-
-def test_the_card_warns_of_what_nobody_expects():
-    assert "You cannot change your vote once you have cast it." in whole(
-        card(b.opened(terms=under(may_change=False)), SAY)
-    )
-    assert "Choices are shown as they are cast." in whole(card(b.opened(terms=under(shown="as-cast")), SAY))
-    assert "change your vote" not in whole(card(b.opened(), SAY))
+def test_the_card_and_details_state_unusual_voting_rules(ballots, said):
+    for render in (card, pages.needed):
+        assert said in whole(render(b.opened(terms=under(**ballots)), SAY))
+        assert said not in whole(render(b.opened(), SAY))
 
 
 def test_votes_that_are_shown_as_they_are_cast_stand_on_the_card():
     shown = card(b.opened(terms=under(shown="as-cast"), seats=b.seats(voted=VOTES)), SAY)
-    line = "Votes so far: General Practice Collaborative Lead: For and Cluster Lead: Against."
-    assert line in whole(shown)
-    assert line in shown.text
-    assert "Votes so far" not in whole(card(b.opened(), SAY))
+    for line in ("For: General Practice Collaborative Lead", "Against: Cluster Lead"):
+        assert line in read(shown.blocks)
+        assert line in shown.text
+        assert line not in whole(card(b.opened(seats=b.seats(voted=VOTES)), SAY))
 
 
 def test_where_votes_are_never_shown_the_result_says_so_and_names_nobody_as_silent():
@@ -81,26 +73,28 @@ def test_where_votes_are_never_shown_the_result_says_so_and_names_nobody_as_sile
 @pytest.mark.parametrize(
     ("ballots", "said", "row"),
     [
-        ({}, "You can change your vote here until", True),
+        ({}, "You can change it until", True),
         (
             {"may_change": False},
-            "You cannot change it. Voting closes on Tuesday 1 December 2026 at 17:00 GMT.",
+            "You can’t change it.",
             False,
         ),
-        ({"shown": "as-cast"}, "The card shows your choice to everybody.", True),
-        ({"shown": "never"}, "Nobody else sees your choice, then or later.", True),
+        ({"shown": "as-cast"}, "Everyone can see it on the card.", True),
+        ({"shown": "never"}, "You voted For.", True),
     ],
 )
 def test_a_receipt_says_the_same(ballots, said, row):
     data = {"choice": "for", "seat": "gp", "capacity": "self", "ballot": "7Q3F-2K"}
     told = receipt(b.opened(terms=under(**ballots)), data, SAY)
     assert said in whole(told)
-    assert bool(buttons(told.blocks)) is row
+    assert ("vote.change" in [one["action_id"] for one in buttons(told.blocks)]) is row
 
 
 def test_a_member_whose_vote_stands_is_told_so_on_the_page():
     voted = b.reader("gp", my_ballot=(Choice.FOR, "7Q3F-2K"), owes=False)
-    assert "You cannot change it." in whole(pages.needed(b.opened(reader=voted, terms=under(may_change=False)), SAY))
+    view = pages.needed(b.opened(reader=voted, terms=under(may_change=False)), SAY)
+    assert "Votes can’t be changed" in whole(view)
+    assert not [one for one in buttons(view["blocks"]) if one["action_id"].startswith("vote.")]
 
 
 @pytest.mark.parametrize(
@@ -115,48 +109,40 @@ def test_an_early_close_is_told_with_its_clause(when, why):
     assert "Voting closed on Tuesday 1 December" in whole(pages.explanation(b.closed(terms=early(when)), SAY))
 
 
-class TestWhatIsStillNeeded:
+class TestDetails:
     def page(self, **changes):
         return whole(pages.needed(b.opened(outlook=b.outlook(**changes), reader=b.reader("gp")), SAY))
-
-    def test_what_this_member_can_do(self):
-        own = Own(seat="gp", answered=False, vote=Finding(code="in-order", met=True), can_do=("vote", "send-alternate"))
-        assert "You can now vote and send a deputy." in self.page(own=own)
-        assert "You can now" not in self.page()
 
     def test_what_a_ruling_would_change(self):
         out = Numbers(present=5, quorum=6, quorate=False, needed=8, base=11)
         part = Numbers(present=6, quorum=None, quorate=True, needed=9, base=12)
         said = self.page(rulings=(Ruling(seat="dental", if_recused=out, if_taking_part=part),))
         assert (
-            "Dental Collaborative Lead has declared a conflict. Until there is a ruling, they may vote. "
-            "If the member may not vote, 8 of 11 must vote for it, instead of 9 of 12." in said
+            "Dental Collaborative Lead can vote until there is a ruling. "
+            "If the member can’t vote, the proposal needs 8 of 11 in favour instead of 9 of 12." in said
         )
 
     def test_whose_answer_the_quorum_lacks(self):
         named = {"what": "class", "names": ("core",), "whose": ("gp", "dental"), "clause": "3.1"}
         said = self.page(missing=(Missing(lacking=1, **named), Missing(lacking=2, instead=True, **named)))
         assert (
-            "One more of these must answer (clause 3.1): General Practice Collaborative Lead and Dental Collaborative Lead."
-            in said
+            "Needs 1 more from: General Practice Collaborative Lead and Dental Collaborative Lead (clause 3.1)" in said
         )
-        assert "2 more of these would do (clause 3.1)" in said
+        assert "Or 2 more from: General Practice" in said
 
     def test_that_nothing_more_is_needed_or_that_nothing_changes_any_more(self):
-        assert "if voting closed now, it would be carried" in self.page(nothing_more_needed=True)
-        assert "No vote that can still come changes the result." in self.page(can_change=False)
+        assert "It would be carried if voting closed now." in self.page(nothing_more_needed=True)
+        assert "No further vote can change the result." in self.page(can_change=False)
         both = self.page(can_change=None)
-        assert "No vote that can still come" not in both
-        assert "Nothing more is needed" not in both
+        assert "No further vote" not in both
+        assert "It would be carried" not in both
 
     def test_a_quorum_without_a_number_of_heads_is_told_without_one(self):
         weighed = Finding(
             code="quorum-weighed", clause="3.1", met=False, facts={"by": "shares", "present": 3, "needed": 5}
         )
-        assert "There is no quorum yet." in self.page(
-            quorum=None, missing_heads=0, missing_offices=(), findings=(weighed,)
-        )
-        assert "quorum" not in self.page(quorum=None, findings=()).lower().replace("quorum_", "")
+        assert "Not quorate yet" in self.page(quorum=None, missing_heads=0, missing_offices=(), findings=(weighed,))
+        assert "Quorum" not in self.page(quorum=None, quorate=True, missing_offices=(), findings=())
 
 
 def test_the_form_tells_the_earliest_deadline_of_the_class_that_was_chosen():

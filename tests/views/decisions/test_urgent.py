@@ -63,7 +63,7 @@ def test_members_read_that_they_were_voting_on_the_same_matter():
 
 
 def test_what_the_members_vote_on_keeps_its_card():
-    assert "opened by" in "\n".join(read(RENDER["card"](b.closed(), {}, SAY).blocks))
+    assert "Closed 1 Dec 2026 · Carried" in "\n".join(read(RENDER["card"](b.closed(), {}, SAY).blocks))
     withheld = dataclasses.replace(urgent(), withheld=True, confidential="A person is named.", text="", reason="")
     assert RENDER["matter-told"](withheld, {}, SAY) is None
     assert "A person is named" in message("card", withheld)[0]

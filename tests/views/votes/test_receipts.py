@@ -2,55 +2,92 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
+
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.text import words
+from bot.views.votes.receipts import receipt, render_own_vote
 from tests.views import briefs as b
 from tests.views.decisions.private import as_read
-from tests.views.decisions.test_messages import IT, UNTIL, VOTING
+from tests.views.decisions.test_messages import IT, VOTING
+from tests.views.reading import buttons, read
 
 CAST = {"ballot": "7Q3F-2K", "seat": "dental", "capacity": "self", "choice": "for", "replaced": None, "stands": True}
+NOW = words().at(b.OPENED)
+VOTER = b.reader(my_ballot=(b.Choice.FOR, "7Q3F-2K"), owes=False, voted_at=datetime(2026, 11, 25, 9, 14, tzinfo=UTC))
 
 
-def test_a_receipt_has_the_reference_and_how_to_change_the_vote():
-    said, tapped, text = as_read("receipt", b.opened(), CAST)
-    assert said == [
-        f"You voted for {IT}. Your receipt is 7Q3F-2K.",
-        (
-            f"You can change your vote here until {UNTIL}. Nobody else sees your choice until voting closes; then the "
-            "result shows it."
-        ),
+def test_a_receipt_says_how_you_voted_and_its_notification_does_not():
+    drawn = receipt(b.opened(reader=VOTER), CAST, NOW)
+    assert read(drawn.blocks) == [
+        "Wound-care clinic",
+        "You voted For.",
+        "You can change it until Tue 1 Dec, 5pm.",
+        "Recorded 25 Nov, 9:14am · cluster-2026-3",
     ]
-    assert tapped == VOTING
-    assert text == f"Your vote on {IT} is recorded. Your receipt is 7Q3F-2K. Type /quorate votes to see how you voted."
+    assert [one["text"]["text"] for one in buttons(drawn.blocks)] == ["Change vote", "Details"]
+    assert drawn.text == "Vote recorded: Wound-care clinic, £12,500. You can change it until Tue 1 Dec, 5pm."
+
+
+def list_actions(message):
+    return [one["action_id"] for one in buttons(message.blocks)]
+
+
+def test_check_my_vote_shows_the_receipt_and_change_vote_swaps_its_buttons():
+    brief = b.opened(reader=VOTER)
+    assert render_own_vote(brief, NOW) == receipt(brief, CAST, NOW)
+    assert list_actions(render_own_vote(brief, NOW, changing=True)) == VOTING
+    assert list_actions(render_own_vote(b.closed(reader=VOTER), NOW, changing=True)) == ["decision.explain"]
+
+
+def test_check_my_vote_offers_the_buttons_only_to_someone_who_can_vote():
+    owing = render_own_vote(b.opened(reader=b.reader()), NOW)
+    assert (read(owing.blocks)[1], list_actions(owing)) == ("You haven’t voted.", [*VOTING, "decision.needed"])
+    for reader in (b.reader(recused=True, owes=False), b.reader("finance", attendee="finance", owes=False)):
+        assert list_actions(render_own_vote(b.opened(reader=reader), NOW, changing=True)) == ["decision.needed"]
+
+
+def test_check_my_vote_says_who_recorded_it():
+    brief = b.opened(reader=VOTER, recorded=(b.recorded(),), taken_down=frozenset({CAST["ballot"]}))
+    drawn = render_own_vote(brief, NOW)
+    assert read(drawn.blocks)[1] == "@U0DEVELOPMENTMANAGER recorded your vote as For (by phone)."
+    assert list_actions(drawn) == ["vote.object", "vote.change"]
+    assert list_actions(render_own_vote(brief, NOW, changing=True)) == VOTING
+
+
+def test_a_confidential_receipt_has_its_title_in_neither_the_notification_nor_the_first_block():
+    drawn = receipt(b.opened(reader=VOTER, confidential="Staffing"), CAST, NOW)
+    assert "Wound-care" not in drawn.text + str(drawn.blocks[0])
+    assert "12,500" not in drawn.text
+    assert "Wound-care clinic" in read(drawn.blocks)
 
 
 @pytest.mark.parametrize(
     ("data", "first"),
     [
-        ({"choice": "abstain"}, f"You abstained on {IT}. Your receipt is 7Q3F-2K."),
+        ({"choice": "abstain"}, "You abstained."),
         (
             {"capacity": "alternate"},
-            f"You voted for {IT}, in place of @U0DENTAL. Your receipt is 7Q3F-2K.",
+            "You voted For on behalf of @U0DENTAL.",
         ),
     ],
 )
 def test_a_receipt_says_in_what_right_and_what_was_cast(data, first):
-    assert as_read("receipt", b.opened(), {**CAST, **data})[0][0] == first
+    assert as_read("receipt", b.opened(), {**CAST, **data})[0][1] == first
 
 
-def test_a_changed_vote_says_what_it_replaces_and_an_overtaken_one_that_it_does_not_count():
-    assert (
-        "It replaces your earlier vote: Against." in as_read("receipt", b.opened(), {**CAST, "replaced": "against"})[0]
-    )
-    late = as_read("receipt", b.opened(), {**CAST, "replaced": "against", "stands": False})[0]
-    assert "You tapped again later, and that vote counts. This one stays on record." in late
+def test_an_overtaken_vote_says_that_it_does_not_count():
+    said, tapped, text = as_read("receipt", b.opened(), {**CAST, "replaced": "against", "stands": False})
+    assert (said[1], tapped) == ("This vote does not count, because you voted again later.", [])
+    assert text.startswith("This vote does not count")
 
 
-def test_a_receipt_that_arrives_after_the_close_offers_no_buttons():
+def test_a_receipt_that_arrives_after_the_close_offers_no_vote():
     said, tapped, _ = as_read("receipt", b.closed(), CAST)
-    assert said == [f"You voted for {IT}. Your receipt is 7Q3F-2K."]
-    assert tapped == []
+    assert said[1:3] == ["You voted For.", "Voting has closed."]
+    assert tapped == ["decision.explain"]
 
 
 def test_a_refusal_cites_the_clause_and_says_that_nothing_was_recorded():
@@ -61,7 +98,7 @@ def test_a_refusal_cites_the_clause_and_says_that_nothing_was_recorded():
             "Your vote was not recorded. Only members can vote (clause 2.2). "
             "To deputise for a member, ask them to choose “I’m away”."
         ),
-        "This is about “Wound-care clinic” (cluster-2026-3), open until Tuesday 1 December 2026 at 17:00 GMT.",
+        "“Wound-care clinic” (cluster-2026-3). Voting closes Tue 1 Dec 2026, 5pm.",
     ]
     assert tapped == []
 
@@ -76,21 +113,21 @@ def test_a_member_without_a_vote_is_not_taken_for_somebody_in_attendance():
 @pytest.mark.parametrize(
     ("counts", "last"),
     [
-        ("8ABC-2K", "You voted again later. That vote, 8ABC-2K, counts."),
-        (None, "It no longer counts. It stays on record."),
+        ("8ABC-2K", "You have since changed this vote."),
+        (None, "This vote no longer counts."),
     ],
 )
 def test_the_receipt_of_a_vote_that_counts_no_more_says_so_and_has_no_buttons(counts, last):
     reader = b.reader(my_ballot=(b.Choice.AGAINST, counts) if counts else None)
     said, tapped, _ = as_read("receipt", b.opened(reader=reader), CAST)
-    assert (said[-1], tapped) == (last, [])
+    assert (said[1], tapped) == (last, [])
     standing = as_read("receipt", b.opened(reader=b.reader(my_ballot=(b.Choice.FOR, CAST["ballot"]))), CAST)
-    assert standing[1] == VOTING
+    assert standing[1] == ["vote.change", "decision.needed"]
 
 
 def test_a_receipt_says_that_the_vote_may_fall_with_a_ruling_that_is_still_to_come():
     mine = b.reader(my_ballot=(b.Choice.FOR, CAST["ballot"]))
-    falls = "If you may not vote, this vote will not count."
+    falls = "Your interest is awaiting a ruling, so this vote may not count."
     ruled = b.conflict(ruling=Ruling.TAKE_PART, asked=None)
     anothers = b.conflict(seat="gp", declared_by="U0GP")
     for conflict, may_fall in ((b.conflict(), True), (ruled, False), (anothers, False)):
