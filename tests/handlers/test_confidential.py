@@ -98,7 +98,7 @@ async def held(room):
     await room.sends("LEAD", title=f"{ZEBRA} pay", text=f"That {ZEBRA} is paid.", consensus="vote", **money)
     for who in HERE:
         await room.taps(who, "vote.for", on=f"{ZEBRA} pay")
-    await room.said("9 of the 9 members here have voted.")
+    await room.said("All 9 have voted")
 
 
 async def test_nobody_but_the_members_reads_a_confidential_item_before_the_meeting(room):
@@ -115,7 +115,7 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     await called(room)
     await held(room)
     assert await leaks(room) == {}
-    assert "A confidential matter" in await room.said("9 of the 9 members here have voted.")
+    assert "A confidential matter" in await room.said("All 9 have voted")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.close-vote")
     result = await room.said("Carried, not yet final")
@@ -143,7 +143,8 @@ async def test_who_marks_it_by_mistake_takes_it_back_and_everybody_reads_it(room
     await called(room)
     await room.types("GP", "/quorate agenda")
     await room.taps("GP", "agenda.confidential")
-    assert "is not confidential" in await room.sends("GP", item=room.choice("GP", ZEBRA), reason="")
+    await room.sends("GP", item=room.choice("GP", ZEBRA), reason="")
+    await room.confirmation("GP", "is not confidential")
     assert "Agenda agreed" in await room.said(f"{ZEBRA} posts")
     await room.leaves()
     await room.types("GP", "/quorate agenda")

@@ -75,7 +75,7 @@ dates-late = Yn hwyrach nag y mae eich rheolau’n ei ganiatáu: rhaid cynnal y 
 
 ## Move or cancel a meeting
 
-button-move-meeting = Newid y dyddiad
+button-move-meeting = Aildrefnu
 move-meeting-place = Newidiwch hwn dim ond os yw’r lleoliad wedi newid.
 meeting-moved-done = Mae’r cyfarfod wedi’i symud. Mae’r dyddiad newydd ar ei ffordd i’r sianel, at yr aelodau ac at unrhyw westeion.
 headline-moved = Cyfarfod wedi’i symud
@@ -299,7 +299,6 @@ vote-quorum = Ar yr eitem hon: { $said }
 meeting-presiding = Yn y gadair: { $who }
 meeting-stands-in = Yn y gadair: { $who }, yn lle’r cadeirydd arferol ({ $chair })
 meeting-nobody-presides = Nid oes neb yn y gadair eto.
-button-preside = Dewis cadeirydd
 preside-intro = Y person hwn sy’n dyfarnu ar fuddiannau ac yn cau pleidleisiau.
 preside-item-intro = Ar gyfer yr eitem hon yn unig y mae’r trosglwyddo.
 preside-seat = Yn y gadair

@@ -74,10 +74,10 @@ dates-late = Later than your rules allow: this meeting is due by { $day }.
 
 ## Move or cancel a meeting
 
-button-move-meeting = Change date
+button-move-meeting = Reschedule
 move-meeting-place = Change this only if the venue has changed.
-meeting-moved-done = Meeting moved. The new date is going to the channel, the members and any guests.
-headline-moved = Meeting moved
+meeting-moved-done = Meeting rescheduled. The new date is going to the channel, the members and any guests.
+headline-moved = Meeting rescheduled
 meeting-moved-by = Previously { $was }. Changed by { $who }.
 meeting-moved-kept = The agenda, apologies, guests and declarations carry over.
 meeting-moved-again = The meeting has since moved again, to the date above.
@@ -294,7 +294,6 @@ vote-quorum = For this item: { $said }
 meeting-presiding = In the chair: { $who }
 meeting-stands-in = In the chair: { $who }, for the { $chair }
 meeting-nobody-presides = No one is in the chair yet.
-button-preside = Choose who chairs
 preside-intro = This person rules on interests and closes votes.
 preside-item-intro = The hand-over is for this item only.
 preside-seat = In the chair

@@ -38,7 +38,7 @@ def room(brief: MeetingBrief, words: Words) -> list[Block]:
             *_everybody(brief, words),
             button("meeting.attendance", words.say("button-attendance"), brief.meeting.id),
             button("meeting.acting", words.say("button-acting", **body_words(brief.terms)), brief.meeting.id),
-            button("meeting.preside", words.say("button-preside"), brief.meeting.id),
+            button("meeting.preside", words.say("button-hand-over"), brief.meeting.id),
             *invite(brief, words),
             button("meeting.run", words.say("button-look-again"), brief.meeting.id),
         ),

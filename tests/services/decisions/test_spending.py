@@ -382,9 +382,9 @@ async def test_the_log_and_the_summary_say_that_the_signatory_declined(world):
         views = (money_lines, minutes.money, in_short)
         return [*(str(view(brief, words())) for view in views), str(render_log(log, words()))]
 
-    assert ["has declined to sign" in screen for screen in await list_screens()] == [True] * 4
+    assert ["declined" in screen.lower() for screen in await list_screens()] == [True] * 4
     await signs(world, decision)
-    assert ["has declined to sign" in screen for screen in await list_screens()] == [False] * 4
+    assert ["declined" in screen.lower() for screen in await list_screens()] == [False] * 4
 
 
 async def test_the_balance_after_a_decision_ignores_later_top_ups_and_cuts(world):

@@ -69,7 +69,7 @@ async def test_the_minutes_say_which_guests_came_and_which_did_not(either):
     await either.do(note_others, NoteOthers, LEAD, meeting=meeting, seats=seats)
     await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, taken=True)
     told = await said(either, meeting)
-    assert ANN in told.partition("In attendance, without a vote: ")[2].partition(".")[0]
+    assert ANN in told.partition("In attendance: ")[2].partition(".")[0]
     states = {one.person: one.state for one in (await look(either, meeting)).presences if not one.seat}
     assert states == {
         VISITOR: PresenceState.ATTENDING,
@@ -82,7 +82,7 @@ async def test_the_minutes_say_which_guests_came_and_which_did_not(either):
 async def test_somebody_from_elsewhere_who_is_named_during_the_meeting_has_come(world):
     meeting = await begun(world)
     await guest(world, meeting, name=ANN)
-    assert f"In attendance, without a vote: {ANN}" in await said(world, meeting)
+    assert f"In attendance: {ANN}" in await said(world, meeting)
 
 
 async def test_members_need_no_invitation_a_name_is_needed_and_only_some_invite(world):

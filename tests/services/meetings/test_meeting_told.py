@@ -72,7 +72,7 @@ async def test_whoever_was_there_and_did_not_vote_is_told_apart_from_whoever_was
 
 async def test_a_vote_that_cannot_be_carried_by_those_there_is_told_before_it_is_put_and_while_it_is_open(world):
     meeting = await gathered(world)
-    assert [line for line in await form(world, meeting) if "can vote here" in line] == [
+    assert [line for line in await form(world, meeting) if "present can vote" in line] == [
         f"- {name}: needs 9 in favour, but only 7 present can vote."
         for name in ("Financial", "Agreed in the plan (IMTP)")
     ]
@@ -84,17 +84,17 @@ async def test_a_vote_that_cannot_be_carried_by_those_there_is_told_before_it_is
     assert told not in panel(await look(world, meeting), {}, SAY).text
     await close(world, decision)
     said = await form(world, meeting)
-    assert not [line for line in said if "can vote here" in line]
+    assert not [line for line in said if "present can vote" in line]
     assert "- “Flu clinics on Saturdays” (cluster-2026-1): Not carried (by a vote)." in said
 
 
 async def test_a_proxy_counts_towards_what_those_there_can_carry(world):
     meeting = await gathered(world, [*SEVEN, "third-sector"])
-    assert "can vote here" in str(await form(world, meeting))
+    assert "present can vote" in str(await form(world, meeting))
     facts = {"holder_person": PEOPLE["gp"], "instruction": Choice.FOR, "scope": "period", "last": "2027-03-01"}
     given = await world.do(give_standing_proxy, GiveStandingProxy, PEOPLE["medicines"], body=world.body, **facts)
     await world.do(answer_mandate, AnswerMandate, PEOPLE["gp"], mandate=given.mandate, accept=True)
-    assert "can vote here" not in str(await form(world, meeting))
+    assert "present can vote" not in str(await form(world, meeting))
 
 
 async def form(world, meeting):

@@ -91,7 +91,7 @@ async def test_a_letter_names_its_reader_alone_and_speaks_both_languages(world, 
     assert box.sent_to == [(DIRECTOR,)]
     assert (letter["To"], letter["Cc"], letter["Bcc"]) == (DIRECTOR, None, None)
     text = letter.get_body(("plain",)).get_content()
-    assert text.index("decided") < text.index("Mae penderfyniadau")
+    assert text.index("The decisions of") < text.index("Mae penderfyniadau")
     assert "clause 4.5" in text
     assert [one.get_filename() for one in letter.iter_attachments()] == [
         "pmg-2026-12-10-note-of-decisions.pdf",
@@ -111,7 +111,7 @@ async def test_where_the_body_reads_welsh_the_letter_begins_in_it(world, box, la
         "Penderfyniadau PMG, dydd Iau 10 Rhagfyr 2026 / Decisions of PMG, Thursday 10 December 2026"
     )
     text = letter.get_body(("plain",)).get_content()
-    assert text.index("Mae penderfyniadau") < text.index("decided")
+    assert text.index("Mae penderfyniadau") < text.index("The decisions of")
     assert next(letter.iter_attachments()).get_filename() == "pmg-2026-12-10-nodyn-o-benderfyniadau.pdf"
 
 

@@ -19,16 +19,16 @@ async def test_a_meeting_is_moved_and_members_answer_before_it(workspace):
     await workspace.slack.command(LEAD, CHANNEL, "/quorate agenda")
     await workspace.slack.press_view(LEAD, "meeting.move")
     await workspace.slack.press_view(LEAD, "move.date", day(workspace, 4))
-    assert "meetings need" in words(workspace.slack.view(LEAD))
+    assert "needs 7 clear days’ notice" in words(workspace.slack.view(LEAD))
     values = {"date": day(workspace, 12), "time": "15:00", "reason": "The hall is flooded"}
     outcome = await workspace.slack.submit(LEAD, values)
     assert outcome.errors == {}
-    moved = await workspace.told(GP, "Meeting moved: ")
+    moved = await workspace.told(GP, "Meeting rescheduled: ")
     assert "The hall is flooded" in moved["text"]
     dm = workspace.slack.dm_channel(GP)
     await workspace.slack.press(GP, dm, moved["ts"], "meeting.come")
     assert "marked as attending" in workspace.slack.messages(dm, GP)[-1]["text"]
-    told = await workspace.said("Meeting moved: ")
+    told = await workspace.said("Meeting rescheduled: ")
     await workspace.slack.press(GP, CHANNEL, told["ts"], "meeting.nothing-to-declare")
     assert "you have nothing to declare" in workspace.slack.messages(CHANNEL, GP)[-1]["text"]
     await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate nothing")

@@ -92,7 +92,7 @@ def test_all_of_it_is_said_in_welsh_too():
 def test_everybody_reads_from_when_to_when_why_and_that_all_else_goes_with_it():
     told = AT_MEETINGS["meeting-moved"](with_around(called(), own="The hall is flooded"), DATA, SAY)
     said = " ".join(read(told.blocks))
-    assert "Meeting moved Rhydfelin Cluster meeting, Thu 3 Dec 2026, 2pm" in said
+    assert "Meeting rescheduled Rhydfelin Cluster meeting, Thu 3 Dec 2026, 2pm" in said
     assert "Previously Mon 30 Nov 2026, 2pm. Changed by @U0LEAD." in said
     assert "The hall is flooded" in said
     assert "apologies, guests and declarations carry over" in said

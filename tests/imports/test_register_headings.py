@@ -1,0 +1,38 @@
+"""The importer recognises the sheets and headings of downloaded registers, including those of earlier releases."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.imports.earlier import lines_in
+from bot.text import words
+
+SHEETS = {
+    "decisions": {"reference": "ref", "decided-on": "day", "decision": "title", "class": "", "how": "", "amount": "amount", "result": "result"},
+    "interests": {"name": "who", "seat": "", "kind": "kind", "interest": "title", "from": "begins", "until": "ends"},
+    "budgets": {"budget": "title", "source": "source", "begins": "begins", "ends": "ends", "given": "amount", "left": ""},
+}  # fmt: skip
+"""For each register, its columns and the field that each is imported as."""
+EARLIER_HEADINGS = {
+    "decisions": ["Reference", "Decided on", "Decision", "Class", "How", "Amount", "Result"],
+    "interests": ["Name", "Seat", "Kind", "Interest", "Since", "Until"],
+    "budgets": ["Budget", "From", "Begins", "Ends", "Amount", "Left"],
+}
+
+
+def assert_imported(sheet, name, headings):
+    (line,) = lines_in({name: [headings, list(SHEETS[sheet])]}).lines
+    assert line.part == sheet
+    assert line.cells == {field: column for column, field in SHEETS[sheet].items() if field}
+
+
+@pytest.mark.parametrize("language", ["en", "cy"])
+@pytest.mark.parametrize("sheet", SHEETS)
+def test_a_downloaded_register_can_be_imported(sheet, language):
+    say = words(language).say
+    assert_imported(sheet, say(f"sheet-{sheet}"), [say(f"column-{column}") for column in SHEETS[sheet]])
+
+
+@pytest.mark.parametrize("sheet", SHEETS)
+def test_so_can_one_with_the_earlier_headings(sheet):
+    assert_imported(sheet, sheet.title(), EARLIER_HEADINGS[sheet])
