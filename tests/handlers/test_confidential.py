@@ -72,7 +72,7 @@ async def called(room):
     await room.types("LEAD", "/quorate invite")
     await room.sends("LEAD", item=room.choice("LEAD", ZEBRA), person="U0ALTERNATE2", access="no")
     await room.types("PHARMACY", "/quorate declare item")
-    kin = {"kind": "personal", "nature": "My sister holds one of them.", "open_votes": "none"}
+    kin = {"kind": "personal", "nature": "My sister holds one of them."}
     await room.sends("PHARMACY", item=room.choice("PHARMACY", ZEBRA), **kin)
     await room.taps("LEAD", "item.rule.withdraw", on="My sister")
     await room.types("LEAD", "/quorate agenda")
@@ -159,7 +159,7 @@ async def test_who_marks_it_by_mistake_takes_it_back_and_everybody_reads_it(room
 
 async def test_a_remote_decision_is_kept_among_the_members_too(room):
     await room.types("LEAD", "/quorate open")
-    await room.taps("LEAD", "open.class", "ordinary")
+    await room.taps("LEAD", "open.more")
     deadline = {"date": room.day(2).isoformat(), "time": "12:00"}
     await room.sends("LEAD", title=f"{ZEBRA} rota", text=f"That {ZEBRA} changes.", confidential=WHY, **deadline)
     for who in NINE:

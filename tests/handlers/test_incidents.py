@@ -67,7 +67,7 @@ async def test_each_way_in_leads_to_the_number_that_the_log_has(workspace, monke
     told["command"] = json.loads(said.body)["text"] if said.body.startswith("{") else said.body
     monkeypatch.setitem(handlers.EVENTS, "app_home_opened", stumble)
     told["event"] = str((await workspace.slack.home(DENTAL))["blocks"])
-    monkeypatch.setitem(handlers.VIEWS, "conflict.declare", stumble)
+    monkeypatch.setitem(handlers.VIEWS, "interest.submit", stumble)
     await workspace.tap(DENTAL, "conflict.declare")
     outcome = await workspace.slack.submit(
         DENTAL, {"kind": "financial", "nature": "My practice would rent the room out."}

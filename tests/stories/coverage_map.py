@@ -7,7 +7,7 @@ _STORIES = {
         agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /alternate /here /invite /meeting /minutes /run acting.name-alternate+
         meeting.everybody meeting.nobody-declares
         action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date home.meetings
-        alternate.not-sent item.conflict item.declare+ item.rule.speak mandate.accept meeting.acting meeting.acting+
+        alternate.not-sent item.conflict item.rule.speak mandate.accept meeting.acting meeting.acting+
         meeting.action meeting.action+ meeting.agree-stand-down meeting.apologies meeting.attendance
         meeting.attendance+ meeting.begin meeting.call meeting.call+ meeting.close meeting.close+
         meeting.close-vote meeting.close-vote+ meeting.invite meeting.invite+ meeting.preside meeting.preside+ meeting.put
@@ -18,7 +18,7 @@ _STORIES = {
     "test_every_act_around_a_decision_is_done_on_the_page": """
         /again /agree /attest /authorised /authority /block /casting /concern /decisions /extend /money /move-on
         /object /position /record /views /vote /votes /withdraw authority.given authority.lack casting.for casting.decline
-        consensus.block+ decision.again decision.again+ decision.chosen decision.needed decision.open
+        consensus.block+ decision.again decision.again+ decision.chosen decision.needed
         decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ objection.withdraw open.body position.state position.state+
         result.confirm result.confirm+
         signature.decline signature.decline+ view.share view.share+ vote.object+ vote.record+ vote.remind decision.correct decision.correct+
@@ -26,7 +26,7 @@ _STORIES = {
     """,
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
         /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms acting.name acting.proxy
-        interest.change interest.change+ interest.declare interest.declare+ interest.end+ interests.show
+        interest.change interest.change+ interest.declare interest.end+ interests.show
         language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept proxy.give proxy.give+
         proxy.revoke setup.blanks+ setup.days+ setup.drop setup.new setup.officers+ setup.own+ setup.questions+ setup.people+ setup.list+
         setup.resume setup.review+ setup.take-back setup.terms+ setup.to.blanks terms.change /clauses terms.read
@@ -44,7 +44,7 @@ _STORIES = {
         /file file.ask file.what file+
     """,
     "test_the_whole_story_of_a_remote_financial_decision": """
-        /explain /help /open alternate.accept alternate.send alternate.send+ conflict.declare conflict.declare+
+        /explain /help /open alternate.accept alternate.send alternate.send+ conflict.declare interest.submit+
         conflict.rule.speak decision.explain ratification.ratified ratification.ratified+ signature.sign
     """,
     "test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both": """
@@ -78,7 +78,7 @@ _STORIES = {
         /publish publish.start publish.stop
     """,
     "test_an_interest_is_declared_read_and_used_on_a_decision": """
-        /declare interest.nothing interest.use
+        /declare interest.about interest.nothing interest.use
     """,
     "test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it": "ruling.change ruling.change+",
     "test_the_lead_records_what_was_committed_before_a_refusal": "money.committed money.committed+",
@@ -88,9 +88,13 @@ _STORIES = {
     "test_a_member_proposes_a_decision_and_the_lead_takes_it_up": """
         decision.propose+ proposal.decline proposal.decline+ proposal.take
     """,
+    "test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting": """
+        decision.new decision.open decision.urgent-vote meeting.call-extra meeting.request meeting.request+ new.body
+    """,
+    "test_a_member_of_two_committees_declares_on_a_vote_and_in_the_register": "interest.body interest.register",
     "test_the_lead_says_whether_two_matters_are_the_same": "matter.same matter.different",
     "test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up": """
-        decision.disclose
+        decision.disclose open.more
     """,
     "test_an_organisation_must_still_agree_to_what_its_member_agreed_to": """
         /approval approval.need

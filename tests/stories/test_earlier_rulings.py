@@ -19,11 +19,9 @@ async def test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it(demo,
     await demo.answer("U0LEAD", "My practice would rent", "conflict.rule.withdraw")
     await demo.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
     await demo.fill_in("U0LEAD", reason="There is a typing mistake.")
-    await demo.slack.close("U0LEAD")
     await demo.slack.command("U0LEAD", CHANNEL, f"/quorate again cluster-{YEAR}-1")
     day = datetime.fromisoformat((await demo.move(seconds=1))["now"]) + timedelta(days=8)
     await demo.fill_in("U0LEAD", date=day.date().isoformat(), time="17:00")
-    await demo.slack.close("U0LEAD")
     await demo.told("U0DENTAL", "That ruling still applies")
 
     await demo.slack.settled()

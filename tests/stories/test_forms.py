@@ -129,10 +129,12 @@ async def test_a_class_without_money_takes_no_amount_and_one_with_money_needs_it
     assert (await _send(workspace, **{"class": "ordinary", "amount": ""})).errors == {}
 
 
-async def test_a_form_opened_in_a_bodys_channel_never_asks_which_body(workspace):
+async def test_the_form_does_not_ask_which_committee_if_only_one_votes_between_meetings(workspace):
     chosen = next(b for b in workspace.slack.view("U0LEAD")["blocks"] if b.get("block_id") == "class")
     await workspace.slack.press_view("U0LEAD", "open.class", chosen["element"]["options"][1])
-    await workspace.until(lambda: "The terms say" in str(workspace.slack.view("U0LEAD")), "a word on the class")
+    await workspace.until(
+        lambda: "Your terms of reference say" in str(workspace.slack.view("U0LEAD")), "a word on the class"
+    )
     assert "body" not in [block.get("block_id") for block in workspace.slack.view("U0LEAD")["blocks"]]
 
 

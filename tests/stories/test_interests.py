@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from tests.stories.forms import choose, find_option, submit, wait_for_confirmation
 from tests.stories.meetings.running import called
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.stories.years import YEAR
@@ -34,37 +35,32 @@ async def register(workspace, user, channel=CHANNEL):
 
 async def test_an_interest_is_declared_remembered_on_a_decision_and_declared_there_with_two_taps(workspace):
     await workspace.slack.command("U0PHARMACY", CHANNEL, "/quorate declare")
-    await workspace.fill_in("U0PHARMACY", **SHOP, starts_on="2026-10-01", open_votes="none")
-    assert "An open decision names this organisation" in page(workspace, "U0PHARMACY")
-    await workspace.slack.close("U0PHARMACY")
-    await workspace.answer("U0PHARMACY", f"names {CENTRE}. You have declared an interest there", "interest.use")
+    await choose(workspace, "U0PHARMACY", "about", "The register only")
+    await submit(workspace, "U0PHARMACY", **SHOP, starts_on="2026-10-01")
+    await wait_for_confirmation(workspace, "U0PHARMACY", "Added to the register.")
+    await workspace.answer("U0PHARMACY", f"names {CENTRE}, where you have registered an interest", "interest.use")
     assert "My shop rents its rooms there" in page(workspace, "U0PHARMACY")
     await workspace.fill_in("U0PHARMACY")
-    asked = await workspace.told("U0LEAD", "has declared a conflict")
-    assert f"Organisation: {CENTRE}." in asked["text"]
+    await workspace.told("U0LEAD", f"Organisation: {CENTRE}.")
 
 
 async def test_the_register_is_read_by_members_and_brought_up_to_date_from_it(workspace):
     shown = await register(workspace, "U0GP")
     assert "No declaration yet." in shown
     await workspace.slack.press_view("U0GP", "interest.nothing")
-    await workspace.until(lambda: "Nothing to declare; recorded on" in page(workspace, "U0GP"), "the record of nothing")
+    await workspace.until(lambda: "Nothing to declare (recorded on" in page(workspace, "U0GP"), "the record of nothing")
     await workspace.slack.press_view("U0GP", "interest.declare")
-    outcome = await workspace.fill_in("U0GP", kind="personal", open_votes="none")
+    outcome = await workspace.fill_in("U0GP", kind="personal")
     assert outcome.errors == {"nature": "Describe your interest."}
-    await workspace.fill_in("U0GP", kind="personal", nature="My brother is its caretaker", open_votes="none")
-    await workspace.slack.close("U0GP")
-    await workspace.slack.close("U0GP")
+    await workspace.fill_in("U0GP", kind="personal", nature="My brother is its caretaker")
     assert "My brother is its caretaker" in await register(workspace, "U0DENTAL")
     await register(workspace, "U0GP")
     await workspace.slack.press_view("U0GP", "interest.change")
     await workspace.fill_in("U0GP", nature="My brother was its caretaker", open_votes="none")
-    await workspace.slack.close("U0GP")
-    await workspace.slack.close("U0GP")
     await register(workspace, "U0GP")
     await workspace.slack.press_view("U0GP", "interest.end")
     await workspace.fill_in("U0GP")
-    assert "no longer in the register" in page(workspace, "U0GP")
+    await wait_for_confirmation(workspace, "U0GP", "Removed from the register.")
     await workspace.slack.close("U0DENTAL")
     assert "caretaker" not in await register(workspace, "U0DENTAL")
 
@@ -83,22 +79,22 @@ async def test_a_conflict_on_one_decision_is_declared_by_its_reference(workspace
 
 async def test_once_a_year_members_say_that_they_go_on_and_confirm_what_they_declared(workspace):
     await workspace.advance(ALMOST_A_YEAR)
-    asked = "asks whether you will stay a member"
+    asked = "Will you continue as a member"
     await workspace.answer("U0COUNTYDIRECTOR", asked, "confirm.member")
-    await workspace.told("U0COUNTYDIRECTOR", "Recorded: you will stay a member.")
+    await workspace.told("U0COUNTYDIRECTOR", "You’re continuing as a member.")
     home = str(await workspace.slack.home("U0COUNTYDIRECTOR"))
     assert "Confirm the interests that you have declared" in home
     assert "Say whether you will stay a member" not in home
     await workspace.slack.command("U0COUNTYDIRECTOR", PLANNING, "/quorate confirm")
     await workspace.fill_in("U0COUNTYDIRECTOR", declarations="right")
-    assert "Recorded: you have nothing to declare." in page(workspace, "U0COUNTYDIRECTOR")
+    await wait_for_confirmation(workspace, "U0COUNTYDIRECTOR", "You confirmed that you have nothing to declare.")
     assert "Confirm the interests" not in str(await workspace.slack.home("U0COUNTYDIRECTOR"))
     await workspace.answer("U0SENIORAHP", asked, "confirm.open")
     await workspace.fill_in("U0SENIORAHP", membership="no", declarations="changed")
-    assert "Everybody" in page(workspace, "U0SENIORAHP")
-    await workspace.told("U0DIRECTOROFPUBLICHEALTH", "will not stay a member")
+    assert "Everyone" in page(workspace, "U0SENIORAHP")
+    await workspace.told("U0DIRECTOROFPUBLICHEALTH", "is not continuing as a member")
     await workspace.advance(timedelta(days=29))
-    silent = await workspace.told("U0DIRECTOROFPUBLICHEALTH", "have not said whether they will stay")
+    silent = await workspace.told("U0DIRECTOROFPUBLICHEALTH", "Membership not confirmed")
     assert "U0COUNTYDIRECTOR" not in silent["text"]
     assert "U0SENIORAHP" not in silent["text"]
     assert "U0SENIORNURSE" in silent["text"]
@@ -109,15 +105,14 @@ async def test_a_conflict_on_an_agenda_item_is_declared_from_the_notice_and_rule
     notice = await called(workspace)
     await workspace.slack.press("U0PHARMACY", CHANNEL, notice["ts"], "item.conflict")
     assert "Flu clinics" in page(workspace, "U0PHARMACY")
-    items = workspace.slack.view("U0PHARMACY")["blocks"][2]["element"]["options"]
-    item = next(one["value"] for one in items if "Flu clinics" in one["text"]["text"])
-    facts = {"kind": "financial", "nature": "My shop would give the jabs", "open_votes": "none"}
+    item = find_option(workspace, "U0PHARMACY", "item", "Flu clinics")
+    facts = {"kind": "financial", "nature": "My shop would give the jabs"}
     assert "item" in (await workspace.fill_in("U0PHARMACY", **facts)).errors  # none is chosen before it is taken
     await workspace.fill_in("U0PHARMACY", item=item, **facts)
-    assert "has been asked to rule" in page(workspace, "U0PHARMACY")
-    asked = "has declared a conflict of interest on"
+    await wait_for_confirmation(workspace, "U0PHARMACY", "will rule on whether you can take part")
+    asked = "has declared an interest in an agenda item"
     await workspace.answer("U0LEAD", asked, "item.rule.speak")
-    await workspace.told("U0LEAD", "You have ruled: speak, but not vote")
-    await workspace.told("U0PHARMACY", "You may speak on “Flu clinics")
+    await workspace.told("U0LEAD", "can speak but not vote")
+    await workspace.told("U0PHARMACY", "you can speak on this item but not vote")
     await workspace.slack.command("U0GP", CHANNEL, "/quorate declare item")
-    assert "Which agenda item?" in page(workspace, "U0GP")
+    assert "Which item?" in page(workspace, "U0GP")

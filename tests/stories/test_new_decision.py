@@ -41,7 +41,7 @@ async def find_decision(workspace, title):
 
 
 def list_buttons(workspace, user):
-    return [button["text"]["text"] for button in buttons(workspace.slack.view(user)["blocks"])]
+    return [button["text"]["text"] for button in buttons(workspace.slack.view(user)["blocks"]) if "text" in button]
 
 
 async def test_every_route_to_a_vote_stores_the_same_spending_decision(workspace):

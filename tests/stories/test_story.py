@@ -60,7 +60,7 @@ async def _conflict(workspace):
     await workspace.card_says("7 of 12 have voted")
     await workspace.tap("U0DENTAL", "conflict.declare")
     outcome = await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
-    assert outcome.result == "update"
+    assert outcome.result == "clear"
     await workspace.answer("U0LEAD", "My practice would rent", "conflict.rule.speak")
     await workspace.told("U0DENTAL", "no longer counts")
     card = await workspace.card_says("of 11")

@@ -86,7 +86,7 @@ class Window:
 
     def field(self, name: str) -> Locator:
         """One question of the open form, with its label and what is said below it."""
-        return self.dialog.locator(f'[data-input-block="{name}"]')
+        return self.dialog.locator(f'[data-input-block="{name}"], [data-input-block^="{name}~"]')
 
     async def fill(self, **entries: str | tuple[str, ...]) -> None:
         """Enter words, dates and times, and choose from the lists (of some several), as the labels stand there."""

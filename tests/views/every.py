@@ -22,7 +22,7 @@ from bot.views.messages import RENDER
 from bot.views.votes import decision_forms, rulings
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState
-from tests.views import acting_briefs, duty_briefs, interest_briefs, vote_briefs
+from tests.views import acting_briefs, decision_briefs, duty_briefs, interest_briefs, vote_briefs
 from tests.views import briefs as b
 from tests.views.votes.together import asked_together
 
@@ -216,7 +216,7 @@ def line(own: str, **changes) -> RegisterLine:
 def views(own: str):
     """(name, view) of every form and page."""
     running, over, withdrawn = decisions(own)
-    asking = (decision_forms.conflict, decision_forms.alternate, decision_forms.proxy, pages.needed)
+    asking = (decision_forms.alternate, decision_forms.proxy, pages.needed)
     for draw in (*asking, decision_forms.decline_signature, decision_forms.withdraw, pages.explanation):
         for state, brief in (("open", running), ("closed", over), ("withdrawn", withdrawn)):
             yield f"{draw.__name__} ({state})", draw(brief, SAY)
@@ -235,6 +235,9 @@ def views(own: str):
     entered = {"class": "planned", "title": own, "text": own, "amount": own, "plan_line": own, "body": "B1"}
     past = Finding(code="deadline-past", met=False, facts={"now": b.OPENED.isoformat()})
     yield "opening, half filled in", opening_form.opening([opening, other], SAY, entered=entered, errors={"date": past})
+    yield "opening, more options", opening_form.opening([opening], SAY, entered={opening_form.MORE: "yes"})
+    yield "chair's action", opening_form.opening([opening], SAY, form_of="urgent")
+    yield from decision_briefs.views(opening, own)
     yield "opening, not allowed", opening_form.opening([other], SAY)
     yield "receipt", pages_views.receipt(rulings.declared("U0LEAD", "chair", b.terms(), SAY), SAY)
     yield "refusal", pages_views.refusal(NO_VOTE, b.terms(), SAY)

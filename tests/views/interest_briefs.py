@@ -7,12 +7,14 @@ from datetime import date
 
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.interests import Confirms
+from bot.services.conflicts.declaration_options import DeclarationOptions
 from bot.services.conflicts.items_ahead import ItemToDeclareOn
+from bot.services.interests.open_votes import OpenVote
 from bot.services.interests.register import DeclaredBy, DeclaredOn, DeclareIn, InterestsBrief, Outstanding
 from bot.text import words
-from bot.views.meetings import item_conflicts
 from bot.views.people import interests
 from bot.views.people import yearly as confirming
+from bot.views.people.declaration_form import render_form
 from storage.facts import Conflict, Interest, Round
 from tests.views import briefs as b
 
@@ -96,6 +98,25 @@ def place(within=28, **changes) -> DeclareIn:
     return DeclareIn(body=b.body(**changes), within=within)
 
 
+def open_vote(**changes) -> OpenVote:
+    made = OpenVote(
+        id="D1", ref="cluster-2026-3", title="Clinic", committee="Cluster", own_ruling=False, declared=False
+    )
+    return dataclasses.replace(made, **changes)
+
+
+def options(title: str = "Wound-care clinic", **changes) -> DeclarationOptions:
+    made = DeclarationOptions(
+        committees=(("B0", "Rhydfelin Cluster"),),
+        body="B0",
+        terms=b.terms(),
+        votes=(open_vote(title=title),),
+        items=(ItemToDeclareOn(item="A1", title=title, held_at=b.CLOSES, zone="Europe/London", meeting="M1"),),
+        within_days=28,
+    )
+    return dataclasses.replace(made, **changes)
+
+
 def views(own: str):
     """(name, view) of every form and page about interests, with `own` wherever somebody's own words stand."""
     one = interest(nature=own, organisation=own)
@@ -120,17 +141,15 @@ def views(own: str):
     yield "register, nothing declared", interests.register(register(people=()), SAY)
     barred = Finding(code="not-of-this-body", clause="3.2.7", met=False)
     yield "register, barred", interests.register(register(barred=barred, people=()), SAY)
-    yield "declare", interests.declaring([place(name=own)], SAY)
-    yield (
-        "declare, several bodies",
-        interests.declaring([place(name=own), place(id="B1", name=own)], SAY, chosen="B1"),
-    )
+    several = options(own, committees=(("B0", own), ("B1", own)))
+    yield "declare", render_form(options(own), SAY)
+    yield "declare, several committees", render_form(several, SAY, {"register": "yes"})
+    yield "declare in the register", render_form(several, SAY, {"about": "register"})
+    yield "declare on an item", render_form(options(own), SAY, {"about": "meeting"})
+    yield "declare on no item", render_form(options(own, items=()), SAY, {"about": "meeting"})
     yield "change", interests.changing(one, SAY)
     yield "end", interests.ending(one, "2026-11-24", SAY)
     yield "no body", interests.nobody(SAY)
     yield "confirm", confirming.confirming(full, SAY)
     yield "confirm, nothing asked", confirming.confirming(register(people=()), SAY)
     yield "confirm, barred", confirming.confirming(register(barred=barred, people=()), SAY)
-    matter = ItemToDeclareOn(item="A1", title=own, held_at=b.CLOSES, zone="Europe/London")
-    yield "declare on an item", item_conflicts.declaring([matter], SAY)
-    yield "declare on no item", item_conflicts.declaring([], SAY)

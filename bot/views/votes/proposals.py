@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, body_words, own, own_lines, person, strong
+from bot.text import Words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, header, message, quote, rich, section
 from bot.views.components.form import Field, question
@@ -22,7 +22,7 @@ def proposing(about: OpeningBrief, words: Words) -> Block:
     """Render the form in which a member proposes a vote that they cannot start themselves."""
     blocks = [
         context(own(about.body.name, 100)),
-        section(words.say("new-vote.proposed", **body_words(about.terms))),
+        section(words.finding(about.may_open, about.terms)),
         form.typed(question("title", "open-title", words), most=TITLE),
         form.typed(Field(name="text", label=words.say("open-proposal")), lines=True, most=TEXT),
         form.typed(question("amount", "open-amount", words, optional=True), most=AMOUNT),

@@ -46,7 +46,7 @@ async def a_proxy_vote_counts_once(room):
 async def the_lead_decides_what_is_urgent(room):
     """In urgent need the Lead decides alone, with the reason. Every member is told at once, and the signatory is asked."""
     await room.types("LEAD", "/quorate urgent")
-    facts = {"title": "Boiler repair", "text": "That the boiler is repaired today.", "class": "financial"}
+    facts = {"title": "Boiler repair", "text": "That the boiler is repaired today."}
     await room.sends("LEAD", **facts, amount="2,400", reason="The clinic is cold.")
     assert "2,400" in await room.told("NURSING", "Boiler repair")
     await room.taps("SIGNATORY", "signature.sign", on="Boiler repair")

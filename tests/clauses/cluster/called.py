@@ -70,6 +70,6 @@ async def interests_are_declared_before_the_meeting(room):
     await room.taps("GP", "meeting.nothing-to-declare", on="Additional meeting")
     await room.taps("DENTAL", "item.conflict", on="Additional meeting")
     item = room.choice("DENTAL", "Flu clinics")
-    await room.sends("DENTAL", kind="financial", nature="I own the hall that is hired.", item=item, open_votes="none")
+    await room.sends("DENTAL", kind="financial", nature="I own the hall that is hired.", item=item)
     await room.taps("LEAD", "item.rule.speak", on="I own the hall")
     await room.told("DENTAL", "Flu clinics")

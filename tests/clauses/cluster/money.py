@@ -30,7 +30,7 @@ async def additional_resources_are_added(room):
 async def money_names_its_budget_and_instruction(room):
     """A decision about money names its budget, and the line of the plan or the instruction. All read what is left of it."""
     await room.types("LEAD", "/quorate open")
-    assert "Left of “Cluster money”: £25,000" in await room.taps("LEAD", "open.class", "financial")
+    assert "Cluster money: £25,000 left" in await room.taps("LEAD", "open.more")
     facts = {"title": "Foot clinic", "text": "That we pay for a foot clinic.", "amount": "30,000"}
     deadline = {"date": room.day(2).isoformat(), "time": "12:00"}
     await room.sends("LEAD", **facts, **deadline, plan_line="SFI 7.2", project="A survey in June.")
@@ -38,7 +38,7 @@ async def money_names_its_budget_and_instruction(room):
     await room.leaves("GP")
     for said in (
         "Falls under: SFI 7.2",
-        "which had £25,000 left: this is £5,000 more than there is",
+        "which had £25,000 left. This is £5,000 over budget",
         "A survey in June.",
     ):
         assert said in known
@@ -50,10 +50,10 @@ async def what_is_carried_is_taken_from_the_budget(room):
     for who in (*NINE, "NURSING", "DEVELOPMENTMANAGER"):
         await room.taps(who, "vote.for", on="Foot clinic")
     await room.goes_to(room.at(2, 13))
-    assert "Left of “Cluster money” after this: minus £5,000" in await room.explains(
+    assert "Cluster money: minus £5,000 left after this" in await room.explains(
         "GP", "Carried, not yet final: Foot clinic"
     )
-    assert "Left of “Cluster money”: minus £5,000" in await room.types("GP", "/quorate decisions")
+    assert "Cluster money: minus £5,000 left" in await room.types("GP", "/quorate decisions")
 
 
 @clause("3.3.5")

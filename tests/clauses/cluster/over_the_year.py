@@ -27,7 +27,8 @@ async def the_senior_manager_hears_who_was_missing(room):
 @clause("3.2.7")
 async def everybody_can_read_who_declared_what(room):
     """The register of interests is open to every member: who declared what, who has nothing, and who has not answered."""
-    await room.types("AHP", "/quorate declare")
+    await room.types("AHP", "/quorate interests")
+    await room.taps("AHP", "interest.declare")
     await room.sends("AHP", kind="professional", nature="I am a trustee of the gym.", organisation="Rhydfelin Gym")
     assert "trustee of the gym" in await room.types("GP", "/quorate interests")
 

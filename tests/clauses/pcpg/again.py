@@ -44,7 +44,7 @@ async def the_chair_rules_on_an_interest(room):
     item = room.choice(DRIVERS, "Volunteer drivers")
     await room.sends(DRIVERS, item=item, kind="professional", nature="The drivers work for us")
     await room.taps(CHAIR, "item.rule.speak", on="The drivers work for us")
-    assert "You may speak on “Volunteer drivers”" in await room.told(DRIVERS, "That is the ruling of")
+    assert "Volunteer drivers" in await room.told(DRIVERS, "ruled that you can speak on this item but not vote")
     page = await room.types(CHAIR, "/quorate run")
     if "Now: Volunteer drivers" not in page:
         page = await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Volunteer drivers"))

@@ -77,6 +77,6 @@ async def interests_are_declared_before_a_meeting(room):
     """Members are asked before each meeting what they have to declare on its agenda, and reminded until they have answered."""
     assert "you have nothing to declare" in await room.types("TEAMLEADER", "/quorate nothing")
     await room.wakes_on(date(2026, 12, 16))
-    asked = "Do you have a conflict of interest with anything on it"
+    asked = "Do you have an interest in anything on the agenda?"
     await room.told("SENIORAHP", asked)
     assert asked not in room.heard("TEAMLEADER")

@@ -48,7 +48,7 @@ async def delegated_budgets_are_watched(room):
     await room.sends(CHAIR, name="Joint equipment", amount="80,000", **year)
     await puts(room, title="Hoists", text="That we buy hoists.", amount="30,000", consensus="agreed")
     explained = await room.explains("SENIORAHP", "Carried: Hoists")
-    assert "Left of “Joint equipment” after this: £50,000" in explained
+    assert "Joint equipment: £50,000 left after this" in explained
 
 
 @clause("Appendix 2")

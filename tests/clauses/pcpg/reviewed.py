@@ -12,10 +12,10 @@ from tests.clauses.rows import clause
 async def members_say_each_year_whether_they_go_on(room):
     """Each member is asked once a year whether they go on, and answers by one tap. The Chair then reads who has not answered."""
     await room.wakes_on(date(2027, 11, 17))
-    await room.taps("SENIORAHP", "confirm.member", on="asks whether you will stay a member for another year (clause 3)")
-    await room.told("SENIORAHP", "you will stay a member")
+    await room.taps("SENIORAHP", "confirm.member", on="Will you continue as a member for another year?")
+    await room.told("SENIORAHP", "You’re continuing as a member")
     await room.wakes_on(date(2027, 11, 25))
-    silent = await room.told(CHAIR, "have not said whether they will stay")
+    silent = await room.told(CHAIR, "Membership not confirmed")
     assert "@U0SENIORNURSE" in silent
     assert "@U0SENIORAHP" not in silent
 

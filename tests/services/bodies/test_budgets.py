@@ -41,10 +41,10 @@ async def test_a_sum_is_taken_from_the_only_budget_once_it_is_carried_signed_or_
     decision = await carried(either)
     assert await left(either) == [(20_000, 0, 20_000)]
     shown = str(pages.needed(await either.brief(decision), words()))
-    assert "Paid from “Cluster money 2026/27”, which had £20,000 left." in shown
+    assert "Budget: Cluster money 2026/27, which had £20,000 left." in shown
     await either.close(decision)
     assert await left(either) == [(20_000, 12_500, 7_500)]
-    assert "Left of “Cluster money 2026/27” after this: £7,500." in str(
+    assert "Cluster money 2026/27: £7,500 left after this." in str(
         pages.explanation(await either.brief(decision), words())
     )
     await either.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
@@ -57,13 +57,13 @@ async def test_what_is_lost_uses_nothing_and_says_nothing_of_what_is_left(world)
     await world.votes(decision, SEATS[:10], Choice.AGAINST)
     await world.close(decision)
     assert await left(world) == [(20_000, 0, 20_000)]
-    assert "Left of" not in str(pages.explanation(await world.brief(decision), words()))
+    assert " left" not in str(pages.explanation(await world.brief(decision), words()))
 
 
 @pytest.mark.parametrize(
     ("given", "said"),
     [
-        ("12,499.99", "which had £12,499.99 left: this is £0.01 more than there is."),
+        ("12,499.99", "which had £12,499.99 left. This is £0.01 over budget."),
         ("12,500", "which had £12,500 left."),
         ("12,500.01", "which had £12,500.01 left."),
     ],
@@ -73,7 +73,7 @@ async def test_a_sum_above_what_is_left_is_warned_of_and_barred_by_nothing(world
     decision = await carried(world)
     brief = await world.brief(decision)
     assert said in str(pages.needed(brief, words()))
-    assert ("more than there is" in str(card(brief, words()).blocks)) is ("more" in said)
+    assert ("over budget" in str(card(brief, words()).blocks)) is ("more" in said)
     closed = await world.close(decision)
     assert closed.result == "carried"
 
@@ -149,7 +149,7 @@ async def test_the_financial_log_names_budget_and_instruction_has_urgent_sums_an
     assert f"Chair’s action: “Wound clinic at the hub” ({refs[0]}). Amount: £2,400." in log
     assert refs[1] in log
     assert "Falls under: SFI 7.2" in log
-    assert "Left of “Cluster money 2026/27”: £16,700." in log
+    assert "Cluster money 2026/27: £16,700 left." in log
 
 
 @pytest.mark.parametrize("amount", ["", "50,000"])
@@ -162,4 +162,4 @@ async def test_where_the_terms_say_nothing_of_money_a_sum_can_be_recorded_and_ch
     brief = await world.brief(put_now.decision, CHAIR)
     assert (brief.amount_pence, put_now.result) == ((50_000_00 if amount else None), "carried")
     assert brief.outcome.waiting_for == frozenset()
-    assert ("Left of" in str(pages.explanation(brief, words()))) is bool(amount)
+    assert (" left" in str(pages.explanation(brief, words()))) is bool(amount)

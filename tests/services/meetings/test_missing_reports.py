@@ -22,7 +22,7 @@ async def reported(world):
 
 
 async def missing(world, meeting):
-    """On the form that calls a meeting, and on the page from which one is run."""
+    """Return the missing reports, which are the same when a meeting is called and when it is run."""
     form = await world.ask(calling, CallingQuery, CHIEF, body=world.body, settled=True)
     there = (await look(world, meeting, CHIEF)).around.reports
     assert form.reports == there

@@ -71,6 +71,5 @@ async def opens_a_second(window, last):
     await window.fill(**{"class": "Ordinary"})
     await window.fill(title="Saturday clinics", text="That we hold clinics on Saturdays.", date=last, time="17:00")
     await window.send()
-    await expect(window.dialog).to_contain_text("Opened")
-    await window.close()
+    await window.sees("Vote started.")
     await window.sees("Saturday clinics", "must vote for it")

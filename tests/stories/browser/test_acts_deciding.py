@@ -70,15 +70,15 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(who=DENTIST, types="/quorate agree", told=("isn’t at the consensus stage",)),
         Step(who=DENTIST, types="/quorate authority", told=("Nothing was recorded",)),
         Step(who=DENTIST, types="/quorate authorised", told=("Nothing was recorded",)),
-        Step(who=SECRETARY, types="/quorate record", fills=taken, shows=("The channel has been told",)),
+        Step(who=SECRETARY, types="/quorate record", fills=taken, sees=("Proposal withdrawn",)),
         Step(who=DENTIST, types="/quorate object", fills={"words": "I did not call."}, shows=("been told",)),
         Step(who=DENTIST, types="/quorate votes", sees=("Your votes and receipts", "not yours")),
         Step(who=LEAD, types=f"/quorate extend {REF}", sees=("The deadline can’t be changed",)),
-        Step(who=LEAD, types="/quorate withdraw", fills={"reason": "Not yet."}, shows=("The channel has been told",)),
+        Step(who=LEAD, types="/quorate withdraw", fills={"reason": "Not yet."}, sees=("Proposal withdrawn",)),
         Step(who=GP, sees=("has withdrawn", "Not yet.")),
-        Step(who=LEAD, on=("The deadline can’t be changed",), taps="decision.again", shows=("Open it again",)),
-        Step(who=LEAD, types=f"/quorate again {REF}", fills={"date": day, "time": "17:00"}, shows=("Opened",)),
-        Step(who=LEAD, types=f"/quorate again {REF}", fills={"date": day, "time": "17:00"}, shows=("Opened",)),
+        Step(who=LEAD, on=("The deadline can’t be changed",), taps="decision.again", shows=("Start a new vote",)),
+        Step(who=LEAD, types=f"/quorate again {REF}", fills={"date": day, "time": "17:00"}, sees=("Vote started",)),
+        Step(who=LEAD, types=f"/quorate again {REF}", fills={"date": day, "time": "17:00"}, sees=("Vote started",)),
         Step(who=GP, types="/quorate vote", sees=("More than one decision matches",)),
         Step(
             who=GP,
@@ -86,7 +86,12 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             taps="decision.chosen",
             sees=("Only visible to you", "must vote for it"),
         ),
-        Step(who=LEAD, types=f"/quorate withdraw cluster-{YEAR}-3", fills={"reason": "Twice."}, shows=("Withdrawn",)),
+        Step(
+            who=LEAD,
+            types=f"/quorate withdraw cluster-{YEAR}-3",
+            fills={"reason": "Twice."},
+            sees=("Proposal withdrawn",),
+        ),
         Step(
             who=LEAD,
             on=(f"cluster-{YEAR}-2", "must vote for it"),
@@ -94,15 +99,23 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             keeps=True,
             shows=("needed",),
         ),
-        Step(who=LEAD, at=OPEN, taps="decision.withdraw", fills={"reason": "After all not."}, shows=("Withdrawn",)),
-        Step(who=LEAD, types="/quorate open", fills=CLINIC | {"class": "Ordinary", "date": day}, shows=("Opened",)),
+        Step(
+            who=LEAD,
+            at=OPEN,
+            taps="decision.withdraw",
+            fills={"reason": "After all not."},
+            sees=("Proposal withdrawn",),
+        ),
+        Step(
+            who=LEAD, types="/quorate open", fills=CLINIC | {"class": "Ordinary", "date": day}, sees=("Vote started",)
+        ),
         Step(who=LEAD, on=(f"cluster-{YEAR}-4", "must vote for it"), taps="decision.needed", keeps=True),
         Step(
             who=LEAD,
             at=OPEN,
             taps="decision.correct",
             fills={"text": "That we open a second clinic, in May."},
-            shows=(f"cluster-{YEAR}-5 takes the place of cluster-{YEAR}-4",),
+            sees=(f"cluster-{YEAR}-5 replaces cluster-{YEAR}-4",),
         ),
         Step(who=GP, sees=(f"Withdrawn: corrected as cluster-{YEAR}-5",)),
         Step(who=GP, types="/quorate money", shows=("three quarters of the members, and a signatory",)),
@@ -112,7 +125,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(who=DENTIST, on=(f"cluster-{YEAR}-5", "have voted"), taps="decision.needed", keeps=True),
         Step(who=DENTIST, at=OPEN, taps="money.back", fills={"reason": "It is free."}, shows=("Recorded",)),
         Step(who=GP, sees=("commits no money after all", "It is free.")),
-        Step(who=SECRETARY, types="/quorate record", fills=taken, shows=("The channel has been told",)),
+        Step(who=SECRETARY, types="/quorate record", fills=taken, sees=("Proposal withdrawn",)),
     )
 
 
@@ -140,10 +153,9 @@ def agreement_first(day: str) -> tuple[Step, ...]:
     return (
         Step(
             who=LEAD,
-            at=HOME,
-            taps="decision.open",
-            fills={"body": "Talks", "class": "Ordinary"} | CLINIC | {"date": day},
-            shows=("Opened",),
+            types="/quorate open",
+            fills={"body": "Talks"} | CLINIC | {"date": day},
+            sees=("Vote started",),
         ),
         Step(who=GP, **where, types=f"/quorate agree {TALK}", sees=("You agree",)),
         Step(
@@ -194,14 +206,13 @@ def second_tie(day: str) -> tuple[Step, ...]:
     ref, where = f"talks-{YEAR}-2", {"at": "general"}
     fills = {
         "body": "Talks",
-        "class": "Ordinary",
         "title": "Parking",
         "text": "That we mark out bays.",
         "time": "17:00",
     }
     votes = {"vote.for": (LEAD, GP, "Tomos Vaughan"), "vote.against": (DENTIST, "Margaret Osei", "Nia Cadwaladr")}
     return (
-        Step(who=LEAD, at=HOME, taps="decision.open", fills=fills | {"date": day}, shows=("Opened",)),
+        Step(who=LEAD, types="/quorate open", fills=fills | {"date": day}, sees=("Vote started",)),
         Step(who=LEAD, **where, types=f"/quorate move-on {ref}"),
         Step(who=LEAD, **where, sees=(ref, "has moved on to the vote")),
         *(

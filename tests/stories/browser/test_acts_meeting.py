@@ -24,7 +24,6 @@ def before_it(day: str) -> tuple[Step, ...]:
         "item": "Flu clinics",
         "kind": "Financial",
         "nature": "My practice would hold them.",
-        "open_votes": "No, it’s about something else",
     }
     return (
         Step(who=OPTICIAN, types="/quorate alternate", fills={"person": STAND_IN}, shows=("Sent.",)),
@@ -79,7 +78,13 @@ def before_it(day: str) -> tuple[Step, ...]:
         Step(who="Callum Reid", at=MESSAGES, sees=("but not vote",)),
         Step(who=LEAD, types="/quorate invite", shows=("Callum Reid",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="meeting.take-back"),
-        Step(who="Huw Bevan", on=NOTICE, taps="item.conflict", fills=conflict, shows=("asked to rule",)),
+        Step(
+            who="Huw Bevan",
+            on=NOTICE,
+            taps="item.conflict",
+            fills=conflict,
+            sees=("will rule on whether you can take part",),
+        ),
         Step(who=LEAD, at=MESSAGES, on=("Flu clinics", "My practice would"), taps="item.rule.speak", sees=("ruled",)),
         Step(who="Huw Bevan", at=MESSAGES, sees=("speak", "Flu clinics")),
         Step(who=GP, on=NOTICE, taps="meeting.come", sees=("marked as attending",)),

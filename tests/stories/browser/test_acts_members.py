@@ -23,7 +23,13 @@ CARD = (f"cluster-{YEAR}-1", "must vote for it")
 GENERAL = "C0GENERAL"
 OWN = Path(__file__).parents[2] / "rules" / "example" / "allotments.yaml"
 NO_VOTE = {"open_votes": "No, it’s about something else"}
-SHOP = NO_VOTE | {"kind": "Financial", "nature": "My shop", "organisation": "Desai Chemists", "starts_on": "2026-10-01"}
+SHOP = {
+    "about": "The register only",
+    "kind": "Financial",
+    "nature": "My shop",
+    "organisation": "Desai Chemists",
+    "starts_on": "2026-10-01",
+}
 
 OUTSIDER = {
     "contact": "Somebody new",
@@ -53,19 +59,24 @@ STANDING_IN = (
 )
 
 INTERESTS = (
-    Step(who=PHARMACIST, at=HOME, taps="interest.declare", fills=SHOP, shows=("Your interest is in the register",)),
+    Step(who=PHARMACIST, types="/quorate interests", keeps=True),
+    Step(who=PHARMACIST, at=OPEN, taps="interest.declare", fills=SHOP, sees=("Added to the register",)),
     Step(who=PHARMACIST, types="/quorate clauses", shows=("Terms of reference", "Clause 3.2.4", "How it is read")),
     Step(who=PHARMACIST, types="/quorate members", sees=("Members of", "Read the terms")),
     Step(who=PHARMACIST, on=("Members of", "Read the terms"), taps="terms.read", shows=("Clause 3.2.4",)),
     Step(who=PHARMACIST, types="/quorate interests", keeps=True, shows=("Desai Chemists",)),
     Step(
-        who=PHARMACIST, at=OPEN, taps="interest.change", fills=NO_VOTE | {"nature": "My two shops"}, shows=("Recorded",)
+        who=PHARMACIST,
+        at=OPEN,
+        taps="interest.change",
+        fills=NO_VOTE | {"nature": "My two shops"},
+        sees=("Register updated",),
     ),
     Step(who=PHARMACIST, types="/quorate interests", keeps=True, shows=("My two shops",)),
-    Step(who=PHARMACIST, at=OPEN, taps="interest.end", sends=True, shows=("Recorded",)),
+    Step(who=PHARMACIST, at=OPEN, taps="interest.end", sends=True, sees=("Removed from the register",)),
     Step(who=LEAD, types="/quorate interests", keeps=True, shows=("Anita Desai",)),
     Step(who=LEAD, at=OPEN, taps="interests.show", shows=("Pan Cluster",)),
-    Step(who=LEAD, types="/quorate confirm", shows=("right and complete",)),
+    Step(who=LEAD, types="/quorate confirm", shows=("correct and complete",)),
 )
 
 LANGUAGES = (
@@ -91,8 +102,8 @@ BUDGETS = (
         fills={**YEARS_MONEY, "amount": "40,000"},
         shows=("Left of “The year’s money” now: £40,000",),
     ),
-    Step(who=SECRETARY, types="/quorate decisions", sees=("Left of “The year’s money”: £40,000",)),
-    Step(who=SECRETARY, on=("Left of “The year’s money”",), taps="budgets.show", sees=("Entered by",)),
+    Step(who=SECRETARY, types="/quorate decisions", sees=("The year’s money: £40,000 left",)),
+    Step(who=SECRETARY, on=("The year’s money: £40,000 left",), taps="budgets.show", sees=("Entered by",)),
     Step(
         who=SECRETARY,
         on=("Entered by", "The PCPG"),

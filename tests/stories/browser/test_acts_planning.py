@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.stories.acts import MESSAGES, OPEN, Step, play
+from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
@@ -42,12 +42,18 @@ LEAD, GP = "Carys Llewellyn", "Dr Rhodri Pugh"
 FRIDGE = {"title": "A second fridge", "text": "That we buy a second fridge.", "amount": "900"}
 BOAT = {"title": "A boat", "text": "That we buy a boat."}
 PROPOSED = (
-    Step(who=GP, types="/quorate open", fills=FRIDGE, shows=("Sent to those who can open it",)),
-    Step(who=GP, types="/quorate open", fills=BOAT, shows=("those who can open it",)),
-    Step(who=LEAD, at=MESSAGES, on=("proposes a decision", "A boat"), taps="proposal.decline", fills={"reason": "No."}),
-    Step(who=GP, at=MESSAGES, sees=("has declined your proposal", "A boat")),
-    Step(who=LEAD, at=MESSAGES, on=("proposes a decision", "A second fridge"), taps="proposal.take", keeps=True),
-    Step(who=LEAD, at=OPEN, fills={"class": "Financial"}, shows=("Opened.",)),
+    Step(who=GP, types="/quorate open", fills=FRIDGE, sees=("Proposal sent",)),
+    Step(who=GP, types="/quorate open", fills=BOAT, sees=("Proposal sent",)),
+    Step(
+        who=LEAD,
+        at=MESSAGES,
+        on=("Will you start this vote?", "A boat"),
+        taps="proposal.decline",
+        fills={"reason": "No."},
+    ),
+    Step(who=GP, at=MESSAGES, sees=("declined to start a vote", "A boat")),
+    Step(who=LEAD, at=MESSAGES, on=("Will you start this vote?", "A second fridge"), taps="proposal.take", keeps=True),
+    Step(who=LEAD, at=OPEN, fills={"class": "Financial"}, sees=("Vote started.",)),
 )
 
 
@@ -55,10 +61,11 @@ def confided(day):
     """The Lead opens a confidential decision, and sees that it was marked so by mistake."""
     rota = {"title": "The rota", "text": "That it changes.", "confidential": "It names staff", "date": day}
     return (
-        Step(who=LEAD, types="/quorate open", fills={**rota, "class": "Ordinary", "time": "17:00"}, shows=("open",)),
+        Step(who=LEAD, types="/quorate open", taps="open.more", keeps=True, shows=("Reason for confidentiality",)),
+        Step(who=LEAD, at=OPEN, fills={**rota, "class": "Ordinary", "time": "17:00"}, sees=("Vote started.",)),
         Step(who=GP, sees=("A confidential matter", "It names staff")),
         Step(who=LEAD, on=("A confidential matter",), taps="decision.needed", keeps=True, shows=("The rota",)),
-        Step(who=LEAD, at=OPEN, taps="decision.disclose", shows=("Recorded",)),
+        Step(who=LEAD, at=OPEN, taps="decision.disclose", shows=("no longer confidential",)),
         Step(who=GP, sees=("The rota", "That it changes.")),
     )
 
@@ -72,13 +79,38 @@ async def test_a_member_proposes_a_decision_and_the_lead_takes_it_up(demo, visit
     await play(await visit(), PROPOSED)
 
 
+async def test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting(demo, visit):
+    meeting = {"time": "14:00", "matters": "Flooding"}
+    steps = (
+        Step(who=LEAD, types="/quorate new", taps="decision.open", shows=("Start a vote",)),
+        Step(who=LEAD, at=HOME, taps="decision.new", keeps=True, shows=("Chair’s action",)),
+        Step(who=LEAD, at=OPEN, taps="new.body", picks="Planning", shows=("allow decisions only at meetings",)),
+        Step(who=LEAD, types="/quorate new", taps="decision.urgent-vote", keeps=True, shows=("Links to papers",)),
+        Step(who=LEAD, at=OPEN, fills=FRIDGE, sees=("Vote started.",)),
+        Step(who=GP, types="/quorate new", taps="meeting.request", fills={"title": "Flooding"}, sees=("Request sent",)),
+        Step(who=LEAD, at=MESSAGES, on=("has requested a meeting",), taps="meeting.call-extra", fills=meeting),
+        Step(who=GP, sees=("Additional meeting", "Flooding")),
+    )
+    await play(await visit(), steps)
+
+
+async def test_a_member_of_two_committees_declares_on_a_vote_and_in_the_register(demo, visit):
+    window = await visit("U0LEAD", "C0PCPG")
+    await window.type("/quorate declare")
+    await window.fill(body="Rhydfelin Cluster", kind="Financial", nature="My practice is next door.")
+    await window.field("register").get_by_text("Add this to the register too").click()
+    await window.fill(organisation="Rhydfelin Surgery")
+    await window.send()
+    await window.sees("Interest declared.", "Added to the register.")
+
+
 async def test_the_lead_says_whether_two_matters_are_the_same(demo, visit):
     day = (datetime.fromisoformat((await demo.move(seconds=1))["now"]) + timedelta(days=10)).date().isoformat()
     vote = {**FRIDGE, "class": "Financial", "date": day, "time": "17:00"}
     notice = {"kind": "dditional", "date": day, "time": "14:00", "matters": "Second fridges\nFridge repairs"}
     asked = "Are these the same matter?"
     steps = (
-        Step(who=LEAD, types="/quorate open", fills=vote, shows=("Opened.",)),
+        Step(who=LEAD, types="/quorate open", fills=vote, sees=("Vote started.",)),
         Step(who=LEAD, types="/quorate meeting new", fills=notice, sees=("Meeting called.",)),
         Step(who=LEAD, at=MESSAGES, on=(asked, "Second fridges"), taps="matter.same", sees=("it’s the same matter",)),
         Step(who=LEAD, at=MESSAGES, on=(asked, "repairs"), taps="matter.different", sees=("a different matter",)),

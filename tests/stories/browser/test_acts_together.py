@@ -34,12 +34,12 @@ def a_meeting(day):
     return (
         Step(who=NORTH, at="general", types="/quorate meeting"),
         Step(who=NORTH, at="general", on=("Meetings",), taps="petition.ask", fills={"title": "The roof"}),
-        Step(who=SOUTH, at="general", on=("asks for a meeting", "1 of the 3"), taps="petition.join"),
-        Step(who=EAST, at="general", on=("asks for a meeting", "2 of the 3"), taps="petition.join"),
-        Step(who=EAST, at="general", sees=("Enough members ask for it", "can call it themselves")),
-        Step(who=CHAIR, at=MESSAGES, on=("The roof", "Please call it"), taps="petition.call", keeps=True),
+        Step(who=SOUTH, at="general", on=("has requested a meeting", "1 of the 3"), taps="petition.join"),
+        Step(who=EAST, at="general", on=("has requested a meeting", "2 of the 3"), taps="petition.join"),
+        Step(who=EAST, at="general", sees=("Enough members support this", "these members can call it")),
+        Step(who=CHAIR, at=MESSAGES, on=("The roof", "Enough members support this"), taps="petition.call", keeps=True),
         Step(who=CHAIR, at=OPEN, fills=called, shows=("is on its way",)),
-        Step(who=NORTH, at="general", sees=("asks for a meeting", "It has been called")),
+        Step(who=NORTH, at="general", sees=("has requested a meeting", "The meeting has been called")),
     )
 
 
@@ -53,15 +53,15 @@ def a_seconder(day):
         "time": "17:00",
     }
     return (
-        Step(who=NORTH, at="general", types="/quorate open", fills=roof, shows=("The vote opens by itself",)),
-        Step(who=SOUTH, at="general", on=("proposes a decision", "Mend the roof"), taps="petition.join"),
-        Step(who=EAST, at="general", sees=("proposes a decision", "The vote is open")),
+        Step(who=NORTH, at="general", types="/quorate open", fills=roof, sees=("The vote starts once",)),
+        Step(who=SOUTH, at="general", on=("has proposed a vote", "Mend the roof"), taps="petition.join"),
+        Step(who=EAST, at="general", sees=("has proposed a vote", "The vote has started")),
         Step(who=EAST, at="general", on=("Mend the roof",), taps="vote.for", told=("Mend the roof",)),
         Step(who=EAST, at="general", on=("Mend the roof",), taps="decision.needed", keeps=True),
-        Step(who=EAST, at=OPEN, taps="petition.stop", shows=("Recorded",)),
-        Step(who=CHAIR, at="general", on=("asks to stop the vote",), taps="petition.join"),
-        Step(who=SOUTH, at="general", on=("asks to stop the vote",), taps="petition.join"),
-        Step(who=NORTH, at="general", sees=("asks to stop the vote", "The vote has stopped")),
+        Step(who=EAST, at=OPEN, taps="petition.stop", shows=("Request posted",)),
+        Step(who=CHAIR, at="general", on=("has asked to stop this vote",), taps="petition.join"),
+        Step(who=SOUTH, at="general", on=("has asked to stop this vote",), taps="petition.join"),
+        Step(who=NORTH, at="general", sees=("has asked to stop this vote", "The vote has stopped")),
     )
 
 
@@ -101,8 +101,8 @@ async def test_a_policy_is_discussed_reworded_carried_and_vetoed(demo, visit):
     steps = (
         Step(who=CHAIR, at="general", types="/quorate open", fills=policy),
         Step(who=CHAIR, at="general", on=("Reviews", "Open for discussion"), taps="decision.needed", keeps=True),
-        Step(who=CHAIR, at=OPEN, taps="decision.correct", shows=("The time starts again",), keeps=True),
-        Step(who=CHAIR, at=OPEN, fills={"title": "Second readers"}, shows=("takes the place of",)),
+        Step(who=CHAIR, at=OPEN, taps="decision.correct", shows=("Voting starts again",), keeps=True),
+        Step(who=CHAIR, at=OPEN, fills={"title": "Second readers"}, sees=("Corrected.", "replaces")),
     )
     await play(window, steps)
     await demo.move(seconds=8 * 86400)

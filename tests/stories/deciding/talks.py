@@ -57,8 +57,7 @@ async def opens(workspace, channel, **more):
     await workspace.slack.command("U0LEAD", channel, "/quorate open")
     day = (now + timedelta(days=3)).date().isoformat()
     outcome = await workspace.fill_in("U0LEAD", **MATTER, date=day, time="17:00", **more)
-    assert outcome.result == "update", outcome
-    await workspace.slack.close("U0LEAD")
+    assert outcome.result == "clear", outcome
 
 
 async def general_card(workspace, words):

@@ -6,6 +6,7 @@ from datetime import datetime
 
 import pytest
 
+from tests.stories.forms import list_fields, wait_for_confirmation
 from tests.stories.meetings.running import THERE, begun, fill_in
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
@@ -36,7 +37,7 @@ async def test_twelve_chairs_are_no_ordinary_matter_until_somebody_says_so_and_t
     }
     assert "for decisions with no spending" in (await workspace.fill_in("U0LEAD", money="some")).errors["class"]
     await workspace.fill_in("U0LEAD", money="none")
-    assert "Opened." in page(workspace)
+    await wait_for_confirmation(workspace, "U0LEAD", "Vote started.")
     card = await workspace.said("twelve chairs")
     assert "who says that it commits no money." in shown(card)
 
@@ -48,19 +49,16 @@ async def test_who_chooses_a_financial_kind_instead_need_not_answer_whether_it_c
     await workspace.fill_in("U0LEAD", **matter, date=day, time="17:00")
     assert NAMED in page(workspace)
     await workspace.fill_in("U0LEAD", **{"class": "financial", "amount": "3000"})
-    assert "Opened." in page(workspace)
+    await wait_for_confirmation(workspace, "U0LEAD", "Vote started.")
 
 
-async def test_whoever_decides_alone_is_asked_as_soon_as_an_ordinary_kind_is_chosen(workspace):
+async def test_a_chairs_action_without_a_cost_is_not_taken_until_the_chair_says_that_there_is_no_spending(workspace):
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate urgent")
-    asked = "You decide this alone. Does it commit money?"
-    assert asked not in page(workspace)
-    (kind,) = [one for one in workspace.slack.view("U0LEAD")["blocks"] if one.get("block_id") == "class"]
-    ordinary, financial = kind["element"]["options"][:2]
-    await workspace.slack.press_view("U0LEAD", "open.class", ordinary)
-    await workspace.until(lambda: asked in page(workspace), "the question")
-    await workspace.slack.press_view("U0LEAD", "open.class", financial)
-    await workspace.until(lambda: asked not in page(workspace), "a form without it")
+    assert "money" not in list_fields(workspace, "U0LEAD")
+    outcome = await workspace.fill_in("U0LEAD", title="Close early", text="That we close early.", reason="Snow.")
+    assert outcome.result == "update"
+    assert set((await workspace.fill_in("U0LEAD")).errors) == {"money"}
+    assert (await workspace.fill_in("U0LEAD", money="none")).result == "clear"
 
 
 async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_commits_money(workspace):

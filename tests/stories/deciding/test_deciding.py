@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from tests.stories.deciding.talks import GENERAL, SEATS, answered, general_card, opens, page, talks, workspace
+from tests.stories.forms import wait_for_confirmation
 from tests.stories.workspace import CHANNEL
 from tests.stories.workspace import shown as as_shown
 from tests.stories.years import YEAR
@@ -40,12 +41,12 @@ async def test_the_lead_decides_urgently_and_every_member_is_told_why_at_once(wo
     await workspace.slack.command("U0GP", CHANNEL, "/quorate urgent")
     assert "3.2.8" in page(workspace, "U0GP")
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate urgent")
-    facts = {"title": "A new freezer", "text": "That we buy a freezer.", "class": "financial", "amount": "900"}
+    facts = {"title": "A new freezer", "text": "That we buy a freezer.", "amount": "900"}
     outcome = await workspace.fill_in("U0LEAD", **facts, reason="The vaccines are thawing.")
-    assert outcome.result == "update", outcome
-    assert "All members have been told" in page(workspace, "U0LEAD")
+    assert outcome.result == "clear", outcome
+    await wait_for_confirmation(workspace, "U0LEAD", "Members have been told")
     for member in set(SEATS.values()) - {"U0LEAD"}:
-        told = await workspace.told(member, "has decided")
+        told = await workspace.told(member, "Chair’s action taken")
         assert "The vaccines are thawing." in told["text"]
     await workspace.told("U0SIGNATORY", "please sign")
 
@@ -63,7 +64,7 @@ async def test_a_deadline_is_never_moved_and_the_matter_opens_again_with_everyth
     assert "wound" in page(workspace, "U0LEAD").lower()
     now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
     day = (now + timedelta(days=5)).date().isoformat()
-    assert (await workspace.fill_in("U0LEAD", date=day, time="17:00")).result == "update"
+    assert (await workspace.fill_in("U0LEAD", date=day, time="17:00")).result == "clear"
     await workspace.until(lambda: len(workspace.cards()) == 2, "the new card")
 
 
@@ -120,7 +121,7 @@ async def test_a_member_calls_a_vote_on_what_the_plan_agreed(demo, visit):
     facts |= {"date": (now + timedelta(days=3)).date().isoformat(), "time": "17:00"}
     await demo.slack.press_view("U0LEAD", "open.class", "planned")
     await demo.until(lambda: "plan_line" in page(demo, "U0LEAD"), "the field for the plan's line")
-    assert (await demo.fill_in("U0LEAD", **facts, plan_line="IMTP 4.2")).result == "update"
+    assert (await demo.fill_in("U0LEAD", **facts, plan_line="IMTP 4.2")).result == "clear"
     card = await demo.said("goes to the next meeting for ratification without a vote")
     assert "Any member can call a vote until" in card["text"]
     assert "vote.for" not in str(card["blocks"])

@@ -32,7 +32,7 @@ async def test_the_form_keeps_the_deadline_and_only_one_message_is_new_in_the_ch
     before = len(workspace.slack.messages(CHANNEL, "U0LEAD"))
     await starts_correcting(workspace, card)
     outcome = await workspace.fill_in("U0LEAD", text="That we open a second clinic, in May.")
-    assert outcome.result == "update", outcome
+    assert outcome.result == "clear", outcome
     assert f"cluster-{YEAR}-3" in shown(await workspace.said("in May"))
     await workspace.said(f"Withdrawn: corrected as cluster-{YEAR}-3.")
     assert len(workspace.slack.messages(CHANNEL, "U0LEAD")) == before + 1
@@ -47,7 +47,7 @@ async def test_where_somebody_has_voted_meanwhile_it_can_be_withdrawn_by_the_nex
     assert "someone has already voted" in shown
     assert "Nothing was recorded" in shown
     await workspace.slack.press_view("U0LEAD", "decision.withdraw")
-    assert (await workspace.fill_in("U0LEAD", reason="A typing mistake.")).result == "update"
+    assert (await workspace.fill_in("U0LEAD", reason="A typing mistake.")).result == "clear"
     await workspace.said("A typing mistake.")
 
 
@@ -57,13 +57,11 @@ async def test_papers_stand_on_the_card_and_stay_when_a_mistake_is_put_right_or_
     card = await card_of(workspace, 2)
     assert f"Papers: {rota}" in shown(card)
     await starts_correcting(workspace, card)
-    assert (await workspace.fill_in("U0LEAD", text="That we open a clinic in May.")).result == "update"
-    await workspace.slack.close("U0LEAD")
+    assert (await workspace.fill_in("U0LEAD", text="That we open a clinic in May.")).result == "clear"
     card = await card_of(workspace, 3)
     assert f"Papers: {rota}" in shown(card)
     await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate withdraw cluster-{YEAR}-3")
     await workspace.fill_in("U0LEAD", reason="Later.")
-    await workspace.slack.close("U0LEAD")
     await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate again cluster-{YEAR}-3")
     assert rota in page(workspace, "U0LEAD")
 

@@ -6,6 +6,7 @@ import pytest
 
 from bot.terms import reading
 from tests.databases import sqlite_url
+from tests.stories.forms import wait_for_confirmation
 from tests.stories.workspace import open_workspace
 
 
@@ -23,13 +24,12 @@ async def workspace(tmp_path, monkeypatch):
 
 
 async def test_a_member_takes_no_part_and_thinks_better_of_it(workspace):
-    for votes, said in (("no", "you take no part in this"), ("yes", "you vote on this all the same")):
+    for votes, said in (("no", "You’re taking no part"), ("yes", "You can still vote")):
         await workspace.tap("U0DENTAL", "conflict.declare")
         await workspace.fill_in(
             "U0DENTAL", kind="financial", nature="My practice would rent the room out.", votes=votes
         )
-        assert said in str(workspace.slack.view("U0DENTAL"))
-        await workspace.slack.close("U0DENTAL")
+        await wait_for_confirmation(workspace, "U0DENTAL", said)
     await workspace.tap("U0DENTAL", "vote.for")
     await workspace.told("U0DENTAL", "You voted for")
     assert "My practice would rent" not in str(workspace.slack.dms("U0LEAD"))

@@ -38,11 +38,11 @@ async def test_a_proposal_that_is_taken_up_is_asked_about_and_the_question_survi
     await rule_out(room, "DENTAL", "LEAD")
     await room.types("GP", "/quorate open")
     await room.sends("GP", title=REVISED["title"], text=REVISED["text"])
-    await room.taps("LEAD", "proposal.take", on="proposes a decision for")
+    await room.taps("LEAD", "proposal.take", on="Will you start this vote?")
     asked = await room.sends("LEAD", **{"class": "ordinary"}, date=room.day(5).isoformat(), time="12:00")
     assert "Dental van (cluster-2026-" in asked
     assert QUESTION in await room.taps("LEAD", "open.date", room.day(6).isoformat())
-    assert "Opened." in await answer(room, "LEAD", "Yes")
+    await answer(room, "LEAD", "Yes")
     assert "6 of the 11 members" in await room.said("Bevan Motors")
 
 
@@ -71,9 +71,15 @@ async def test_a_motion_under_another_item_is_asked_about(room):
 async def test_chairs_action_on_a_similar_matter_waits_for_the_secretary(room):
     await rule_out(room, "LEAD", "SECRETARY")
     await room.types("LEAD", "/quorate urgent")
-    urgent = {**REVISED, "class": "financial", "amount": "900", "reason": "The offer ends at midday."}
+    urgent = {
+        "title": REVISED["title"],
+        "text": REVISED["text"],
+        "amount": "900",
+        "reason": "The offer ends at midday.",
+    }
     assert QUESTION in await room.sends("LEAD", **urgent)
-    assert "This is not decided yet" in await answer(room, "LEAD", "No")
+    await answer(room, "LEAD", "No")
+    await room.confirmation("LEAD", "This is not decided yet")
     await room.told("SECRETARY", "wants to take chair’s action")
     await room.taps("SECRETARY", "matter.different", on="wants to take chair’s action")
     await room.told("LEAD", "The chair’s action has been taken")

@@ -129,8 +129,8 @@ async def test_in_the_night_in_which_clocks_go_back_the_form_asks_which_time_is_
     await workspace.slack.press_view(LEAD, "open.class", "ordinary")
     await workspace.slack.press_view(LEAD, "open.date", night.date().isoformat())
     await workspace.slack.press_view(LEAD, "open.time", "01:30")
-    assert "Which one do you mean?" in page(workspace, LEAD)
-    assert "The first: 01:30 BST, summer time" in page(workspace, LEAD)
+    assert "Which time do you mean?" in page(workspace, LEAD)
+    assert "The first: 1:30am, summer time" in page(workspace, LEAD)
     values = {
         "title": "Parking",
         "text": "That we do.",

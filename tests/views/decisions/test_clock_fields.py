@@ -33,10 +33,10 @@ def test_both_forms_ask_which_of_two_is_meant_and_keep_the_answer():
     for view in forms(TWICE):
         check_view(view, kind="modal")
         said = read(view["blocks"])
-        asked = said.index("That night the clocks go back, so this time comes twice. Which one do you mean?")
+        asked = said.index("The clocks go back that night. Which time do you mean?")
         assert said[asked + 1 : asked + 3] == [
-            "( ) The first: 01:30 BST, summer time",
-            "( ) The second: 01:30 GMT, winter time",
+            "( ) The first: 1:30am, summer time",
+            "( ) The second: 1:30am, winter time",
         ]
         assert _field(view)["element"]["initial_option"]["value"] == "second"
 
@@ -47,7 +47,7 @@ def test_both_forms_say_which_are_the_nearest_to_a_time_that_does_not_exist():
         said = " ".join(read(view["blocks"]))
         assert "the time you chose doesn’t exist" in said
         assert "Sunday 28 March 2027 at 00:30 GMT or Sunday 28 March 2027 at 02:30 BST" in said
-        assert "comes twice" not in said
+        assert "Which time do you mean?" not in said
 
 
 def test_on_any_other_night_nothing_is_asked():

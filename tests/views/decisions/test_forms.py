@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import dataclasses
 import re
+from datetime import datetime
 
 import pytest
 
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Channel, Choice
+from bot.services.decisions.decision_types import infer_type
 from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
 from bot.views.decisions import opening_form
@@ -17,7 +19,7 @@ from tests.views import briefs as b
 from tests.views import every
 from tests.views.reading import read
 
-SAY = words()
+SAY = words().at(b.OPENED)
 IN_ORDER = Finding(code="in-order", met=True)
 
 
@@ -38,16 +40,14 @@ def test_a_decision_is_opened_by_answering_plain_questions():
     view = opening_form.opening([_opening()], SAY)
     assert view["callback_id"] == "decision.open"
     assert view["private_metadata"] == "B0"
-    assert _names(view) == ["title", "text", "papers", "class", "amount", "confidential", "date", "time"]
+    assert _names(view) == ["title", "text", "amount", "class", "date", "time", "papers"]
     assert read([_field(view, "class")])[:4] == [
-        "What kind of decision is it?",
+        "Type of decision",
         "( ) Ordinary – more than half of the members",
         "( ) Financial – three quarters of the members, and a signatory",
         "( ) Agreed in the plan (IMTP) – ratified at the next meeting, and a signatory",
     ]
-    assert read(view["blocks"])[-1] == (
-        "The earliest you can choose now: Tuesday 1 December 2026 at 17:00 GMT (clause 3.2.6)."
-    )
+    assert _field(view, "date")["hint"]["text"] == "Earliest: Tue 1 Dec, 5pm"
 
 
 def test_day_and_time_are_filled_in_already_by_the_readers_clock_and_stay_as_they_are_changed():
@@ -79,7 +79,7 @@ def test_what_was_entered_stands_there_again_with_what_is_wrong_beneath_its_fiel
     assert _field(view, "title")["element"]["initial_value"] == "Clinic"
     assert _field(view, "plan_line")["element"]["initial_value"] == "2.1"
     said = read(view["blocks"])
-    assert said[said.index("Last day for votes") + 1] == "Choose a deadline in the future."
+    assert said[said.index("Closes") + 2] == "Choose a deadline in the future."
 
 
 @pytest.mark.parametrize(
@@ -94,7 +94,7 @@ def test_a_last_day_for_votes_that_is_a_bank_holiday_is_called_one(day, said):
 def test_the_hint_of_a_chosen_class_is_the_clause_itself():
     view = opening_form.opening([_opening()], SAY, entered={"class": "financial"})
     assert _field(view, "class")["hint"]["text"] == (
-        "The terms say: “decisions where there is a financial implication” (clause 3.2.4)"
+        "Your terms of reference say: “decisions where there is a financial implication”"
     )
 
 
@@ -108,7 +108,7 @@ def test_somebody_who_may_not_open_a_decision_gets_the_clause_and_no_form():
     ]
 
 
-@pytest.mark.parametrize("draw", [decision_forms.conflict, decision_forms.alternate, decision_forms.proxy])
+@pytest.mark.parametrize("draw", [decision_forms.alternate, decision_forms.proxy])
 def test_somebody_in_attendance_gets_the_clause_and_no_form(draw):
     brief = b.opened(reader=b.reader("finance", attendee="finance", owes=False))
     view = draw(brief, SAY)
@@ -116,13 +116,52 @@ def test_somebody_in_attendance_gets_the_clause_and_no_form(draw):
     assert re.match(r"Nothing was recorded\. [^.]+ \(clause 2\.2\)\.", read(view["blocks"])[0])
 
 
-def test_a_conflict_is_one_of_four_kinds_each_with_a_plain_gloss():
-    view = decision_forms.conflict(b.opened(reader=b.reader()), SAY)
-    assert (view["callback_id"], view["private_metadata"]) == ("conflict.declare", "D000000001")
-    options = _field(view, "kind")["element"]["options"]
-    assert [one["value"] for one in options] == ["financial", "professional", "personal", "indirect"]
-    assert all(one["description"]["text"] for one in options)
-    assert _names(view) == ["kind", "nature"]
+def _with_types(**changes):
+    """Return the cluster with only these types of decision, each a change to the named shipped type."""
+    terms = b.terms()
+    classes = {name: dataclasses.replace(terms.classes[base], id=name) for name, base in changes.items()}
+    return dataclasses.replace(terms, classes=classes)
+
+
+@pytest.mark.parametrize(
+    ("types", "inferred", "is_asked"),
+    [
+        ({"plain": "ordinary"}, ("plain", "plain"), None),
+        ({"plain": "ordinary", "money": "financial"}, ("plain", "money"), None),
+        ({"plan": "planned", "plain": "ordinary", "money": "financial"}, ("plain", "money"), "optional"),
+        ({"plan": "planned", "plain": "ordinary"}, ("plain", "plain"), "optional"),
+        ({"plain": "ordinary", "small": "financial", "large": "financial"}, ("", ""), "required"),
+        ({"plain": "ordinary", "policy": "ordinary", "money": "financial"}, ("", ""), "required"),
+    ],
+)
+def test_the_cost_chooses_the_type_only_where_the_rules_leave_no_doubt(types, inferred, is_asked):
+    terms = _with_types(**types)
+    assert {infer_type(terms, Channel.REMOTE, cost) for cost in ("", " ", "0")} == {inferred[0]}
+    assert {infer_type(terms, Channel.REMOTE, cost) for cost in ("450", "0.01", "lots")} == {inferred[1]}
+    view = opening_form.opening([_opening(terms=terms)], SAY)
+    asked = "class" in _names(view) and ("optional" if _field(view, "class")["optional"] else "required")
+    assert (asked or None) == is_asked
+
+
+def test_rarely_used_fields_wait_behind_a_button_unless_one_has_a_value():
+    several = [_opening(), _opening(body=b.body(id="B1", name="Another"))]
+    assert _names(opening_form.opening(several, SAY)) == ["body", "title", "text", "amount", "class", "date", "time"]
+    for entered in ({opening_form.MORE: "yes"}, {"confidential": "It names staff"}):
+        assert _names(opening_form.opening(several, SAY, entered))[7:] == [
+            "papers",
+            "confidential",
+            "plan_line",
+            "project",
+        ]
+
+
+@pytest.mark.parametrize(
+    ("earliest", "preset"),
+    [("10:30", ("2026-12-01", "11:00")), ("10:31", ("2026-12-01", "12:00")), ("23:10", ("2026-12-02", "00:30"))],
+)
+def test_an_urgent_vote_closes_at_the_first_full_hour_that_leaves_time_to_type(earliest, preset):
+    brief = _opening(earliest=datetime.fromisoformat(f"2026-12-01T{earliest}+00:00"))
+    assert tuple(opening_form.preset_earliest_close(brief).values()) == preset
 
 
 def test_the_form_for_an_alternate_uses_the_bodys_own_word():
@@ -197,7 +236,7 @@ def test_where_the_record_says_who_was_there_the_form_can_be_sent_off_as_it_is()
 
 
 def test_nobody_is_offered_to_decide_alone_what_the_plan_has_agreed():
-    view = opening_form.opening([_opening()], SAY, form_of="urgent")
+    view = opening_form.opening([_opening()], SAY, {"class": "ordinary"}, form_of="urgent")
     assert [one["value"] for one in _field(view, "class")["element"]["options"]] == ["ordinary", "financial"]
 
 

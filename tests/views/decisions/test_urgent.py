@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.views.messages import RENDER
 from tests.views import briefs as b
-from tests.views.decisions.seeking import IT, SAY, message
+from tests.views.decisions.seeking import SAY, message
 from tests.views.reading import read
 
 SIGNS = Outcome(result=Result.CARRIED, waiting_for=frozenset({Waiting.SIGNATURE}))
@@ -25,12 +25,15 @@ def urgent(outcome=SIGNS, **changes):
 @pytest.mark.parametrize("kind", ["card", "urgent-decided", "matter-told"])
 def test_who_decided_for_how_much_and_why_it_could_not_wait_come_first(kind):
     lines = read(RENDER[kind](urgent(), {}, SAY).blocks)
-    assert lines[:3] == [
-        f"Carys Llewellyn has decided urgently: {IT} – £12,500.",
-        "Why it could not wait: The freezer has failed.",
+    assert lines[:6] == [
+        "Chair’s action taken",
+        "Wound-care clinic",
+        "£12,500 · By Carys Llewellyn",
         f"> {b.TEXT}",
+        "Why it couldn’t wait:",
+        "> The freezer has failed.",
     ]
-    assert lines[-1] == "An urgent decision needs no vote (clause 3.2.8)."
+    assert lines[-1] == "cluster-2026-3"
     assert not [word for word in ("Opened", "Closed", "Carried", "Carys Llewellyn (") if word in " ".join(lines)]
 
 
@@ -45,21 +48,21 @@ def test_it_says_what_it_waits_for_and_then_who_signed():
 @pytest.mark.parametrize(
     ("outcome", "said"),
     [
-        (Outcome(result=Result.UNDETERMINED, waiting_for=frozenset({Waiting.RULING})), "wants to decide urgently"),
-        (Outcome(result=Result.INQUORATE), f"Not decided: {IT} – £12,500."),
+        (Outcome(result=Result.UNDETERMINED, waiting_for=frozenset({Waiting.RULING})), "Chair’s action, not yet final"),
+        (Outcome(result=Result.INQUORATE), "Chair’s action not taken"),
     ],
 )
 def test_what_is_not_decided_is_not_told_as_decided(outcome, said):
     text, _ = message("card", urgent(outcome))
     assert said in text
-    assert "has decided" not in text
+    assert "action taken" not in text
 
 
 def test_members_read_that_they_were_voting_on_the_same_matter():
     text, _ = message("urgent-decided", urgent(), {"before": "cluster-2026-1", "ended": "open"})
-    assert "The members are still voting on the same matter: cluster-2026-1." in text
+    assert "Members are still voting on the same business (cluster-2026-1)." in text
     text, _ = message("urgent-decided", urgent(), {"before": "cluster-2026-1", "ended": "lost"})
-    assert "The same matter was decided before, as cluster-2026-1: Not carried." in text
+    assert "Earlier result on the same business: Not carried (cluster-2026-1)." in text
 
 
 def test_what_the_members_vote_on_keeps_its_card():

@@ -142,9 +142,9 @@ def test_each_invitation_can_be_taken_back_where_guests_are_invited():
 def test_whoever_runs_the_meeting_sees_who_is_silent_who_is_recused_and_what_absent_members_say():
     full = dataclasses.replace(with_around(brief()), items=items_with_recusal("Winter pressures"))
     said = " ".join(read(meeting_pages.run(full, SAY)["blocks"]))
-    assert "Have not said yet whether they have anything to declare (clause 3.2.7): @U0GP." in said
+    assert "No declaration received from @U0GP." in said
     done = dataclasses.replace(full, around=dataclasses.replace(full.around, undeclared=()))
-    assert "anything to declare" not in " ".join(read(meeting_pages.run(done, SAY)["blocks"]))
+    assert "No declaration received" not in " ".join(read(meeting_pages.run(done, SAY)["blocks"]))
     assert "Not voting on this item because of an interest: General Practice Collaborative Lead" in said
     assert "For this item: Not quorate: 2 present, 6 needed." in said
     assert "Shared beforehand by @U0DENTAL (General Practice Collaborative Lead), on: the whole agenda" in said
@@ -173,7 +173,7 @@ def test_a_member_who_has_answered_is_not_asked_again():
     ]
     done = AT_MEETINGS["declare-asked"](with_around(called(), mine=()), DATA, SAY)
     assert [one["action_id"] for one in buttons(done.blocks)] == ["item.conflict", "agenda.show"]
-    assert "You have answered." in done.text
+    assert "You’ve answered." in done.text
 
 
 def test_an_absent_member_is_offered_a_deputy_views_and_a_proxy_and_reads_what_is_arranged():
@@ -228,5 +228,5 @@ def test_the_text_to_send_names_people_and_the_form_offers_those_without_a_copy(
     (field,) = [one for one in page["blocks"] if one.get("block_id") == "recipients"]
     assert [one["value"] for one in field["element"]["options"]] == ["C9"]
     assert "initial_options" not in field["element"]  # nobody is recorded as having them by a tap too quick
-    assert page["submit"]["text"] == "Yes, I have sent them"
+    assert page["submit"]["text"] == "Mark as sent"
     assert "Huw Bevan" in " ".join(read(page["blocks"]))

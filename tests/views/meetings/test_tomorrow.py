@@ -35,9 +35,9 @@ def test_it_says_what_where_and_on_what_and_asks_about_conflicts_and_whether_one
     said = read(told.blocks)
     assert said[0] == "Additional meeting of Rhydfelin Cluster"
     assert "Where: Winter pressures" in said
-    assert "- To ratify: “Winter pressures” (cluster-2026-3)" in said
+    assert "- For ratification: “Winter pressures” (cluster-2026-3)" in said
     assert "- Declarations of interest" not in said
-    assert "Do you have a conflict of interest with anything on it (clause 3.2.7)?" in said
+    assert "Do you have an interest in anything on the agenda?" in said
     assert acts(told) == [
         *("meeting.nothing-to-declare", "item.conflict"),
         *("meeting.come", "meeting.apologies", "agenda.show"),

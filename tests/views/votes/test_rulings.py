@@ -13,7 +13,7 @@ from bot.rules.forecast.standing import Ruling as Pending
 from bot.text import words
 from bot.views.components import pages as pages_views
 from bot.views.messages import RENDER
-from bot.views.votes import decision_forms, rulings
+from bot.views.votes import rulings
 from tests.views import briefs as b
 from tests.views.reading import buttons, read
 
@@ -49,12 +49,6 @@ def test_whoever_declares_reads_by_name_who_rules(asked_as, who):
     view = pages_views.receipt(rulings.declared("U0SOMEBODY", asked_as, b.terms(), SAY), SAY)
     assert read(view["blocks"])[0].startswith(f"Recorded. {who} has been asked to rule, and you will be told")
     assert "Nobody is left who may rule" in rulings.declared(None, "", b.terms(), SAY)
-
-
-@pytest.mark.parametrize(("reader", "said"), [("dental", "@U0LEAD is asked"), ("lead", "Somebody else is asked")])
-def test_the_form_says_who_will_be_asked_and_never_whoever_fills_it_in(reader, said):
-    form = decision_forms.conflict(b.opened(reader=b.reader(reader), presiding="U0LEAD"), SAY)
-    assert f"{said} to rule. Until then you may still vote." in " ".join(read(form["blocks"]))
 
 
 @pytest.mark.parametrize(
