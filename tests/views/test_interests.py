@@ -38,11 +38,11 @@ def test_the_register_has_the_words_of_what_was_declared_on_a_decision_or_an_ite
     matters = (i.on_matter(made=ruled), i.on_matter(ref="", title="Flu clinic rota", held_at=b.CLOSES))
     people = (i.declared(on_matters=matters),)
     said = read(interests.register(i.register(reader=reader, people=people), SAY)["blocks"])
-    made = "- Financial: “My practice rents a room”. Declared on Tuesday 24 November 2026 for"
+    made = "- Financial: “My practice rents a room”. Declared on 24 Nov for"
     told = [
         "- No interest in the register yet.",
-        f"{made} “Wound-care clinic” (cluster-2026-3): takes no part.",
-        f"{made} the agenda item “Flu clinic rota” of Tuesday 1 December 2026: waiting for a ruling.",
+        f"{made} “Wound-care clinic” (cluster-2026-3): must withdraw.",
+        f"{made} the agenda item “Flu clinic rota” of 1 Dec: ruling awaited.",
     ]
     assert said[-3:] == told
     assert (said[2:6] == ["Your interests", *told]) is (reader == "U0DENTAL")

@@ -45,25 +45,17 @@ _INTEREST = (("interest",), ("interests",), ("new", "interest"), ("buddiant",), 
 async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open "Declare an interest". `/quorate declare REF` presets that vote, and `declare item` the next meeting.
 
-    A button in the register, or in a message about it, presets the register. Anywhere else the open vote comes first.
+    A button whose value is a committee presets that committee's register. Otherwise the open vote comes first.
     """
     typed = telling(tap.text)
     if typed in _ITEM:
         return await conflicts.ask_for_item(desk, tap)
     if typed and typed not in _INTEREST:
         return await open_for_vote(desk, replace(tap, value=tap.text))
-    is_home = tap.view.get("type") == "home"
-    is_about_register = tap.view.get("callback_id") == REGISTER or (not tap.view and tap.value not in {"", "any"})
-    body = "" if is_home and await read_open_votes(desk, tap) else tap.value
-    query = DeclarationQuery(act=tap.act, body=body, channel=tap.channel)
+    is_about_register = tap.value not in {"", "any"}
+    query = DeclarationQuery(act=tap.act, body=tap.value, channel=tap.channel)
     await open_form(desk, tap, query, {"about": declaration_form.REGISTER} if is_about_register else {})
     return None
-
-
-async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Submit an earlier release's form for the register."""
-    entry = DeclareInterest(act=tap.act, body=tap.entered("body") or tap.value, **read_register_fields(tap))
-    return await record(desk, tap, votes=list_chosen_votes(tap), entry=entry)
 
 
 async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -141,5 +133,5 @@ ACTIONS = {
     "interest.use": use,
     "interests.show": show,
 }
-VIEWS = {"interest.declare": declare, "interest.change": change, "interest.end": end}
+VIEWS = {"interest.change": change, "interest.end": end}
 VERBS = {"declare": ask, "interests": show}

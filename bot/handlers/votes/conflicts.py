@@ -1,4 +1,4 @@
-"""Rulings on declared interests, requests to abstain, and the declaration forms of earlier releases."""
+"""Rulings on declared interests, and requests to abstain."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import RUN, refresh_current_modal, respond_to_meeting_form
-from bot.handlers.votes.declaring import list_chosen_votes, open_form, record
+from bot.handlers.votes.declaring import open_form
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
 from bot.services.conflicts.changed_rulings import ChangeRuling, RulingQuery, change_ruling, find_ruling_to_change
@@ -28,11 +28,6 @@ from bot.views.people.declaration_form import MEETING
 from bot.views.votes import abstaining, earlier_rulings
 
 _RULINGS = {f"conflict.rule.{ruling.value}": ruling for ruling in Ruling}
-
-
-async def declare(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Submit an earlier release's form for one vote."""
-    return await record(desk, tap, votes=[tap.value])
 
 
 async def rule(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -78,11 +73,6 @@ async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
     query = DeclarationQuery(act=tap.act, meeting=tap.value, channel=tap.channel)
     await open_form(desk, tap, query, {"about": f"{MEETING}:{tap.value}" if tap.value else MEETING})
     return None
-
-
-async def declare_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Submit an earlier release's form for an agenda item."""
-    return await record(desk, tap, item=tap.entered("item"), votes=list_chosen_votes(tap))
 
 
 async def rule_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -131,7 +121,5 @@ ACTIONS = {
 }
 VIEWS = {
     "abstain.ask": abstain,
-    "conflict.declare": declare,
-    "item.declare": declare_for_item,
     "ruling.change": submit_ruling_form,
 }

@@ -73,6 +73,8 @@ async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
+    if tap.name != CALLBACK:
+        return await _submit_earlier_form(desk, tap)
     scope, _, subject = tap.entered("about").partition(":")
     body = tap.entered("body") or tap.value
     if body != tap.value or (scope == MEETING) != ("item" in tap.all_entered):
@@ -85,6 +87,21 @@ async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
         votes=[subject] if scope == VOTE else [],
         item=tap.entered("item"),
         entry=entry if scope == REGISTER or tap.entered(REGISTER) else None,
+    )
+
+
+async def _submit_earlier_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Submit a form that was opened before the upgrade, when a vote, an item and the register each had their own."""
+    if tap.name == "conflict.declare":
+        return await record(desk, tap, votes=[tap.value])
+    entry = DeclareInterest(act=tap.act, body=tap.entered("body") or tap.value, **read_register_fields(tap))
+    is_item = tap.name == "item.declare"
+    return await record(
+        desk,
+        tap,
+        votes=list_chosen_votes(tap),
+        item=tap.entered("item") if is_item else "",
+        entry=None if is_item else entry,
     )
 
 
@@ -219,4 +236,4 @@ ACTIONS = {
     "conflict.declare": open_for_vote,
     **dict.fromkeys(("interest.body", "interest.about", "interest.register"), redraw),
 }
-VIEWS = {CALLBACK: submit}
+VIEWS = dict.fromkeys((CALLBACK, "conflict.declare", "item.declare", "interest.declare"), submit)

@@ -49,9 +49,8 @@ def confirming(brief: InterestsBrief, words: Words) -> Block:
         ]
         asked = Field(name="membership", label=words.say("confirm-asked-membership"), optional="membership" not in owed)
         blocks.append(form.picked(asked, choices))
-    entries = (brief.mine.interests if brief.mine else ()) and own_entries(brief.mine, words)
-    quoted = [quote(entry) for entry in entries] or [quote(words.say("button-nothing"))]
-    blocks.append(rich(paragraph(words.say("interests-yours"), bold=True), *quoted))
+    entries = own_entries(brief.mine, words) if brief.mine and brief.mine.interests else [words.say("button-nothing")]
+    blocks.append(rich(paragraph(words.say("interests-yours"), bold=True), *map(quote, entries)))
     right = [
         ("right", words.say("confirm-right"), ""),
         ("changed", words.say("confirm-changed"), words.say("confirm-changed.gloss")),

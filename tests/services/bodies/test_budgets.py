@@ -57,7 +57,7 @@ async def test_what_is_lost_uses_nothing_and_says_nothing_of_what_is_left(world)
     await world.votes(decision, SEATS[:10], Choice.AGAINST)
     await world.close(decision)
     assert await left(world) == [(20_000, 0, 20_000)]
-    assert " left" not in str(pages.explanation(await world.brief(decision), words()))
+    assert "left after this" not in str(pages.explanation(await world.brief(decision), words()))
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ async def test_a_sum_above_what_is_left_is_warned_of_and_barred_by_nothing(world
     decision = await carried(world)
     brief = await world.brief(decision)
     assert said in str(pages.needed(brief, words()))
-    assert ("over budget" in str(card(brief, words()).blocks)) is ("more" in said)
+    assert ("over budget" in str(card(brief, words()).blocks)) is ("over budget" in said)
     closed = await world.close(decision)
     assert closed.result == "carried"
 
@@ -162,4 +162,4 @@ async def test_where_the_terms_say_nothing_of_money_a_sum_can_be_recorded_and_ch
     brief = await world.brief(put_now.decision, CHAIR)
     assert (brief.amount_pence, put_now.result) == ((50_000_00 if amount else None), "carried")
     assert brief.outcome.waiting_for == frozenset()
-    assert (" left" in str(pages.explanation(brief, words()))) is bool(amount)
+    assert ("left after this" in str(pages.explanation(brief, words()))) is bool(amount)

@@ -10,7 +10,7 @@ from tests.stories.forms import list_fields, wait_for_confirmation
 from tests.stories.meetings.running import THERE, begun, fill_in
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
-NAMED = "You mention “£3,000” here, or did before. Does this commit money?"
+NAMED = "You mentioned “£3,000”. Does this involve spending?"
 
 
 @pytest.fixture

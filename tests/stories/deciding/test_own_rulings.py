@@ -31,5 +31,5 @@ async def test_a_member_takes_no_part_and_thinks_better_of_it(workspace):
         )
         await wait_for_confirmation(workspace, "U0DENTAL", said)
     await workspace.tap("U0DENTAL", "vote.for")
-    await workspace.told("U0DENTAL", "You voted for")
+    await wait_for_confirmation(workspace, "U0DENTAL", "Vote recorded")
     assert "My practice would rent" not in str(workspace.slack.dms("U0LEAD"))

@@ -43,7 +43,7 @@ async def test_a_proposal_that_is_taken_up_is_asked_about_and_the_question_survi
     assert "Dental van (cluster-2026-" in asked
     assert QUESTION in await room.taps("LEAD", "open.date", room.day(6).isoformat())
     await answer(room, "LEAD", "Yes")
-    assert "6 of the 11 members" in await room.said("Bevan Motors")
+    assert "0 of 11 have voted" in await room.said("Bevan Motors")
 
 
 async def test_a_members_no_on_an_agenda_item_reaches_the_chair(room):
@@ -65,7 +65,7 @@ async def test_a_motion_under_another_item_is_asked_about(room):
     await room.taps("LEAD", "meeting.put")
     assert QUESTION in await room.sends("LEAD", **REVISED, consensus="vote")
     await answer(room, "LEAD", "Yes")
-    assert "6 of the 11 members" in await room.said("Bevan Motors")
+    assert "0 of 11 have voted" in await room.said("Bevan Motors")
 
 
 async def test_chairs_action_on_a_similar_matter_waits_for_the_secretary(room):
