@@ -31,7 +31,7 @@ async def test_the_worked_vote_ends_as_its_page_says(tmp_path):
         assert "2.2" in (await workspace.told("U0FINANCE", "Your vote was not recorded"))["text"]
         for person in ("U0ALTERNATE1", "U0THIRDSECTOR", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER"):
             await workspace.tap(person, "vote.for")
-            await workspace.told(person, "is recorded.")
+            await workspace.told(person, "Vote recorded")
         await workspace.move(to=(await workspace.moments("label"))["To the deadline"])
         await workspace.said("Carried, not yet final")
         await _asked(workspace, "U0SIGNATORY", "signature.sign")

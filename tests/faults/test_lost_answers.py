@@ -57,7 +57,7 @@ async def test_what_slack_takes_long_after_we_gave_up_waiting_is_one_message(dat
         since = workspace.slack.world.clock()
         workspace.slack.weather.add(method="chat.postMessage", kind="latency", seconds=5.0, count=1)
         await workspace.tap("U0DENTAL", "vote.for")
-        await workspace.told("U0DENTAL", "is recorded.")
+        await workspace.told("U0DENTAL", "Vote recorded")
         await asyncio.sleep(2)  # had it been sent anew too early, the first would only now be taken
         assert set(posts(workspace.slack, since).values()) == {1}
 
@@ -70,7 +70,7 @@ async def test_where_the_history_may_not_be_read_a_message_still_comes(database_
         workspace.slack.weather.add(method="conversations.history", kind="error", code="missing_scope")
         workspace.slack.weather.add(method="chat.postMessage", kind="dropped", count=1)
         await workspace.tap("U0DENTAL", "vote.for")
-        await workspace.told("U0DENTAL", "is recorded.")
+        await workspace.told("U0DENTAL", "Vote recorded")
 
 
 async def _idle(store):
@@ -155,7 +155,7 @@ async def test_a_reminder_on_its_way_is_dropped_when_its_reader_votes_first(data
         await workspace.move(moment=before)
         await workspace.tap("U0DENTAL", "vote.for")
         await workspace.told("U0PHARMACY", "ou have not answered yet")
-        await workspace.told("U0DENTAL", "is recorded.")
+        await workspace.told("U0DENTAL", "Vote recorded")
         await _idle_reminders(workspace)
         assert not [m for m in workspace.slack.dms("U0DENTAL") if "ou have not answered yet" in m["text"]]
         assert workspace.slack.messages(CHANNEL, "U0LEAD")

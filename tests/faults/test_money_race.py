@@ -1,4 +1,4 @@
-"""A member says at the last moment that a decision commits money: it closes by one rule or by the other, never by neither."""
+"""A member says at the last moment that a decision involves spending: it closes by one rule or by the other, never by neither."""
 
 from __future__ import annotations
 

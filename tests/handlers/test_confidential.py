@@ -98,7 +98,7 @@ async def held(room):
     await room.sends("LEAD", title=f"{ZEBRA} pay", text=f"That {ZEBRA} is paid.", consensus="vote", **money)
     for who in HERE:
         await room.taps(who, "vote.for", on=f"{ZEBRA} pay")
-    await room.said("All 9 have voted")
+    await room.said("All 9 have voted.")
 
 
 async def test_nobody_but_the_members_reads_a_confidential_item_before_the_meeting(room):
@@ -115,13 +115,13 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     await called(room)
     await held(room)
     assert await leaks(room) == {}
-    assert "A confidential matter" in await room.said("All 9 have voted")
+    assert "Confidential vote" in await room.said("All 9 have voted.")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.close-vote")
     result = await room.said("Carried, not yet final")
     assert "A confidential matter" in result
     assert "77,000" not in result
-    assert f"That {ZEBRA} is paid." in await room.told("NURSING", "Financial decision")
+    assert f"That {ZEBRA} is paid." in await room.told("NURSING", "Confidential vote")
     await room.taps("SIGNATORY", "signature.sign", on=f"{ZEBRA} pay")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.action")
@@ -164,9 +164,9 @@ async def test_a_remote_decision_is_kept_among_the_members_too(room):
     await room.sends("LEAD", title=f"{ZEBRA} rota", text=f"That {ZEBRA} changes.", confidential=WHY, **deadline)
     for who in NINE:
         await room.taps(who, "vote.for", on=f"{ZEBRA} rota")
-    told = await room.said("cluster-2026-2. ")
-    assert "A confidential matter" in told
-    assert f"Confidential: {WHY} Members have it by message." in told
+    told = await room.said("9 of 12 have voted")
+    assert "Confidential vote" in told
+    assert f"Confidential: {WHY} Members have the details privately." in told
     assert await leaks(room) | {"PHARMACY": ""} == {"PHARMACY": ""}
     await room.goes_to(room.at(2, 13))
     assert "A confidential matter" in await room.said("Carried, not yet final")

@@ -127,7 +127,7 @@ async def test_where_the_act_is_stored_and_the_answer_fails_nobody_is_told_that_
     assert "is recorded" in said
     assert "Nothing was recorded" not in said
     assert _numbers(capfd) == [NUMBER.search(said)[1]]
-    await workspace.told(DENTAL, "is recorded.")
+    await workspace.told(DENTAL, "Vote recorded")
 
 
 async def test_where_the_act_is_stored_and_ones_own_page_cannot_be_drawn_the_person_learns_both(

@@ -89,7 +89,7 @@ class Asking:
 async def test_no_answer_to_one_member_is_read_by_another(workspace):
     """While two decisions are open, on one of which the member has voted."""
     await workspace.tap(DENTAL, "vote.against")
-    await workspace.told(DENTAL, "is recorded.")
+    await workspace.told(DENTAL, "Vote recorded")
     await opens_another(workspace)
     await card_of(workspace, "A second clinic")
     await workspace.slack.settled()

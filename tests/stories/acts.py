@@ -11,6 +11,8 @@ from playwright.async_api import expect
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
+    from playwright.async_api import Locator
+
     from tests.stories.window import Window
 
 MESSAGES, HOME = "Quorate – Messages", "Quorate – Home"
@@ -96,8 +98,17 @@ async def _tap(window: Window, step: Step) -> None:
     if step.picks:
         label = await button.locator("option", has_text=step.picks).first.inner_text()
         await button.select_option(label=label)
+    elif await _is_in_a_menu(place, step.taps):
+        await window.tap(place, step.taps)
     else:
         await button.click()
+
+
+async def _is_in_a_menu(place: Locator, action: str) -> bool:
+    button = place.locator(f'[data-action-id="{action}"]')
+    menu = place.locator(f'[data-options*=" {action}|"], select:has(option[data-value^="{action}|"])')
+    await expect(button.or_(menu).first).to_be_visible()
+    return not await button.count()
 
 
 async def _shown(window: Window, step: Step) -> None:

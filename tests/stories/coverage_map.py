@@ -21,7 +21,7 @@ _STORIES = {
         consensus.block+ decision.again decision.again+ decision.chosen decision.needed
         decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ objection.withdraw open.body position.state position.state+
         result.confirm result.confirm+
-        signature.decline signature.decline+ view.share view.share+ vote.object+ vote.record+ vote.remind decision.correct decision.correct+
+        signature.decline signature.decline+ view.share view.share+ vote.object+ vote.record+ vote.remind vote.check vote.change decision.correct decision.correct+
         /practice practice.for practice.end agenda.bring
     """,
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """

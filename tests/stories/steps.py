@@ -39,7 +39,7 @@ async def open_decision(window, now):
     await window.send()
     await window.sees("Vote started.")
     await window.picture("opened")
-    await window.sees(REF, "must vote for it")
+    await window.sees(REF, "in favour to carry")
     await window.picture("card")
 
 
@@ -58,10 +58,11 @@ async def vote_and_change(window):
     await expect(window.page.locator("#apps")).to_contain_text("unread")
     await window.picture("voted")
     await window.go(MESSAGES)
-    receipt = await window.sees(TITLE, "You voted against")
+    receipt = await window.sees(TITLE, "You voted Against")
     await window.picture("receipt")
+    await window.tap(receipt, "vote.change")
     await window.tap(receipt, "vote.for")
-    await window.sees(TITLE, "It replaces your earlier vote")
+    await window.sees(TITLE, "You have since changed this vote")
     await window.picture("changed")
     await window.go("cluster")
 
@@ -90,7 +91,7 @@ async def declare_and_rule(window):
     await window.sees("no longer counts")
     await window.picture("vote-void")
     await window.go("cluster")
-    await expect(card(window)).to_contain_text("Huw Bevan may not vote, because of a conflict.")
+    await expect(card(window)).to_contain_text("Huw Bevan has declared an interest and can’t vote.")
     await window.picture("card-with-conflict")
 
 
@@ -110,12 +111,12 @@ async def send_a_deputy(window):
     await window.tap(offer, "alternate.accept")
     await expect(offer).to_contain_text("You have accepted")
     await window.picture("deputy-accepted")
-    await window.tap(await window.sees(TITLE, "You can now vote", "in place of Siân Maddocks"), "vote.for")
-    await window.sees(TITLE, "You voted for", "in place of")
+    await window.tap(await window.sees(TITLE, "on behalf of Siân Maddocks"), "vote.for")
+    await window.sees(TITLE, "You voted For on behalf of")
     await window.picture("deputy-voted")
     await window.become("Siân Maddocks")
     await window.go(MESSAGES)
-    await window.sees("will vote in your place")
+    await window.sees("will vote on your behalf")
     await window.picture("deputy-told-member")
     await window.go("cluster")
 
@@ -137,7 +138,7 @@ async def give_a_proxy(window):
     await expect(offer).to_contain_text("You have accepted")
     await window.become("Anita Desai")
     await window.go(MESSAGES)
-    await window.sees("will carry your vote")
+    await window.sees("holds your proxy")
     await window.picture("proxy-told-member")
     await window.go("cluster")
 
@@ -158,6 +159,6 @@ async def turn_outsiders_away(window):
     await window.close()
     await window.become("Tomos Vaughan")
     await window.tap(card(window), "decision.needed")
-    await expect(window.dialog).to_contain_text("You have not voted yet")
+    await expect(window.dialog).to_contain_text("You haven’t voted")
     await window.picture("needed")
     await window.close()

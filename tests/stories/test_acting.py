@@ -49,7 +49,7 @@ async def test_a_deputy_for_some_days_is_named_accepts_and_votes_on_what_is_open
     await workspace.told("U0OPTOMETRY", "will act as your deputy")
     await opens_another(workspace)
     await workspace.answer("U0ALTERNATE1", "A second clinic", "vote.for")
-    assert "in place of @U0OPTOMETRY" in as_shown(await workspace.told("U0ALTERNATE1", "is recorded."))
+    assert "on behalf of Siân Maddocks" in as_shown(await workspace.told("U0ALTERNATE1", "Vote recorded"))
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate acting")
     shown = slack.messages(CHANNEL, "U0OPTOMETRY")[-1]
     assert "Who acts for whom" in shown["text"]
@@ -64,7 +64,7 @@ async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_
     values = {"holder": "U0DEVELOPMENTMANAGER", "last": workspace.day, "instruction": "free"}
     await workspace.fill_in("U0PHARMACY", **values)
     await workspace.answer("U0DEVELOPMENTMANAGER", "asks you to carry their vote", "mandate.accept")
-    await workspace.told("U0PHARMACY", "will carry your vote")
+    await workspace.told("U0PHARMACY", "holds your proxy")
     await opens_another(workspace)
     await workspace.answer("U0DEVELOPMENTMANAGER", "How should it be cast?", "proxyvote.against")
     await workspace.told("U0DEVELOPMENTMANAGER", "You have chosen: Against")
@@ -72,7 +72,7 @@ async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_
     card = await card_of(workspace, "A second clinic")
     assert "gainst" not in card["text"]
     await slack.press("U0PHARMACY", CHANNEL, card["ts"], "vote.for")
-    await workspace.told("U0PHARMACY", "is recorded.")
+    await workspace.told("U0PHARMACY", "Vote recorded")
     await workspace.move(moment=[one for one in await workspace.moments() if one.endswith(":close")][-1])
     closed = await workspace.until(
         lambda: next(
@@ -94,7 +94,7 @@ async def test_an_outsider_names_nobody_and_learns_the_clause(workspace):
 async def test_after_the_close_old_receipts_and_offers_have_no_buttons(workspace):
     slack = workspace.slack
     await workspace.tap("U0DENTAL", "vote.for")
-    await workspace.told("U0DENTAL", "is recorded.")
+    await workspace.told("U0DENTAL", "Vote recorded")
     await workspace.tap("U0OPTOMETRY", "alternate.send")
     await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
     offer = await workspace.told("U0ALTERNATE1", "asks you to vote in their place")

@@ -17,7 +17,7 @@ async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(w
     world.archive(world.channels[CHANNEL], "U0SECRETARY")
     await workspace.told("U0SECRETARY", "has been archived")
     await workspace.answer("U0DENTAL", "It comes to you directly", "vote.for")
-    await workspace.told("U0DENTAL", "is recorded.")
+    await workspace.told("U0DENTAL", "Vote recorded")
     world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
     await workspace.told("U0SECRETARY", "has been restored, but Quorate is not in it yet")
     assert not [m for m in workspace.slack.dms("U0SECRETARY") if "can be reached again" in m["text"]]

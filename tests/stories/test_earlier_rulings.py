@@ -42,4 +42,4 @@ async def test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it(demo,
     await window.send()
     await expect(window.dialog).to_contain_text("Ruling changed")
     await demo.answer("U0DENTAL", "You may vote on", "vote.for")
-    await demo.told("U0DENTAL", "is recorded")
+    await demo.told("U0DENTAL", "Vote recorded")

@@ -155,6 +155,6 @@ async def test_a_deputy_sent_because_of_a_conflict_hears_of_it_and_can_declare_t
     await workspace.fill_in("U0DENTAL", person="U0ALTERNATE1")
     assert "Until they accept, nobody votes for your seat." in str(workspace.slack.view("U0DENTAL"))
     await workspace.answer("U0ALTERNATE1", "Accept only if you are free of it yourself", "alternate.accept")
-    await workspace.answer("U0ALTERNATE1", "If you are not free of it yourself, do not vote", "conflict.declare")
+    await workspace.answer("U0ALTERNATE1", "If you share it, choose Declare an interest", "conflict.declare")
     await workspace.fill_in("U0ALTERNATE1", kind="personal", nature="My sister would run the clinic.")
     await workspace.told("U0LEAD", "My sister would run the clinic.")

@@ -16,16 +16,16 @@ NOTICE = "#toasts .toast"
 
 
 def receipts(demo, person):
-    return [m for m in demo.slack.dms(person) if "is recorded." in m["text"]]
+    return [m for m in demo.slack.dms(person) if "Vote recorded" in m["text"]]
 
 
 async def test_a_tap_is_confirmed_at_once_beside_the_card(demo, visit):
     window = await visit("U0DENTAL", reduced_motion="no-preference")
     await window.tap(window.card(REF), "vote.for")
     notice = window.page.locator(NOTICE)
-    await expect(notice).to_contain_text(re.compile("Your vote on .* is recorded"))
+    await expect(notice).to_contain_text(re.compile("Vote recorded: Wound-care clinic"))
     await notice.get_by_role("button", name="Open").click()
-    await window.sees("Wound-care clinic", "Your receipt is")
+    await window.sees("Wound-care clinic", "You voted For")
     await expect(notice).to_have_count(0)
 
 
@@ -33,10 +33,9 @@ async def test_a_double_click_is_one_vote(demo, visit):
     window = await visit("U0DENTAL")
     await window.card(REF).locator('[data-action-id="vote.for"]').dblclick()
     await demo.card_says("6 of 12 have voted")
-    await demo.told("U0DENTAL", "is recorded.")
+    await demo.told("U0DENTAL", "Vote recorded")
     await demo.slack.settled()
-    standing = [m for m in receipts(demo, "U0DENTAL") if "replaces" not in m["text"]]
-    assert len(standing) == 1
+    await demo.until(lambda: len(receipts(demo, "U0DENTAL")) == 1, "one receipt that counts")
 
 
 async def test_a_vote_is_cast_and_changed_with_the_keyboard_alone(demo, visit):
@@ -51,18 +50,18 @@ async def test_a_vote_is_cast_and_changed_with_the_keyboard_alone(demo, visit):
             await keys.press("Tab")
         await keys.press("Enter")
         await expect(window.page.locator('#main [aria-busy="true"]')).to_have_count(0)
-    await demo.told("U0DENTAL", "It replaces your earlier vote: For")
+    await demo.told("U0DENTAL", "You have since changed this vote")
     await demo.card_says("6 of 12")
 
 
 async def test_a_screen_reader_hears_the_question_before_the_choices_and_which_decision_each_is_of(demo, visit):
     window = await visit("U0DENTAL")
     heard = await window.card(REF).aria_snapshot()
-    order = ["Wound-care clinic", "Vote by", "must vote for it", "have voted", '"For"', '"Against"', '"Abstain"']
+    order = ["Wound-care clinic", "Vote by", "in favour to carry", "have voted", '"For"', '"Against"', '"Abstain"']
     places = [heard.index(words) for words in order]
     assert places == sorted(places)
     choice = window.card(REF).get_by_role("button", name="For", exact=True)
-    await expect(choice).to_have_accessible_description(re.compile(REF))
+    await expect(choice).to_have_accessible_description(re.compile("Wound-care clinic"))
 
 
 async def test_two_windows_of_one_person_say_the_same(demo, visit):
@@ -72,7 +71,7 @@ async def test_two_windows_of_one_person_say_the_same(demo, visit):
         await expect(window.card(REF)).to_contain_text("6 of 12")
         await expect(window.page.locator("#apps")).to_contain_text("1 unread")
     await other.tap(other.card(REF), "vote.against")
-    await demo.told("U0DENTAL", "It replaces your earlier vote: For")
+    await demo.told("U0DENTAL", "You have since changed this vote")
 
 
 async def test_on_a_stormy_day_a_vote_that_was_confirmed_is_recorded_once(demo, visit):
@@ -82,9 +81,9 @@ async def test_on_a_stormy_day_a_vote_that_was_confirmed_is_recorded_once(demo, 
     await expect(window.page.locator("#weather-words")).to_have_text("Simulated faults: all at once")
     await window.page.keyboard.press("Escape")
     await window.tap(window.card(REF), "vote.for")
-    await demo.told("U0DENTAL", "is recorded.")
+    await demo.told("U0DENTAL", "Vote recorded")
     await demo.card_says("6 of 12 have voted")
-    assert len({m["text"] for m in receipts(demo, "U0DENTAL")}) == 1
+    assert len(receipts(demo, "U0DENTAL")) == 1
 
 
 async def test_one_votes_from_the_home_page_which_then_asks_no_more(demo, visit):
@@ -93,7 +92,7 @@ async def test_one_votes_from_the_home_page_which_then_asks_no_more(demo, visit)
     await expect(home).to_contain_text("Vote on")
     await home.locator('[data-action-id="vote.abstain"]').click()
     await expect(home).not_to_contain_text("Vote on")
-    await demo.told("U0DENTAL", "You abstained on")
+    await demo.told("U0DENTAL", "You abstained.")
 
 
 async def test_a_ruling_tapped_by_mistake_is_put_right_in_the_same_message(demo, visit):

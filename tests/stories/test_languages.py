@@ -28,10 +28,10 @@ async def test_whoever_chooses_welsh_reads_welsh_and_nobody_else_does(workspace)
     )
     await workspace.slack.close(OPTOMETRY)
     await workspace.tap(OPTOMETRY, "vote.for")
-    receipt = await workspace.told(OPTOMETRY, "Mae eich pleidlais ar")
-    assert "Gallwch newid eich pleidlais yma cyn dydd " in shown(receipt)
+    receipt = await workspace.told(OPTOMETRY, "Pleidlais wedi’i chofnodi")
+    assert "Gallwch ei newid cyn dydd " in shown(receipt)
     await workspace.tap(GP, "vote.for")
-    await workspace.told(GP, "Your vote on")
+    await workspace.told(GP, "Vote recorded")
 
 
 async def test_a_refusal_is_in_the_language_of_whoever_tapped(workspace):
@@ -77,7 +77,7 @@ async def test_the_chair_has_the_channel_written_in_both_up_to_the_result(worksp
     await workspace.move(moment=next(one for one in moments if one.endswith(":close")))
     result = await workspace.said("Gwrthodwyd: ")
     assert "Not carried: " in result["text"]
-    assert "Esbonio / Explain" in str(result["blocks"])
+    assert "Sut y penderfynwyd / How this was decided" in str(result["blocks"])
 
 
 async def test_a_channel_can_be_welsh_alone(workspace):
@@ -85,4 +85,4 @@ async def test_a_channel_can_be_welsh_alone(workspace):
     await workspace.slack.press_view(LEAD, "channel.language.cy")
     card = await workspace.card_says("Pleidleisiwch erbyn dydd ")
     assert "Vote by " not in card["text"]
-    assert "Anfon dirprwy" in str(card["blocks"])
+    assert "Rwy’n absennol" in str(card["blocks"])

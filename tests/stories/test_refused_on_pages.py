@@ -38,7 +38,7 @@ async def test_the_page_says_why_and_no_message_says_it_again(workspace):
         lambda: next((m for m in workspace.cards() if "The hub" in m["text"]), None), "the card"
     )
     await workspace.slack.press(LEAD, CHANNEL, card["ts"], "vote.for")
-    await workspace.told(LEAD, "is recorded.")
+    await workspace.told(LEAD, "Vote recorded")
     assert not [one for one in workspace.slack.dms(LEAD) if WHY in one["text"]]
 
 

@@ -20,12 +20,12 @@ async def workspace(tmp_path, request):
     async with open_workspace(sqlite_url(tmp_path), socket=getattr(request, "param", "http") == "socket") as open_one:
         open_one.database = sqlite_url
         for voter in ("U0LEAD", "U0GP", "U0NURSING", "U0MEDICINES", "U0SENIORMANAGER"):
-            await open_one.told(voter, "is recorded.")
+            await open_one.told(voter, "Vote recorded")
         yield open_one
 
 
 def receipts(workspace, person):
-    return [m for m in workspace.slack.dms(person) if "is recorded." in m["text"]]
+    return [m for m in workspace.slack.dms(person) if "Vote recorded" in m["text"]]
 
 
 def parcels(workspace, since):
@@ -85,7 +85,7 @@ async def test_a_post_whose_answer_is_lost_or_refused_is_one_message_in_the_ledg
     await workspace.tap("U0DENTAL", "vote.for")
     await workspace.tap("U0AHP", "vote.abstain")
     for voter in ("U0DENTAL", "U0AHP"):
-        await workspace.told(voter, "is recorded.")
+        await workspace.told(voter, "Vote recorded")
     await asyncio.sleep(2.5)
     accepted = parcels(workspace, since)
     assert len(accepted) >= 2
@@ -96,7 +96,7 @@ async def test_a_post_whose_answer_is_lost_or_refused_is_one_message_in_the_ledg
 async def test_a_card_that_somebody_deleted_comes_back(workspace):
     workspace.slack.remove_message(CHANNEL, workspace.card()["ts"])
     assert not [m for m in workspace.slack.messages(CHANNEL, "U0LEAD") if "have voted" in m["text"]]
-    card = next(m for m in workspace.slack.dms("U0GP") if "is recorded." in m["text"])
+    card = next(m for m in workspace.slack.dms("U0GP") if "Vote recorded" in m["text"])
     await workspace.slack.press("U0GP", workspace.slack.dm_channel("U0GP"), card["ts"], "vote.abstain")
     await workspace.said("5 of 12 have voted")
 
@@ -127,5 +127,5 @@ async def test_while_slack_is_down_votes_are_taken_and_the_news_follows(workspac
     for voter in VOTERS:
         await workspace.tap(voter, "vote.for")
     for voter in VOTERS:
-        await workspace.told(voter, "is recorded.")
+        await workspace.told(voter, "Vote recorded")
     await workspace.card_says("11 of 12 have voted")

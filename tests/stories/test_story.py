@@ -13,7 +13,7 @@ from tests.databases import postgres_url, sqlite_url
 from tests.stories.workspace import CHANNEL, open_workspace, shown
 from tests.stories.years import YEAR
 
-REMINDER = "ou have not answered yet"
+REMINDER = "Your vote is needed"
 WAYS = [
     "sqlite-http",
     pytest.param("sqlite-socket", marks=pytest.mark.e2e),
@@ -46,9 +46,9 @@ async def test_a_remote_financial_decision_from_opening_to_ratification(workspac
 
 async def _vote_and_change(workspace):
     await workspace.tap("U0THIRDSECTOR", "vote.against")
-    receipt = await workspace.told("U0THIRDSECTOR", "is recorded.")
+    receipt = await workspace.told("U0THIRDSECTOR", "Vote recorded")
     assert "gainst" not in receipt["text"], "a notification tells no choice"
-    assert "You voted against" in shown(receipt)
+    assert "You voted Against" in shown(receipt)
     await workspace.card_says("6 of 12 have voted")
     await workspace.tap("U0THIRDSECTOR", "vote.for")
     await workspace.until(lambda: len(workspace.slack.dms("U0THIRDSECTOR")) >= 2, "a second receipt")
@@ -64,7 +64,7 @@ async def _conflict(workspace):
     await workspace.answer("U0LEAD", "My practice would rent", "conflict.rule.speak")
     await workspace.told("U0DENTAL", "no longer counts")
     card = await workspace.card_says("of 11")
-    assert "Huw Bevan may not vote, because of a conflict." in card["text"]
+    assert "Huw Bevan has declared an interest and can’t vote." in card["text"]
     await workspace.tap("U0DENTAL", "vote.for")
     refused = await workspace.told("U0DENTAL", "Your vote was not recorded")
     assert "3.2.7" in refused["text"]
@@ -84,7 +84,7 @@ async def _alternate(workspace):
     )
     await workspace.until(lambda: workspace.slack.dms("U0OPTOMETRY"), "the member hears of it")
     await workspace.tap("U0ALTERNATE1", "vote.for")
-    await workspace.told("U0ALTERNATE1", "is recorded.")
+    await workspace.told("U0ALTERNATE1", "Vote recorded")
 
 
 async def _proxy(workspace):
@@ -118,9 +118,9 @@ async def _reminder(workspace):
     await workspace.move(moment=reminder)
     for person in ("U0AHP", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER"):
         await workspace.answer(person, REMINDER, "vote.for")
-        await workspace.told(person, "is recorded.")
+        await workspace.told(person, "Vote recorded")
     for person in ("U0GP", "U0DENTAL", "U0OPTOMETRY", "U0FINANCE", "U0THIRDSECTOR", "U0PHARMACY", "U0ALTERNATE1"):
-        assert not any(REMINDER in m["text"] for m in workspace.slack.dms(person)), person
+        assert not any(REMINDER in shown(m) for m in workspace.slack.dms(person)), person
 
 
 async def _close(workspace):

@@ -81,6 +81,15 @@ class Workspace:
 
         return await self.until(found, f"{words!r} in the channel")
 
+    async def shown_privately(self, user: str, words: str, channel: str = CHANNEL) -> dict[str, Any]:
+        """Wait for an ephemeral message to `user` that contains these words."""
+
+        def find() -> dict[str, Any] | None:
+            messages = reversed(self.slack.messages(channel, user))
+            return next((message for message in messages if message["ephemeral"] and words in shown(message)), None)
+
+        return await self.until(find, f"{words!r} shown only to {user}")
+
     async def answer(self, user: str, words: str, action: str) -> None:
         """Tap a button in the direct message that says `words`."""
         message = await self.told(user, words)

@@ -76,5 +76,5 @@ def views(own, words):
         brief = in_state(state, title=own, text=own, reader=VOTER, presiding="U0LEAD")
         yield f"vote details ({state})", render_details(brief, words)
     brief = b.opened(title=own, reader=b.reader(), decision_class="ordinary", recorded=(b.recorded(),))
-    for form in ("concern", "against", "views", "money", "record", "objection", "confirm_result"):
+    for form in ("concern", "against", "money", "record", "objection", "confirm_result"):
         yield f"{form} form", getattr(statement_forms, form)(brief, words)

@@ -37,7 +37,7 @@ async def voted(room, title, *, in_favour, against=()):
     for who in against:
         await room.taps(who, "vote.against", on=title)
     everybody = len(in_favour) + len(against)
-    await room.said(f"{everybody} of the {everybody} members here have voted.")
+    await room.said(f"All {everybody} have voted.")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.close-vote")
     return await room.explains("GP", f": {title}")

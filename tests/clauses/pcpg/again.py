@@ -52,4 +52,4 @@ async def the_chair_rules_on_an_interest(room):
     await room.taps(CHAIR, "meeting.put")
     await room.sends(CHAIR, title="Drivers", text="That the drivers are paid by the mile.", consensus="vote")
     await room.taps(DRIVERS, "vote.for", on="the drivers are paid by the mile")
-    assert "Your vote was not recorded" in await room.told(DRIVERS, "This is about “Drivers”")
+    assert "Your vote was not recorded" in await room.told(DRIVERS, "“Drivers”")

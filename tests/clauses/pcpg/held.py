@@ -44,7 +44,7 @@ async def consensus_is_tried_first(room):
     """Whoever puts a decision is asked whether consensus was sought. Where all agree there is no vote, and each member can still object."""
     await puts(room, title="Ten beds", text="That ten more beds open in January.", consensus="agreed")
     result = await room.explains("SENIORAHP", "Carried: Ten beds")
-    assert "If you did not agree, please say so" in result
+    assert "If you did not agree, type" in result
     assert "Consensus: 7 members took part, and nobody objected" in result
 
 

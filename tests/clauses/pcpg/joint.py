@@ -59,4 +59,4 @@ async def commissioning_principles_are_read_and_answered(room):
         room, title="Night sitters", text="That we ask for night sitters.", consensus="agreed", consulted="Carers"
     )
     said = await room.explains("SENIORAHP", "Carried: Night sitters")
-    assert "Consulted, as the “Commissioning Principles” ask (Appendix 2): Carers" in said
+    assert "Consulted under “Commissioning Principles” (Appendix 2): Carers" in said

@@ -100,7 +100,7 @@ async def both_partners_authorise_within_their_authority(room):
         await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Schedule 3"))
     await _puts(room, "Schedule 3 as revised", amount="80,000")
     card = await room.said("That we agree to this: Schedule 3")
-    assert "Both partners must vote for it." in card
+    assert "Needs both partners in favour to carry" in card
     assert "£80,000" in card
     await room.taps(COUNCIL, "vote.for", on="That we agree to this: Schedule 3")
     await room.taps(DEPUTY, "vote.for", on="That we agree to this: Schedule 3")

@@ -85,7 +85,7 @@ async def a_vote_after_the_dispute_procedure_ends_the_dispute(room):
     moment = await called(room, 30)
     await begun(room, moment)
     await voted(room, "Falls pilot", ccg="for")
-    assert "Falls pilot" in await room.said("This vote ends the dispute about")
+    assert "Falls pilot" in await room.said("This vote settles the dispute about")
     await closed(room)
 
 

@@ -25,7 +25,7 @@ async def _desk(workspace, **order):
 
 
 def _receipts(workspace, person):
-    return [m for m in workspace.slack.dms(person) if "is recorded." in m["text"]]
+    return [m for m in workspace.slack.dms(person) if "Vote recorded" in m["text"]]
 
 
 @pytest.mark.provokes("incident", "sweep")
@@ -42,7 +42,7 @@ async def test_each_fault_of_the_bots_hosts_passes_and_loses_no_vote(database_ur
                 assert _receipts(workspace, voter) == [], fault
                 assert (await _desk(workspace, fault=""))["fault"] == ""
                 await workspace.tap(voter, "vote.for")
-            await workspace.told(voter, "is recorded.")
+            await workspace.told(voter, "Vote recorded")
         await _desk(workspace, fault="")
         await workspace.card_says("10 of 12 have voted")
         assert [len(_receipts(workspace, voter)) for voter in VOTERS] == [1] * len(VOTERS)

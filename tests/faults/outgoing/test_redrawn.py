@@ -30,13 +30,9 @@ async def test_of_two_votes_in_a_second_one_receipt_is_in_force(database_url):
         await asyncio.sleep(0.4)
         await _vote(office, PEOPLE[0], Choice.AGAINST, "second")
         await office.idle()
-        receipts = [
-            one
-            for one in office.slack.dms(PEOPLE[0])
-            if "eceipt is" in one["text"] or "You voted" in str(one["blocks"])
-        ]
+        receipts = [one for one in office.slack.dms(PEOPLE[0]) if "You voted" in str(one["blocks"])]
         shown = [str(one["blocks"]) for one in receipts]
-        assert [("You voted again later" in one, "vote.for" in one) for one in shown] == [
+        assert [("You have since changed this vote" in one, "vote.change" in one) for one in shown] == [
             (True, False),
             (False, True),
         ], shown

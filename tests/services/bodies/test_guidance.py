@@ -40,5 +40,5 @@ async def test_a_decision_on_commissioning_says_who_was_consulted_under_which_pr
     facts = {"item": (await matters(world, meeting))[0].id, "consulted": "Carers, and two providers"}
     decision = (await put(world, meeting, by=CHAIR, **facts)).decision
     shown = str(pages.needed(await world.brief(decision, CHAIR), words()))
-    said = "Consulted, as the “Commissioning Principles” ask (Appendix 2): Carers, and two providers"
+    said = "Consulted under “Commissioning Principles” (Appendix 2): Carers, and two providers"
     assert said in shown

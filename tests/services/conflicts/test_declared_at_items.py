@@ -14,7 +14,7 @@ from bot.views.minutes.drafted import minutes
 from tests.services.conflicts.test_item_conflicts import declare, item_of, rule
 from tests.services.meeting_world import LEAD, gathered, look
 
-SAID = "Interests declared: Person U03 (waiting for a ruling)."
+SAID = "Interests declared: Person U03 (ruling awaited)."
 RULED = "Interests declared: Person U03 (may speak, but not vote)."
 SAY = words()
 

@@ -42,8 +42,8 @@ async def test_all_who_are_said_to_agree_hear_of_it_and_one_who_did_not_stops_th
 async def test_the_result_says_on_whose_word_it_stands(world):
     decision = await by_the_secretary(world)
     said = str(pages.explanation(await world.brief(decision), words("en")))
-    assert "recorded that everybody agreed" in said
-    assert "12 of the 12 members counted were noted as present by somebody else" in said
+    assert "recorded that everyone agreed" in said
+    assert "12 of the 12 members counted were marked present by someone else" in said
 
 
 @pytest.mark.parametrize(("seats", "stands"), [(SEVEN, True), (SEVEN[:5], False)])

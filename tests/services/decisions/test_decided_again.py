@@ -112,11 +112,11 @@ async def test_the_card_says_which_decision_it_would_replace_whatever_it_is_call
     earlier = await world.brief(await carried(world))
     again = await world.opened(after=earlier.id, title="Biscuits", date="2026-12-08")
     told = card(await world.brief(again), words("en")).text
-    assert f"This decides {earlier.ref}, “{earlier.title}”, again. That decision stays in force" in told
+    assert f"This reopens {earlier.ref}: {earlier.title}. That decision stays in force" in told
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=again, reason="Not needed")
     assert earlier.ref not in card(await world.brief(again), words("en")).text
     other = await world.opened(title="Tea", date="2026-12-08")
-    assert "This decides" not in card(await world.brief(other), words("en")).text
+    assert "This reopens" not in card(await world.brief(other), words("en")).text
 
 
 async def test_of_an_earlier_decision_that_was_lost_the_card_does_not_say_that_anything_is_held_up(world):
@@ -124,8 +124,8 @@ async def test_of_an_earlier_decision_that_was_lost_the_card_does_not_say_that_a
     await world.votes(earlier, SEATS, Choice.AGAINST)
     await world.close(earlier)
     told = card(await world.brief(await world.opened(after=earlier, date="2026-12-08")), words("en")).text
-    assert "This decides" in told
-    assert "goes no further" not in told
+    assert "This reopens" in told
+    assert "is on hold" not in told
 
 
 async def test_the_card_of_a_second_vote_that_came_to_nothing_says_that_the_first_is_unchanged(world):

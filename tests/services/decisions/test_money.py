@@ -1,4 +1,4 @@
-"""Any voting member can say, until the close, that a decision commits money: it then needs what money needs."""
+"""Any voting member can say, until the close, that a decision involves spending: it then needs what money needs."""
 
 from __future__ import annotations
 

@@ -202,7 +202,7 @@ async def test_a_carried_decision_stays_in_force_unless_the_second_vote_is_carri
     await enters(world)
     first = await carry(world, 4000)
     second = await start(world, after=first, amount="6000")
-    assert "stays in force unless this one is carried" in card(await world.brief(second), words()).text
+    assert "stays in force unless this is carried" in card(await world.brief(second), words()).text
     if ending == "withdrawn":
         await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=second, reason="Not needed")
     elif ending != "open":
@@ -275,7 +275,7 @@ async def test_a_final_decision_says_that_it_was_replaced(world):
     await ratifies(world, first)
     second = await world.brief(await carry(world, 3000, after=first))
     shown = str(card(await world.brief(first), words()).blocks)
-    assert f"{second.ref} counts, and nothing more follows" in shown
+    assert f"replaced by {second.ref}" in shown
     assert "may be carried out" not in shown
 
 
@@ -360,8 +360,8 @@ async def test_a_refused_replacement_holds_what_was_committed_and_revives_nothin
     refused(await signs(world, first), "overtaken")
     third = await start(world, amount="1500", after=second)
     shown = card(await world.brief(third), words()).text
-    assert "Any amount here is in addition" in shown
-    assert "goes no further" not in shown
+    assert "Any cost here is on top" in shown
+    assert "is on hold" not in shown
     await finish(world, third)
     assert await list_log(world) == [(2000, 18_000), (1500, 16_500)]
     brief = await world.brief(third)

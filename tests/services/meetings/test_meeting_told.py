@@ -52,11 +52,11 @@ async def test_the_card_of_a_vote_at_a_meeting_asks_those_who_are_there(world):
     meeting = await gathered(world)
     decision = (await put(world, meeting)).decision
     shown = card(await world.brief(decision), SAY)
-    for said in ("0 of the 7 members here have voted.", "There is a quorum."):
+    for said in ("0 of 7 have voted.", "Vote now"):
         assert said in " ".join(read(shown.blocks))
         assert said in shown.text
     await world.votes(decision, ("lead", "gp"))
-    assert "2 of the 7 members here have voted." in card(await world.brief(decision), SAY).text
+    assert "2 of 7 have voted." in card(await world.brief(decision), SAY).text
 
 
 async def test_whoever_was_there_and_did_not_vote_is_told_apart_from_whoever_was_away(world):

@@ -133,7 +133,7 @@ async def test_a_deputys_own_interest_stops_only_the_deputy(world, member_comes)
     brief = await look(world, meeting)
     assert brief.current.recused == ()
     shown = plainly(declared_on(brief.current, brief, EN.naming(brief.held)))
-    assert shown == f"Interests declared: {brief.names[COLLEAGUE]} (takes no part)."
+    assert shown == f"Interests declared: {brief.names[COLLEAGUE]} (must withdraw)."
     motion = await put(world, meeting, consensus="agreed")
     if member_comes:
         assert motion.result == "carried"
@@ -270,11 +270,11 @@ async def test_closing_asks_about_a_free_proxy_that_is_not_cast(world, holder):
     assert [finding.code for finding in (await world.ask(still_to_ask, ItemQuery, LEAD, about=decision)).findings] == [
         "proxy-not-cast"
     ]
-    assert "Still to be cast by proxy" in so_far(await world.brief(decision), EN)
+    assert "Yet to vote by proxy" in so_far(await world.brief(decision), EN)
 
     (proxy,) = await world.look(lambda tx: tx.proxies(decision))
     await world.do(cast_for_proxy, CastForProxy, PEOPLE[holder], proxy=proxy.id, choice=Choice.FOR)
-    assert "Still to" not in so_far(await world.brief(decision), EN)
+    assert "Yet to" not in so_far(await world.brief(decision), EN)
     assert (await close(world, decision, asked=False)).result == "carried"  # 9 of 12
 
 
@@ -298,7 +298,7 @@ async def test_closing_asks_an_organisations_lead_whose_vote_would_replace_a_col
     for seat in GROUP.keys() - {lead}:
         await world.vote(decision, GROUP[seat])
     assert refused(await close(world, decision, CHAIR, asked=False), "not-all-voted").facts["seats"] == (lead,)
-    assert "Still to vote" in so_far(await world.brief(decision), EN)
+    assert "Yet to vote" in so_far(await world.brief(decision), EN)
 
 
 async def test_the_released_counts_read_the_roll(world):

@@ -30,7 +30,7 @@ async def test_a_decision_keeps_its_own_quorum_though_some_have_left_since(world
     for seat in SEVEN[-3:]:
         await here(world, meeting, seat, PresenceState.LEFT)
     brief = await world.brief(decision)
-    assert so_far(brief, SAY) == "7 of the 7 members here have voted."
+    assert so_far(brief, SAY) == "All 7 have voted"
     assert quorum_so_far(brief, SAY) == "There is a quorum."
     assert (await close(world, decision)).result == "carried"
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, taken=True)

@@ -54,7 +54,7 @@ async def test_members_are_asked_to_read_it_and_then_once_to_vote(world):
     assert {one["data"]["slot"] for one in await world.parcels("reminder")} == {"discussion"}
     assert "Please read" in (await read(world, "reminder", decision, PEOPLE["gp"], slot="discussion")).text
     card = await read(world, "card", decision)
-    assert "Open for discussion until Thursday 26 November" in card.text
+    assert "Voting opens Thu 26 Nov" in card.text
     assert "vote.for" not in str(card.blocks)
     refused(await takes_down(world, decision), "still-discussed")
 
@@ -128,7 +128,7 @@ async def carried(world):
 async def test_a_veto_ends_it_until_the_days_have_passed(world, off, vetoed):
     await where(world, signature=VETO)
     decision = await carried(world)
-    assert "can veto it until Friday 11 December" in (await read(world, "result", decision)).text
+    assert "can veto this until Fri 11 Dec" in (await read(world, "result", decision)).text
     assert (await read(world, "signature-request", decision, SIGNATORY)).text.startswith("You can veto")
     world.now += 10 * DAY + off - TICK
     answer = await world.do(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="Not in the plan.")
@@ -140,7 +140,7 @@ async def test_a_veto_ends_it_until_the_days_have_passed(world, off, vetoed):
     assert Waiting.SIGNATURE not in outcome.waiting_for
     (told,) = (one for one in await world.parcels("signature-given") if one["to"] == TALKS)
     said = (await read(world, "signature-given", decision, **told["data"])).text
-    assert ("has vetoed" if vetoed else "nobody vetoed it in time") in said
+    assert ("has vetoed" if vetoed else "No one vetoed") in said
     again = await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
     refused(again, "no-signature-wanted" if vetoed else "veto-too-late")
 
@@ -162,7 +162,7 @@ async def test_without_a_quorum_the_body_above_has_it_on_its_agenda(world, voted
     await at(world, DEADLINE + 2 * DAY)
     items = await world.look(lambda tx: tx.items(tx.meetings(parent)[0].id))
     assert sum("Wound clinic" in one.title and "£12,500" in one.words for one in items) == goes
-    assert ("has gone to the body above" in (await read(world, "result", decision, LEAD)).text) is goes
+    assert ("Referred to the parent committee" in (await read(world, "result", decision, LEAD)).text) is goes
 
 
 async def test_nobody_decides_alone_without_saying_who_was_consulted(world):
@@ -203,4 +203,4 @@ async def test_a_card_says_a_ratio_as_one(world):
         },
     )
     card = await read(world, "card", await world.opened(**PLAIN))
-    assert "It takes at least 2 for to every 1 against." in card.text
+    assert "Needs at least 2 for to every 1 against to carry" in card.text

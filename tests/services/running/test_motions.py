@@ -146,7 +146,7 @@ async def test_a_tie_goes_to_the_body_above(world, at_meeting):
     await at(world, world.now + 2 * DAY)
     assert (await stored(world, decision)).outcome.result is Result.REFERRED
     assert [one.parent for one in await world.look(lambda tx: tx.sent_up(world.body)) if one.id == decision] == [parent]
-    assert "has gone to the body above" in (await read(world, "result", decision, m.LEAD)).text
+    assert "Referred to the parent committee" in (await read(world, "result", decision, m.LEAD)).text
 
 
 async def test_a_veto_in_working_days_leaves_weekends_out(world):

@@ -72,4 +72,4 @@ async def opens_a_second(window, last):
     await window.fill(title="Saturday clinics", text="That we hold clinics on Saturdays.", date=last, time="17:00")
     await window.send()
     await window.sees("Vote started.")
-    await window.sees("Saturday clinics", "must vote for it")
+    await window.sees("Saturday clinics", "in favour to carry")

@@ -40,12 +40,12 @@ async def talks(demo) -> None:
 
 
 PRACTICE = (
-    Step(who=LEAD, types="/quorate practice", sees=("Practice vote", "tea and biscuits")),
-    Step(who=DENTIST, on=("Practice vote", "Nobody has tried it"), taps="practice.for"),
-    Step(who=DENTIST, at=MESSAGES, sees=("Practice vote", "You chose: For", "Nothing was recorded")),
-    Step(who=GP, on=("Practice vote", "One person has tried it"), taps="practice.against"),
+    Step(who=LEAD, types="/quorate practice", sees=("Practice vote", "Tea and biscuits")),
+    Step(who=DENTIST, on=("Practice vote", "No one has tried it"), taps="practice.for"),
+    Step(who=DENTIST, at=MESSAGES, sees=("Practice vote", "You voted For", "Nothing is recorded")),
+    Step(who=GP, on=("Practice vote", "1 person has tried it"), taps="practice.against"),
     Step(who=LEAD, on=("Practice vote", "2 people have tried it"), taps="practice.end"),
-    Step(who=GP, sees=("2 people took part", DENTIST, "A real result would read: “No decision")),
+    Step(who=GP, sees=("2 took part", DENTIST, "In a real vote: No decision")),
 )
 
 
@@ -54,25 +54,29 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
     taken = {"seat": "Dental", "choice": "For", "received": "By phone", "evidence": "Phoned at ten."}
     return (
         Step(who=DENTIST, types="/quorate vote", sees=("Only visible to you", REF)),
-        Step(who=DENTIST, types="/quorate views", fills={"words": "The parking."}, shows=("not a vote",)),
+        Step(who=DENTIST, types="/quorate views", fills={"words": "The parking."}, sees=("don’t count as a vote",)),
         Step(
             who=DENTIST,
-            on=(REF, "must vote for it"),
+            on=(REF, "in favour to carry"),
             taps="decision.needed",
-            shows=("What is still needed",),
+            shows=("Vote details",),
             keeps=True,
         ),
-        Step(who=DENTIST, at=OPEN, taps="view.share", fills={"words": "And the bus."}, shows=("not a vote",)),
+        Step(who=DENTIST, at=OPEN, taps="view.share", fills={"words": "And the bus."}, sees=("don’t count as a vote",)),
         Step(who=LEAD, at=MESSAGES, sees=("The parking.",)),
-        Step(who=LEAD, on=(REF, "must vote for it"), taps="decision.needed", keeps=True, shows=("needed",)),
-        Step(who=LEAD, at=OPEN, taps="vote.remind", shows=("people have been reminded", DENTIST)),
-        Step(who=DENTIST, at=MESSAGES, sees=("have not answered yet", "Please vote")),
+        Step(who=LEAD, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("Vote details",)),
+        Step(who=LEAD, at=OPEN, taps="vote.remind", shows=("Reminder sent to", DENTIST)),
+        Step(who=DENTIST, at=MESSAGES, sees=("Your vote is needed", "Vote by")),
+        Step(who=GP, on=(REF, "in favour to carry"), taps="vote.check", sees=("Only visible to you", "You voted For")),
+        Step(
+            who=GP, on=("Only visible to you", "You voted For"), taps="vote.change", sees=("You voted For", "Abstain")
+        ),
         Step(who=DENTIST, types="/quorate agree", told=("isn’t at the consensus stage",)),
         Step(who=DENTIST, types="/quorate authority", told=("Nothing was recorded",)),
         Step(who=DENTIST, types="/quorate authorised", told=("Nothing was recorded",)),
-        Step(who=SECRETARY, types="/quorate record", fills=taken, sees=("Proposal withdrawn",)),
-        Step(who=DENTIST, types="/quorate object", fills={"words": "I did not call."}, shows=("been told",)),
-        Step(who=DENTIST, types="/quorate votes", sees=("Your votes and receipts", "not yours")),
+        Step(who=SECRETARY, types="/quorate record", fills=taken, sees=("The member has a receipt",)),
+        Step(who=DENTIST, types="/quorate object", fills={"words": "I did not call."}, sees=("Objection recorded",)),
+        Step(who=DENTIST, types="/quorate votes", sees=("Your votes", "you said it is incorrect")),
         Step(who=LEAD, types=f"/quorate extend {REF}", sees=("The deadline can’t be changed",)),
         Step(who=LEAD, types="/quorate withdraw", fills={"reason": "Not yet."}, sees=("Proposal withdrawn",)),
         Step(who=GP, sees=("has withdrawn", "Not yet.")),
@@ -84,7 +88,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             who=GP,
             on=("More than one decision matches",),
             taps="decision.chosen",
-            sees=("Only visible to you", "must vote for it"),
+            sees=("Only visible to you", "in favour to carry"),
         ),
         Step(
             who=LEAD,
@@ -94,10 +98,10 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         ),
         Step(
             who=LEAD,
-            on=(f"cluster-{YEAR}-2", "must vote for it"),
+            on=(f"cluster-{YEAR}-2", "in favour to carry"),
             taps="decision.needed",
             keeps=True,
-            shows=("needed",),
+            shows=("Vote details",),
         ),
         Step(
             who=LEAD,
@@ -109,7 +113,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(
             who=LEAD, types="/quorate open", fills=CLINIC | {"class": "Ordinary", "date": day}, sees=("Vote started",)
         ),
-        Step(who=LEAD, on=(f"cluster-{YEAR}-4", "must vote for it"), taps="decision.needed", keeps=True),
+        Step(who=LEAD, on=(f"cluster-{YEAR}-4", "in favour to carry"), taps="decision.needed", keeps=True),
         Step(
             who=LEAD,
             at=OPEN,
@@ -119,13 +123,13 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         ),
         Step(who=GP, sees=(f"Withdrawn: corrected as cluster-{YEAR}-5",)),
         Step(who=GP, types="/quorate money", shows=("three quarters of the members, and a signatory",)),
-        Step(who=DENTIST, on=(f"cluster-{YEAR}-5", "must vote for it"), taps="decision.needed", keeps=True),
-        Step(who=DENTIST, at=OPEN, taps="money.say", fills={"reason": "It pays rent."}, shows=("Recorded",)),
-        Step(who=GP, sees=("commits money", "It pays rent.")),
+        Step(who=DENTIST, on=(f"cluster-{YEAR}-5", "in favour to carry"), taps="decision.needed", keeps=True),
+        Step(who=DENTIST, at=OPEN, taps="money.say", fills={"reason": "It pays rent."}, sees=("Recorded",)),
+        Step(who=GP, sees=("involves spending", "It pays rent.")),
         Step(who=DENTIST, on=(f"cluster-{YEAR}-5", "have voted"), taps="decision.needed", keeps=True),
-        Step(who=DENTIST, at=OPEN, taps="money.back", fills={"reason": "It is free."}, shows=("Recorded",)),
-        Step(who=GP, sees=("commits no money after all", "It is free.")),
-        Step(who=SECRETARY, types="/quorate record", fills=taken, sees=("Proposal withdrawn",)),
+        Step(who=DENTIST, at=OPEN, taps="money.back", fills={"reason": "It is free."}, sees=("Recorded",)),
+        Step(who=GP, sees=("involves no spending", "It is free.")),
+        Step(who=SECRETARY, types="/quorate record", fills=taken, sees=("The member has a receipt",)),
     )
 
 
@@ -136,10 +140,10 @@ AFTER_THE_CLOSE = (
         who=DENTIST,
         types=f"/quorate object cluster-{YEAR}-5",
         fills={"words": "I did not call."},
-        shows=("been told",),
+        sees=("Objection recorded",),
     ),
-    Step(who=DENTIST, at=MESSAGES, on=("by mistake",), taps="objection.withdraw", sure=True),
-    Step(who=GP, sees=("has withdrawn the objection",)),
+    Step(who=DENTIST, at=MESSAGES, on=("announced result stays on record",), taps="objection.withdraw", sure=True),
+    Step(who=GP, sees=("has withdrawn their objection",)),
 )
 
 
@@ -159,15 +163,23 @@ def agreement_first(day: str) -> tuple[Step, ...]:
         ),
         Step(who=GP, **where, types=f"/quorate agree {TALK}", sees=("You agree",)),
         Step(
-            who=DENTIST, **where, types="/quorate concern", fills={"words": "Who will staff it?"}, shows=("Recorded",)
+            who=DENTIST,
+            **where,
+            types="/quorate concern",
+            fills={"words": "Who will staff it?"},
+            sees=("Response recorded",),
         ),
         Step(
-            who=DENTIST, **where, types="/quorate block", fills={"words": "I cannot live with it."}, shows=("Recorded",)
+            who=DENTIST,
+            **where,
+            types="/quorate block",
+            fills={"words": "I cannot live with it."},
+            sees=("Response recorded",),
         ),
         Step(who=LEAD, **where, types="/quorate move-on"),
         Step(who=LEAD, **where, sees=(TALK, "has moved on to the vote")),
         *(
-            Step(who=name, **where, on=(f"{TALK}. ", "opened by"), taps=choice)
+            Step(who=name, **where, on=(TALK, "Votes stay hidden"), taps=choice)
             for choice, names in votes.items()
             for name in names
         ),
@@ -216,7 +228,7 @@ def second_tie(day: str) -> tuple[Step, ...]:
         Step(who=LEAD, **where, types=f"/quorate move-on {ref}"),
         Step(who=LEAD, **where, sees=(ref, "has moved on to the vote")),
         *(
-            Step(who=name, **where, on=(f"{ref}. ", "opened by"), taps=choice)
+            Step(who=name, **where, on=(ref, "Votes stay hidden"), taps=choice)
             for choice, names in votes.items()
             for name in names
         ),
@@ -235,7 +247,7 @@ def among_partners(day: str) -> tuple[Step, ...]:
     where = {"at": "pmg"}
     here = {"present": ("Imran Sheikh", "Frances Oakley")}
     put = {"title": "The fund", "text": "That we pool it."}
-    card = ("The fund", "must vote for it")  # its year is that of the meeting
+    card = ("The fund", "in favour to carry")  # its year is that of the meeting
     return (
         Step(who=chair, **where, types="/quorate run", keeps=True, shows=("has not begun",)),
         Step(who=chair, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
@@ -243,14 +255,14 @@ def among_partners(day: str) -> tuple[Step, ...]:
         Step(who=chair, at=OPEN, taps="agenda.add", fills={"title": "The fund"}, keeps=True, shows=("fund",)),
         Step(who=chair, at=OPEN, taps="meeting.take", picks="The fund", keeps=True, shows=("Now: The fund",)),
         Step(who=chair, at=OPEN, taps="meeting.put", fills=put, shows=("The vote is open",)),
-        Step(who=partner, **where, on=card, taps="decision.needed", keeps=True, shows=("needed",)),
+        Step(who=partner, **where, on=card, taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=partner, at=OPEN, taps="authority.lack"),
-        Step(who=partner, **where, types="/quorate authorised", sees=("you now have the authority",)),
+        Step(who=partner, **where, types="/quorate authorised", sees=("Authority confirmed",)),
         Step(who=partner, **where, types="/quorate authority", sees=("you need authority",)),
         Step(who=partner, at=MESSAGES, on=("need authority",), taps="authority.given"),
-        Step(who=partner, **where, types="/quorate position", fills={"choice": "For"}, shows=("read it on the card",)),
-        Step(who=partner, **where, on=card, taps="decision.needed", keeps=True, shows=("needed",)),
-        Step(who=partner, at=OPEN, taps="position.state", fills={"choice": "For"}, shows=("read it on the card",)),
+        Step(who=partner, **where, types="/quorate position", fills={"choice": "For"}, sees=("read it in Details",)),
+        Step(who=partner, **where, on=card, taps="decision.needed", keeps=True, shows=("Vote details",)),
+        Step(who=partner, at=OPEN, taps="position.state", fills={"choice": "For"}, sees=("read it in Details",)),
     )
 
 

@@ -104,7 +104,7 @@ def at_it(after: str) -> tuple[Step, ...]:
     }
     abstains = {"seat": "Medicines", "reason": "Your shop sells the vaccine."}
     voters = (LEAD, GP, "Anita Desai", "Margaret Osei", "Tomos Vaughan", "Siân Maddocks")
-    votes = tuple(Step(who=name, on=("Flu clinics", "must vote for it"), taps="vote.for") for name in voters)
+    votes = tuple(Step(who=name, on=("Flu clinics", "in favour to carry"), taps="vote.for") for name in voters)
     return (
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not begun",)),
         Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("Meeting started",), keeps=True),

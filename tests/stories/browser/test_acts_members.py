@@ -19,7 +19,7 @@ LEAD, PHARMACIST, OPTICIAN, STAND_IN, CARRIER, SECRETARY = (
     "Bethan Rowlands",
     "Mair Hopkin",
 )
-CARD = (f"cluster-{YEAR}-1", "must vote for it")
+CARD = (f"cluster-{YEAR}-1", "in favour to carry")
 GENERAL = "C0GENERAL"
 OWN = Path(__file__).parents[2] / "rules" / "example" / "allotments.yaml"
 NO_VOTE = {"open_votes": "No, it’s about something else"}
@@ -48,7 +48,7 @@ STANDING_IN = (
         taps="proxy.accept",
         sees=("You have accepted",),
     ),
-    Step(who=PHARMACIST, at=MESSAGES, on=("will carry your vote",), taps="proxy.revoke"),
+    Step(who=PHARMACIST, at=MESSAGES, on=("holds your proxy",), taps="proxy.revoke"),
     Step(who=CARRIER, at=MESSAGES, sees=("proxy", "no longer")),
     Step(who=OPTICIAN, at=HOME, taps="acting.name", fills={"person": STAND_IN}, shows=("Sent",)),
     Step(who=STAND_IN, at=HOME, taps="mandate.accept", shows=("Nothing is waiting for you",)),

@@ -86,7 +86,7 @@ async def test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts
         Step(who=NORTH, at="general", types="/quorate open", fills=bins),
         Step(who=SOUTH, at="general", on=("New bins",), taps="vote.against", keeps=True),
         Step(who=SOUTH, at=OPEN, fills={"reason": "There is no room for them."}, shows=("Recorded",)),
-        Step(who=SOUTH, at=MESSAGES, sees=("You voted against “New bins”",)),
+        Step(who=SOUTH, at=MESSAGES, sees=("New bins", "You voted Against")),
     )
     await play(await visit(), steps)
 

@@ -60,20 +60,20 @@ async def _remind(demo, window):
     await window.sees(f"cluster-{YEAR}-1", "there was no quorum", "Nothing is to be carried out")
     await window.picture("first-result")
     await window.go(MESSAGES)
-    reminder = await window.sees(TITLE, "You have not answered yet")
+    reminder = await window.sees(TITLE, "Your vote is needed")
     await window.picture("reminder")
     await window.tap(reminder, "vote.for")
-    await window.sees(TITLE, "You voted for")
+    await window.sees(TITLE, "You voted For")
     for name in ("Daniel Hargreaves", "Bethan Rowlands"):
         await window.become(name)
         await window.go(MESSAGES)
-        await window.tap(await window.sees(TITLE, "You have not answered yet"), "vote.for")
-        await window.sees(TITLE, "You voted for")
+        await window.tap(await window.sees(TITLE, "Your vote is needed"), "vote.for")
+        await window.sees(TITLE, "You voted For")
     for name in ("Carys Llewellyn", "Siân Maddocks", "Huw Bevan", "Anita Desai"):
         await window.become(name)
         await window.go(MESSAGES)
         await expect(window.message(TITLE)).to_be_visible()
-        await expect(window.message(TITLE, "You have not answered yet")).to_have_count(0)
+        await expect(window.message(TITLE, "Your vote is needed")).to_have_count(0)
 
 
 async def _close(window):

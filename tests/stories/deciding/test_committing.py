@@ -39,7 +39,7 @@ async def test_twelve_chairs_are_no_ordinary_matter_until_somebody_says_so_and_t
     await workspace.fill_in("U0LEAD", money="none")
     await wait_for_confirmation(workspace, "U0LEAD", "Vote started.")
     card = await workspace.said("twelve chairs")
-    assert "who says that it commits no money." in shown(card)
+    assert "who says it involves no spending" in shown(card)
 
 
 async def test_who_chooses_a_financial_kind_instead_need_not_answer_whether_it_commits_money(workspace):
@@ -75,14 +75,14 @@ async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_
     await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
     await workspace.slack.press_view("U0DENTAL", "money.say")
     await workspace.fill_in("U0DENTAL", reason="It charges rent.")
-    await workspace.said("commits money:")
+    await workspace.said("involves spending:")
     await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate money")
     await workspace.fill_in("U0DENTAL")
-    await workspace.said("commits no money after all")
+    await workspace.said("involves no spending")
     await workspace.slack.press_view("U0LEAD", "meeting.close-vote")
     assert "now says this involves no spending" in page(workspace)
     (asked,) = [one for one in workspace.slack.view("U0LEAD")["blocks"] if one.get("block_id") == "money"]
     await workspace.fill_in("U0LEAD", money=asked["element"]["options"][0]["value"])
     result = await workspace.said("Carried: ")
     await workspace.slack.press("U0GP", CHANNEL, result["ts"], "decision.explain")
-    assert "says that this commits no money after all" in str(workspace.slack.view("U0GP"))
+    assert "now says this involves no spending" in str(workspace.slack.view("U0GP"))

@@ -20,21 +20,21 @@ async def test_a_vote_received_by_phone_is_posted_receipted_and_voided_by_its_me
         "evidence": "Please complete this required field."
     }
     await workspace.fill_in("U0SECRETARY", **facts, evidence="Phoned at ten, took the call myself")
-    assert "The member has a receipt, and can object" in page(workspace, "U0SECRETARY")
-    posted = await workspace.said("has recorded a vote from")
+    await workspace.shown_privately("U0SECRETARY", "The member has a receipt")
+    posted = await workspace.said("recorded a vote from")
     assert "For" not in posted["text"].split()
-    receipt = await workspace.told("U0DENTAL", "has recorded your vote")
+    receipt = await workspace.told("U0DENTAL", "recorded your vote as")
     assert "Phoned at ten" in as_shown(receipt)
     await workspace.card_says("6 of 12 have voted")
-    await workspace.answer("U0DENTAL", "has recorded a vote for you", "vote.object")
+    await workspace.answer("U0DENTAL", "recorded your vote as", "vote.object")
     await workspace.fill_in("U0DENTAL", words="I did not call.")
-    await workspace.said("I did not call.")
+    assert "I did not call." in as_shown(await workspace.said("recorded for them is incorrect"))
     await workspace.card_says("5 of 12 have voted")
-    await workspace.answer("U0DENTAL", "is not yours", "vote.against")
+    await workspace.answer("U0DENTAL", "recorded for you is incorrect", "vote.against")
     await workspace.card_says("6 of 12 have voted")
     await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate votes")
-    shown = answered(workspace, "U0DENTAL", CHANNEL, "Your votes and receipts")
-    assert "You said that it is not yours." in shown["text"]
+    shown = answered(workspace, "U0DENTAL", CHANNEL, "Your votes")
+    assert "Does not count: you said it is incorrect." in as_shown(shown)
 
 
 async def test_the_lead_decides_urgently_and_every_member_is_told_why_at_once(workspace):
@@ -77,11 +77,11 @@ async def test_what_hides_its_money_is_carried_by_seven_no_more_once_a_member_sa
     await workspace.slack.press_view("U0DENTAL", "money.say")
     assert "three quarters of the members" in page(workspace, "U0DENTAL")
     await workspace.fill_in("U0DENTAL", reason="The clinic pays rent.")
-    said = await workspace.said("commits money:")
+    said = await workspace.said("involves spending:")
     assert "The clinic pays rent." in said["text"]
     assert "At least 9 of 12" in said["text"]
-    told = await workspace.told("U0GP", "commits money:")
-    assert "You voted: For" in told["text"]
+    told = await workspace.told("U0GP", "involves spending:")
+    assert "You voted For" in told["text"]
     assert workspace.slack.actions(told)[:3] == ["vote.for", "vote.against", "vote.abstain"]
     moments = await workspace.moments()
     await workspace.move(to=max(at for name, at in moments.items() if name.endswith(":close")))
@@ -96,11 +96,11 @@ async def test_whoever_said_that_it_commits_money_takes_that_back_where_it_was_s
     await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
     await workspace.slack.press_view("U0DENTAL", "money.say")
     await workspace.fill_in("U0DENTAL", reason="The clinic pays rent.", amount="40,000")
-    assert "At most £40,000." in (await workspace.said("commits money:"))["text"]
+    assert "Up to £40,000." in (await workspace.said("involves spending:"))["text"]
     await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
     await workspace.slack.press_view("U0DENTAL", "money.back")
     await workspace.fill_in("U0DENTAL", reason="The landlord waives it.")
-    said = await workspace.said("commits no money after all:")
+    said = await workspace.said("involves no spending:")
     assert "The landlord waives it." in said["text"]
     assert "At least 7 of 12" in said["text"]
 
@@ -125,28 +125,28 @@ async def test_a_member_calls_a_vote_on_what_the_plan_agreed(demo, visit):
     card = await demo.said("goes to the next meeting for ratification without a vote")
     assert "Any member can call a vote until" in card["text"]
     assert "vote.for" not in str(card["blocks"])
-    assert "quorum" not in card["text"]
+    assert "quorate" not in card["text"]
     window = await visit("U0GP", CHANNEL)
     await window.tap(await window.sees("Falls classes", "Any member can call a vote"), "plan.call-vote")
     await window.page.locator("dialog[open]").get_by_role("button", name="Call a vote").click()
     await demo.said("has called a vote on this proposal")
-    assert "9 of the 12" in (await demo.told("U0DENTAL", "now needs a vote"))["text"]
-    await demo.answer("U0DENTAL", "now needs a vote", "vote.for")
-    assert "without a vote" not in (await demo.said("1 of 12 ha"))["text"]
+    await demo.answer("U0DENTAL", "A vote has been called", "vote.for")
+    card = await demo.said("1 of 12 has voted. Needs 9 in favour")
+    assert "without a vote" not in card["text"]
 
 
 async def tie_after_seeking_agreement(workspace):
     await talks(workspace)
     await opens(workspace, GENERAL)
-    card = await general_card(workspace, "Nobody has agreed yet")
+    card = await general_card(workspace, "0 of 12 have responded")
     await workspace.slack.press("U0GP", GENERAL, card["ts"], "consensus.agree")
     await workspace.told("U0GP", "You agree with")
     await workspace.slack.command("U0DENTAL", GENERAL, "/quorate concern")
     await workspace.fill_in("U0DENTAL", words="Who will staff it?")
-    await general_card(workspace, "One member agrees, one member has a concern")
+    await general_card(workspace, "2 of 12 have responded. Goes to a vote unless everyone agrees. 1 concern raised")
     await workspace.answer("U0LEAD", "has a concern about", "consensus.vote")
     await general_card(workspace, "has moved on to the vote")
-    await workspace.answer("U0GP", "members did not all agree", "vote.for")
+    await workspace.answer("U0GP", "This has moved to a vote", "vote.for")
     for voter, choice in (
         ("U0LEAD", "for"),
         ("U0AHP", "for"),
@@ -199,7 +199,7 @@ async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_l
     first = questions()[0]
     await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), first["ts"], "conflict.rule.take-part")
     await workspace.said("The result is now: Carried")
-    await workspace.card_says("Carried, but not final")
+    await workspace.card_says("Carried, not yet final")
     await workspace.told("U0DENTAL", "You count in")
     await workspace.told("U0SIGNATORY", "Please sign")
     await workspace.until(lambda: not any(map(workspace.slack.actions, questions())), "no button that is dead")
@@ -212,7 +212,7 @@ async def test_a_conflict_that_changes_nothing_asks_for_no_ruling_once_voting_ha
     await workspace.told("U0LEAD", "You can change your ruling until")
     close = next(one for one in await workspace.moments() if one.endswith(":close"))
     await workspace.move(moment=close)
-    await workspace.card_says("there was no quorum")
+    await workspace.card_says("not quorate")
     await workspace.until(
         lambda: not any("conflict.rule.speak" in workspace.slack.actions(m) for m in workspace.slack.dms("U0LEAD")),
         "no button that is dead",

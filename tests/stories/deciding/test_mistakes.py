@@ -77,7 +77,7 @@ async def test_the_private_question_is_the_one_that_changes_and_nobody_gets_a_se
     await workspace.said(f"Withdrawn: corrected as cluster-{YEAR}-3.")
     assert len(workspace.slack.dms("U0GP")) == before
     await workspace.slack.press("U0GP", workspace.slack.dm_channel("U0GP"), corrected["ts"], "vote.for")
-    await workspace.told("U0GP", "Your vote on “A second clinic” is recorded.")
+    await workspace.told("U0GP", "Vote recorded: A second clinic")
 
 
 async def test_of_a_confidential_decision_each_members_own_card_is_the_one_that_changes(workspace):

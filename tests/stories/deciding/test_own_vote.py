@@ -2,33 +2,32 @@
 
 from __future__ import annotations
 
+import asyncio
+
 from bot.handlers.votes import own_vote
+from tests.stories.deciding.talks import workspace
 from tests.stories.workspace import CHANNEL, shown
 from tests.views.reading import read
 
 HUW, LEAD = "U0DENTAL", "U0LEAD"
 
 
+__all__ = ["workspace"]
+
+
 def list_private(workspace, user):
     return [message for message in workspace.slack.messages(CHANNEL, user) if message["ephemeral"]]
-
-
-async def wait_for_private(workspace, words):
-    def find():
-        return next((message for message in list_private(workspace, HUW) if words in shown(message)), None)
-
-    return await workspace.until(find, f"{words!r} shown privately in the channel")
 
 
 async def test_a_vote_on_the_card_shows_its_receipt_in_the_channel_and_is_changed_from_there(workspace):
     slack = workspace.slack
     await workspace.tap(HUW, "vote.for")
-    receipt = await wait_for_private(workspace, "You voted For.")
+    receipt = await workspace.shown_privately(HUW, "You voted For.")
     assert slack.actions(receipt) == ["vote.change", "decision.needed"]
     await slack.press(HUW, CHANNEL, receipt["ts"], "vote.change")
     assert slack.actions(list_private(workspace, HUW)[0]) == ["vote.for", "vote.against", "vote.abstain"]
     await slack.press(HUW, CHANNEL, receipt["ts"], "vote.against")
-    await wait_for_private(workspace, "You voted Against.")
+    await workspace.shown_privately(HUW, "You voted Against.")
     assert len(list_private(workspace, HUW)) == 1
     assert list_private(workspace, LEAD) == []
     assert "You voted" not in shown(await workspace.card_says("6 of 12 have voted"))
@@ -41,7 +40,7 @@ async def test_a_vote_on_the_card_shows_its_receipt_in_the_channel_and_is_change
 async def test_a_member_checks_their_vote_then_casts_and_changes_it_in_details(workspace):
     slack = workspace.slack
     await workspace.tap(HUW, "vote.check")
-    assert "vote.for" in slack.actions(await wait_for_private(workspace, "You haven’t voted."))
+    assert "vote.for" in slack.actions(await workspace.shown_privately(HUW, "You haven’t voted."))
     await workspace.tap(HUW, "decision.needed")
     await slack.press_view(HUW, "vote.for")
     await workspace.until(lambda: "You voted For." in read(slack.view(HUW)["blocks"]), "the vote in Details")
@@ -61,5 +60,5 @@ async def test_no_receipt_is_shown_in_the_channel_for_a_refused_vote_or_during_a
     monkeypatch.setattr(own_vote, "MAX_COMMANDS_DURING_DELAY", -1)
     await workspace.tap(HUW, "vote.for")
     await workspace.told(HUW, "You voted For.")
-    await workspace.demo.bot.desk.wait_for_background_tasks()
+    await asyncio.sleep(own_vote.RECEIPT_DELAY_SECONDS * 5)
     assert list_private(workspace, HUW) == list_private(workspace, "U0FINANCE") == []

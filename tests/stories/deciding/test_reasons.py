@@ -32,10 +32,10 @@ async def test_a_reason_is_asked_of_whoever_votes_against_and_only_those_with_a_
     assert asked == {"U0GP", "U0DENTAL"}
 
     await workspace.slack.press("U0DENTAL", GENERAL, card["ts"], "vote.against")
-    assert "counts only with its reason" in page(workspace, "U0DENTAL")
+    assert "A vote against needs a reason" in page(workspace, "U0DENTAL")
     assert (await workspace.fill_in("U0DENTAL")).errors == {"reason": "Please complete this required field."}
     await workspace.fill_in("U0DENTAL", reason="There is no parking.")
-    assert "with its reason" in page(workspace, "U0DENTAL")
+    await workspace.shown_privately("U0DENTAL", "Your reason is recorded", GENERAL)
     for voter in ("U0LEAD", "U0GP"):
         await workspace.slack.press(voter, GENERAL, card["ts"], "vote.for")
     await workspace.slack.press("U0NURSING", GENERAL, card["ts"], "vote.against")

@@ -15,19 +15,28 @@ __all__ = ["workspace"]
 async def test_agree_typed_in_the_thread_brings_the_real_buttons_and_is_no_vote(workspace):
     await workspace.slack.say("U0DENTAL", CHANNEL, "Cytuno!", thread_ts=workspace.card("U0DENTAL")["ts"])
     await workspace.slack.say("U0FINANCE", CHANNEL, "+1", thread_ts=workspace.card("U0FINANCE")["ts"])
-    await workspace.answer("U0DENTAL", "Typing does not cast a vote, so nothing was recorded", "vote.for")
-    await workspace.told("U0DENTAL", "is recorded.")
+    await workspace.answer("U0DENTAL", "Your message is not a vote", "vote.for")
+    await workspace.told("U0DENTAL", "Vote recorded")
     await workspace.card_says("6 of 12 have voted")
     assert workspace.slack.dms("U0FINANCE") == []
     await workspace.slack.say("U0MENTALHEALTH", CHANNEL, "I vote against")
-    await workspace.answer("U0MENTALHEALTH", "Typing does not cast a vote, so nothing was recorded", "vote.against")
+    await workspace.answer("U0MENTALHEALTH", "Your message is not a vote", "vote.against")
+
+
+async def test_a_signed_agreement_brings_the_buttons_and_an_ordinary_sentence_does_not(workspace):
+    await workspace.slack.say("U0MENTALHEALTH", CHANNEL, "Agreed, see you there")
+    await workspace.slack.say("U0DENTAL", CHANNEL, "Agreed - Huw")
+    await workspace.slack.say("U0AHP", CHANNEL, "Yes, Tomos")
+    for user in ("U0DENTAL", "U0AHP"):
+        assert "vote.for" in workspace.slack.actions(await workspace.told(user, "Your message is not a vote"))
+    assert "not a vote" not in str(workspace.slack.dms("U0MENTALHEALTH"))
 
 
 async def test_who_types_is_shown_the_card_with_its_buttons_or_that_nothing_is_asked(workspace):
     await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate vote")
     shown = answered(workspace, "U0DENTAL", CHANNEL, "5 of 12 have voted")
     await workspace.slack.press("U0DENTAL", CHANNEL, shown["ts"], "vote.abstain")
-    await workspace.told("U0DENTAL", "You abstained on")
+    await workspace.told("U0DENTAL", "You abstained.")
     await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate casting cluster-{YEAR}-1")
     assert answered(workspace, "U0LEAD", CHANNEL, "is still open")
     await workspace.slack.command("U0LEAD", CHANNEL, f"/quorate agree cluster-{YEAR}-1")

@@ -165,7 +165,7 @@ async def test_a_sum_put_to_a_meeting_as_an_ordinary_matter_is_asked_about_and_n
     await workspace.slack.press_view(LEAD, "meeting.put")
     facts = {"title": "A fridge", "text": "That we buy a fridge for £2,400.", "class": "ordinary"}
     await workspace.slack.submit(LEAD, {**facts, "consensus": "agreed"})
-    assert "“£2,400” here, or did before. Does this commit money?" in words(workspace.slack.view(LEAD))
+    assert "“£2,400”. Does this involve spending?" in words(workspace.slack.view(LEAD))
     await workspace.slack.submit(LEAD, {"class": "financial", "amount": "2,400", "money": "some"})
     assert workspace.slack.view(LEAD)["callback_id"] == "meeting.run"
     result = await workspace.said("Carried, not yet final: A fridge, £2,400.")

@@ -74,7 +74,7 @@ def test_its_buttons_are_in_two_rows_and_none_is_highlighted():
             "Respond by Tue 1 Dec, 5pm · £12,500",
             ["5 of 12 have responded  ●●●●●○○○○○○○", "Goes to a vote unless everyone agrees"],
         ),
-        ("discussion", "Voting opens Tue 24 Nov, 9am · £12,500", ["Closes Tue 1 Dec, 5pm"]),
+        ("discussion", "Voting opens Tue 24 Nov, 9:30am · £12,500", ["Closes Tue 1 Dec, 5pm"]),
         ("quorum at risk", VOTE_BY, [TURNOUT, NEEDS, "Not quorate until the Lead votes"]),
         ("everyone has voted", VOTE_BY, ["All 12 have voted  ●●●●●●●●●●●●", "Votes can be changed until the close"]),
     ],

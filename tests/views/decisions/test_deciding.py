@@ -127,7 +127,6 @@ def test_every_form_passes_and_asks_what_it_must():
         statement_forms.concern(brief, SAY),
         statement_forms.concern(seeking(terms=own_terms(), reader=b.reader()), SAY),
         statement_forms.concern(brief, SAY, block=True),
-        statement_forms.views(brief, SAY),
         statement_forms.record(brief, SAY),
         statement_forms.objection(dataclasses.replace(brief, recorded=(b.recorded(),)), SAY),
         statement_forms.confirm_result(brief, SAY),
