@@ -27,7 +27,7 @@ _SHARES_OF_VOTES = frozenset({"majority", "share", "unanimity"})
 _BASES_OF_VOTES = frozenset({"eligible", "entitled", "votes_cast", "responded"})
 _BASES_OF_MEMBERS = frozenset({"seats", "in_post"})
 _OUTCOME_BY_ACT = {
-    **dict.fromkeys(("ballot", "proxy-vote"), "refused-vote"),
+    **dict.fromkeys(("ballot", "proxy-vote"), "refused-own-vote"),
     **dict.fromkeys(("consensus", "nomination-answer", "proxy-answer", "mandate-answer"), "refused-response"),
     **dict.fromkeys(("conflict", "item-conflict", "interest", "nothing-declared"), "refused-declaration"),
     **dict.fromkeys(("ruling", "item-ruling"), "refused-ruling"),
@@ -74,7 +74,7 @@ class Words(Tongue):
     def reason(self, finding: Finding, terms: Terms | None, *, marked: bool = False, act: str = "") -> str:
         """Say what did not happen, why, and what to do next. `act` is the name of the refused action, if known."""
         outcome = _OUTCOME_BY_ACT.get(act, "refused")
-        why = (outcome == "refused-vote" and self.bare(finding, terms, "vote")) or self.bare(finding, terms)
+        why = (outcome == "refused-own-vote" and self.bare(finding, terms, "vote")) or self.bare(finding, terms)
         lines = [self.say(outcome), self._finish(why, finding.clause, marked=marked), self.bare(finding, terms, "next")]
         if (reading := reading_of(finding, terms)) is not None:
             cited = "" if reading.clause == finding.clause else self.cited(reading.clause)

@@ -16,7 +16,7 @@ LIMIT = 3.9
 async def workspace(database_url):
     async with open_workspace(database_url) as made:
         await made.slack.home("U0DENTAL")
-        await made.tap("U0OPTOMETRY", "alternate.send")
+        await made.tap("U0OPTOMETRY", "away.open")
         made.slack.weather.add(kind="latency", seconds=5)
         yield made
         made.slack.weather.clear()

@@ -98,7 +98,7 @@ async def declare_and_rule(window):
 async def send_a_deputy(window):
     """A member sends a deputy, who accepts and votes in the seat."""
     await window.become("Siân Maddocks")
-    await window.tap(card(window), "alternate.send")
+    await window.tap(card(window), "away.open")
     await window.fill(person="Dr Ffion Morris")
     await window.picture("deputy-form")
     await window.send()
@@ -124,7 +124,8 @@ async def send_a_deputy(window):
 async def give_a_proxy(window):
     """A member gives a proxy with an instruction; the holder accepts."""
     await window.become("Anita Desai")
-    await window.tap(card(window), "proxy.give")
+    await window.tap(card(window), "away.open")
+    await window.fill(cover="A proxy")
     await window.fill(holder="Cluster Development Manager", instruction="For")
     await window.picture("proxy-form")
     await window.send()

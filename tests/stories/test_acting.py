@@ -95,7 +95,7 @@ async def test_after_the_close_old_receipts_and_offers_have_no_buttons(workspace
     slack = workspace.slack
     await workspace.tap("U0DENTAL", "vote.for")
     await workspace.told("U0DENTAL", "Vote recorded")
-    await workspace.tap("U0OPTOMETRY", "alternate.send")
+    await workspace.tap("U0OPTOMETRY", "away.open")
     await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
     offer = await workspace.told("U0ALTERNATE1", "asks you to vote in their place")
     assert "alternate.accept" in slack.actions(offer)

@@ -140,7 +140,7 @@ async def test_the_form_does_not_ask_which_committee_if_only_one_votes_between_m
 
 async def test_only_people_who_can_act_are_offered_as_a_deputy(workspace):
     card = await workspace.said("Wound-care clinic")
-    await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "alternate.send")
+    await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "away.open")
     with pytest.raises(DeskError, match="not among the choices"):
         await workspace.slack.submit("U0DENTAL", {"person": "U0GP"})
     assert (await workspace.slack.submit("U0DENTAL", {"person": "U0ALTERNATE1"})).errors == {}
@@ -151,7 +151,7 @@ async def test_a_deputy_sent_because_of_a_conflict_hears_of_it_and_can_declare_t
     await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
     await workspace.answer("U0LEAD", "My practice would rent", "conflict.rule.send-alternate")
     await workspace.told("U0DENTAL", "who is free of the conflict may vote in your place")
-    await workspace.tap("U0DENTAL", "alternate.send")
+    await workspace.tap("U0DENTAL", "away.open")
     await workspace.fill_in("U0DENTAL", person="U0ALTERNATE1")
     assert "Until they accept, nobody votes for your seat." in str(workspace.slack.view("U0DENTAL"))
     await workspace.answer("U0ALTERNATE1", "Accept only if you are free of it yourself", "alternate.accept")

@@ -71,7 +71,7 @@ async def _conflict(workspace):
 
 
 async def _alternate(workspace):
-    await workspace.tap("U0OPTOMETRY", "alternate.send")
+    await workspace.tap("U0OPTOMETRY", "away.open")
     await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
     message = await workspace.until(
         lambda: next(
@@ -88,8 +88,8 @@ async def _alternate(workspace):
 
 
 async def _proxy(workspace):
-    await workspace.tap("U0PHARMACY", "proxy.give")
-    await workspace.fill_in("U0PHARMACY", holder="U0DEVELOPMENTMANAGER", instruction="for")
+    await workspace.tap("U0PHARMACY", "away.open")
+    await workspace.ask_proxy("U0PHARMACY", holder="U0DEVELOPMENTMANAGER", instruction="for")
     message = await workspace.until(
         lambda: next(
             (m for m in workspace.slack.dms("U0DEVELOPMENTMANAGER") if "proxy.accept" in workspace.slack.actions(m)),

@@ -98,6 +98,17 @@ class Workspace:
     async def fill_in(self, user: str, **values: Any) -> Any:
         return await self.slack.submit(user, values)
 
+    async def ask_proxy(self, user: str, holder: str, instruction: str) -> None:
+        """In the open I’m away form, choose a proxy and send the request."""
+
+        def find_block(name: str) -> str:
+            ids = (block["block_id"] for block in self.slack.view(user)["blocks"])
+            return next(block_id for block_id in ids if block_id.partition("~")[0] == name)
+
+        await self.slack.press_view(user, "away.change", "proxy", block_id=find_block("cover"))
+        outcome = await self.slack.submit(user, {find_block("holder"): holder, find_block("instruction"): instruction})
+        assert not outcome.errors, outcome.errors
+
     async def move(self, **by: Any) -> dict[str, Any]:
         """Move the clock as the page does: `moment=`, `seconds=` or `to=`."""
         async with aiohttp.ClientSession() as session, session.post(self.demo.bot.url + PATH, json=by) as answer:

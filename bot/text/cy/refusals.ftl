@@ -7,7 +7,7 @@
 ## What did not happen. One of these starts every refusal.
 
 refused = Ni chofnodwyd dim.
-refused-vote = Nid yw eich pleidlais wedi’i chofnodi.
+refused-own-vote = Nid yw eich pleidlais wedi’i chofnodi.
 refused-vote-change = Nid yw eich pleidlais wedi’i newid.
 refused-vote-for-member = Nid yw pleidlais yr aelod wedi’i chofnodi.
 refused-response = Nid yw eich ymateb wedi’i gofnodi.

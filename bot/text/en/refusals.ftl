@@ -7,7 +7,7 @@
 ## What did not happen. One of these starts every refusal.
 
 refused = Nothing was recorded.
-refused-vote = Your vote was not recorded.
+refused-own-vote = Your vote was not recorded.
 refused-vote-change = Your vote was not changed.
 refused-vote-for-member = The member’s vote was not recorded.
 refused-response = Your response was not recorded.

@@ -31,8 +31,8 @@ async def the_lead_opens_a_remote_decision(room):
 async def a_proxy_vote_counts_once(room):
     """A member gives a proxy to another, who may hold one. It counts towards the majority, not towards those present."""
     await opened(room, "Rota for Easter", **{"class": "ordinary"})
-    await room.taps("PHARMACY", "proxy.give", on="Rota for Easter")
-    await room.sends("PHARMACY", holder="U0GP", instruction="for")
+    await room.taps("PHARMACY", "away.open", on="Rota for Easter")
+    await room.workspace.ask_proxy("U0PHARMACY", holder="U0GP", instruction="for")
     await room.taps("GP", "proxy.accept", on="Rota for Easter")
     for who in ("LEAD", "GP", "DENTAL", "OPTOMETRY", "AHP", "MEDICINES"):
         await room.taps(who, "vote.for", on="Rota for Easter")

@@ -52,9 +52,10 @@ async def test_the_card_of_a_vote_at_a_meeting_asks_those_who_are_there(world):
     meeting = await gathered(world)
     decision = (await put(world, meeting)).decision
     shown = card(await world.brief(decision), SAY)
-    for said in ("0 of 7 have voted.", "Vote now"):
+    for said in ("0 of 7 have voted", "Vote now"):
         assert said in " ".join(read(shown.blocks))
         assert said in shown.text
+    assert "Not quorate" not in shown.text
     await world.votes(decision, ("lead", "gp"))
     assert "2 of 7 have voted." in card(await world.brief(decision), SAY).text
 

@@ -40,7 +40,13 @@ OUTSIDER = {
 }
 
 STANDING_IN = (
-    Step(who=PHARMACIST, on=CARD, taps="proxy.give", fills={"holder": CARRIER, "instruction": "For"}, shows=("Sent",)),
+    Step(
+        who=PHARMACIST,
+        on=CARD,
+        taps="away.open",
+        fills={"cover": "A proxy", "holder": CARRIER, "instruction": "For"},
+        shows=("Sent",),
+    ),
     Step(
         who=CARRIER,
         at=MESSAGES,

@@ -83,7 +83,7 @@ async def test_who_has_voted_and_would_give_a_proxy_can_change_the_vote_there(wo
     slack = workspace.slack
     await workspace.tap("U0DENTAL", "vote.for")
     await workspace.card_says("6 of 12 have voted")
-    await workspace.tap("U0DENTAL", "proxy.give")
+    await workspace.tap("U0DENTAL", "away.open")
     assert "You’ve already voted, so no one else can vote for you" in page(workspace, "U0DENTAL")
     told = len(slack.dms("U0DENTAL"))
     await slack.press_view("U0DENTAL", "vote.against")
