@@ -40,6 +40,11 @@ _ABOUT = Prepared(
     .where(_questions.body == bindparam("body"), _questions.later == bindparam("later"))
     .order_by(_questions.typed_at, _questions.id)
 )
+_OPEN = Prepared(
+    QUESTIONS.select()
+    .where(_questions.body == bindparam("body"), _questions.answered_at.is_(None))
+    .order_by(_questions.typed_at, _questions.id)
+)
 
 
 class MatterQuestionQueries(MatterQueries):
@@ -62,6 +67,10 @@ class MatterQuestionQueries(MatterQueries):
     def matter_questions(self, body: str, later: str) -> tuple[MatterQuestion, ...]:
         """Return the questions about a decision or agenda item, oldest first."""
         return self._all(QUESTIONS, _ABOUT, body=body, later=later)
+
+    def open_matter_questions(self, body: str) -> tuple[MatterQuestion, ...]:
+        """Return a body's unanswered questions, oldest first."""
+        return self._all(QUESTIONS, _OPEN, body=body)
 
     def update_matter_question(self, question: str, **changes: Any) -> None:
         QUESTIONS.update(self._link, self.team, question, changes)

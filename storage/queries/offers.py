@@ -62,6 +62,13 @@ _NOMINATIONS = {
     for decision in (False, True)
 }
 
+_decisions = t.table_of(t.Decisions).c
+_DEPUTISING = Prepared(
+    NOMINATIONS.select()
+    .where(_n.person == bindparam("person"), _n.state == OfferState.ACCEPTED)
+    .where(_n.decision.in_(select(_decisions.id).where(_decisions.team == bindparam("team"), text("state = 'open'"))))
+    .order_by(_n.number)
+)
 _BODIES_ASKING = Prepared(
     union_all(
         *(
@@ -114,6 +121,10 @@ class OfferQueries(BallotQueries):
 
     def answer_nomination(self, nomination: str, state: OfferState, at: datetime) -> None:
         NOMINATIONS.update(self._link, self.team, nomination, {"state": state, "answered_at": at})
+
+    def open_nominations_of(self, person: str) -> tuple[Nomination, ...]:
+        """Return the nominations that a person has accepted for decisions that are still open."""
+        return self._all(NOMINATIONS, _DEPUTISING, person=person)
 
     def bodies_asking(self, person: str) -> frozenset[str]:
         """Those that wait for somebody's answer to an offer, or for an action of theirs, whether they belong or not."""

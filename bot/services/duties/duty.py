@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
 from typing import TYPE_CHECKING, TypedDict
 
-from bot.rules.days.ladder import Ladder
+from bot.rules.days.ladder import Ladder, RungKind
 from bot.rules.schema.duty_slots import OWN
 from bot.rules.terms.titles import titled
 from storage.facts.digests import ToldLine
@@ -14,7 +14,6 @@ from storage.facts.digests import ToldLine
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.rules.days.ladder import RungKind
     from bot.rules.terms.parts import Terms
     from bot.services.common.to_rule import ToRule
 
@@ -25,6 +24,9 @@ OF_THE_TERMS = frozenset(
     }
 )
 """Duties whose title the terms gave; that of any other is in somebody's own words."""
+
+_OWNERS, _DECLARER, _PENCE = "owners", "declarer", "pence"
+"""Stored with a digest line's words, so that its row can still be shown once the task is gone."""
 
 NO_DAY = datetime.max.replace(tzinfo=UTC)
 """When something is due for which nobody named a day: it is never late, and nobody is reminded of it."""
@@ -81,6 +83,22 @@ class Duty:
     def sort(self) -> tuple[str, ...]:
         """What those have in common that only their days tell apart: the monthly reports of a body."""
         return (self.body, self.name, self.title, self.decision, self.meeting)
+
+    @property
+    def shared_title(self) -> str:
+        """The title, unless it differs for each person who has this task."""
+        return "" if self.name == "alternate" else self.title
+
+    @property
+    def group(self) -> tuple[object, ...]:
+        """What several people's tasks have in common if they are shown, and chased, as one."""
+        ruling = self.key if self.name.startswith("rule-on") else ""
+        return (self.body, self.name, self.shared_title, self.ref, self.held_at, self.due, ruling)
+
+    @property
+    def declarer(self) -> str:
+        """The person whose interest is to be ruled on, or "" if there is none."""
+        return self.to_rule.conflict.declared_by if self.to_rule else self.words.get(_DECLARER, "")
 
     @property
     def has_day(self) -> bool:
@@ -147,13 +165,19 @@ def line_of(owed: Duty, *, team: str, person: str, day: date, kind: RungKind, la
         due_on=owed.on,
         held_at=owed.held_at,
         zone=owed.zone,
-        words=dict(owed.words),
+        words={
+            **owed.words,
+            _OWNERS: " ".join(owed.owners),
+            _DECLARER: owed.declarer,
+            _PENCE: str(owed.amount_pence or ""),
+        },
         late=late,
     )
 
 
 def once_owed(line: ToldLine, terms: Terms) -> Duty:
-    """The duty as it was told: nothing can be done about it, and nobody owes it."""
+    """Rebuild a task as a digest listed it. Nothing can be done about it any more."""
+    owners = line.words.get(_OWNERS, line.person if line.kind is RungKind.OWNER else "")
     return Duty(
         key=line.duty,
         name=line.name,
@@ -163,7 +187,8 @@ def once_owed(line: ToldLine, terms: Terms) -> Duty:
         due=line.due,
         on=line.due_on,
         clause=line.clause,
-        owners=(),
+        owners=tuple(owners.split()),
+        amount_pence=int(line.words.get(_PENCE) or 0) or None,
         act="",
         ladder=Ladder(),
         ref=line.ref,

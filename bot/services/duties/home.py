@@ -1,21 +1,26 @@
-"""One's own page: what one is and has in each body, and what waits."""
+"""The read model for the Home tab."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import NOTHING
+from bot.services.common.batch_reads import read_bodies, read_decisions
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.duties.lists import duties_at_home
+from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetings, list_open_votes, list_roles
+from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
+from bot.services.duties.owners import is_chair_or_secretary
+from bot.services.duties.task_cache import load_tasks
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
-from bot.services.read_models.decision import RegisterLine
+from bot.services.read_models.decision import DecisionBrief, RegisterLine
+from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.register import LIMIT, may_open_in, register_lines
 from storage.facts import Act, DecisionState, InterestEnd, MandateKind, OfferState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Mapping
     from datetime import datetime
 
     from bot.rules.facts.record import Choice
@@ -38,6 +43,14 @@ class HomeBrief:
     places: tuple[HomePlace, ...] = ()
     duties: tuple[DutyLine, ...] = ()
     opens_in: str = ""
+    roles: tuple[HomeRole, ...] = ()
+    overdue: tuple[DutyLine, ...] = ()
+    """Other people's overdue tasks, in the committees where the reader is Chair or secretary."""
+    vote: DecisionBrief | None = None
+    """The first vote that the reader has to cast."""
+    open_votes: tuple[DecisionBrief, ...] = ()
+    meetings: tuple[HomeMeeting, ...] = ()
+    names: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def waits(self) -> tuple[Duty, ...]:
@@ -46,11 +59,16 @@ class HomeBrief:
 
 
 HOME_LIMIT = 10
+MAX_OVERDUE = 3
+"""Other people's overdue tasks that Home shows."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HomeQuery:
+    """With `tab_only`, the brief has only what Home shows: `open`, `recent` and `places` stay empty."""
+
     act: Act
+    tab_only: bool = False
 
 
 ACCEPTED = OfferState.ACCEPTED
@@ -134,16 +152,47 @@ def _declared(tx: Transaction, body: Body, person: str) -> int | None:
 
 
 def home_of(tx: Transaction, query: HomeQuery) -> HomeBrief:
-    """What waits for whoever asks, and the decisions of that person's bodies."""
+    """Return the Home of the person who asks."""
     person, now = query.act.person, tx.now()
-    duties = duties_at_home(tx, person, now)
-    bodies = bodies_of(tx, person)
+    brief = _load_tab(tx, person, now, use_cache=query.tab_only)
+    if query.tab_only:
+        return brief
+    return replace(
+        brief,
+        places=places_of(tx, person, now),
+        open=register_lines(tx, brief.bodies, DecisionState.OPEN, LIMIT),
+        recent=register_lines(tx, brief.bodies, DecisionState.CLOSED, HOME_LIMIT),
+    )
+
+
+def _load_tab(tx: Transaction, person: str, now: datetime, *, use_cache: bool) -> HomeBrief:
+    bodies, own = list_task_bodies(tx, person), bodies_of(tx, person)
+    by_body = load_tasks(tx, bodies, person, use_cache=use_cache)
+    read_bodies(tx, bodies)
+    lines = [line for body in bodies for line in build_lines(by_body[body.id], body, person, now)]
+    tasks, roles = select_for_home(tx, lines, person, now), list_roles(tx, bodies, person)
+    chased = {role.body.id for role in roles if role.is_officer and is_chair_or_secretary(tx, role.body, person)}
+    overdue = merge_owners(line for line in lines if line.late and not line.mine and line.body.id in chased)
+    first_vote = next(
+        (tx.decision(line.owed.decision) for line in tasks if line.owed.name in {"vote", "consent"}), None
+    )
+    open_votes = list_open_votes(tx, roles, tasks)
+    read_decisions(tx, [*open_votes, *filter(None, [first_vote])])
+    briefs = tuple(brief_of(tx, decision, person, now, reckon=False) for decision in open_votes)
+    vote = first_vote and brief_of(tx, first_vote, person, now, reckon=False, names=True)
+    people = [owner for line in overdue[:MAX_OVERDUE] for owner in line.owed.owners]
+    people += [cover.member for role in roles for cover in role.deputises]
     return HomeBrief(
         person=tx.person(person),
-        places=places_of(tx, person, now),
-        duties=duties,
-        open=register_lines(tx, bodies, DecisionState.OPEN, LIMIT),
-        recent=register_lines(tx, bodies, DecisionState.CLOSED, HOME_LIMIT),
-        bodies=bodies,
-        opens_in=next((one.id for one in bodies if may_open_in(tx, one, person, Channel.REMOTE).met), ""),
+        open=(),
+        recent=(),
+        bodies=own,
+        duties=tasks,
+        opens_in=next((body.id for body in own if may_open_in(tx, body, person, Channel.REMOTE).met), ""),
+        roles=roles,
+        overdue=overdue,
+        vote=vote,
+        open_votes=briefs,
+        meetings=list_meetings(tx, roles, tasks),
+        names=load_names(tx, people),
     )

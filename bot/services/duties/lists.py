@@ -14,13 +14,13 @@ from bot.services.duties.owed import all_missed, is_missed, to_do
 from bot.services.duties.reading_ahead import read_ahead, read_places
 from bot.services.duties.settled import PERSONAL
 from bot.services.duties.telling import held_on
-from bot.services.people.in_body import bodies_for, bodies_of
+from bot.services.people.in_body import bodies_of
 from bot.services.people.parents import parent_here
 from bot.services.people.places import roles_in
 from storage.facts import Act
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection, Iterable
     from datetime import datetime
 
     from bot.services.duties.duty import Duty
@@ -75,15 +75,7 @@ class BodyDuties:
     @property
     def by_duty(self) -> tuple[DutyLine, ...]:
         """Each duty once, the late first: a vote that twelve members owe stands there with all twelve."""
-        together: dict[tuple[object, ...], DutyLine] = {}
-        for line in sorted(self.lines, key=lambda line: not line.late):
-            one = line.owed
-            ruling = None if one.to_rule is None else one.to_rule.conflict.id
-            alike = (one.name, one.decision, one.meeting, one.title, one.due, ruling)
-            before = together.get(alike)
-            owners = one.owners if before is None else (*before.owed.owners, *one.owners)
-            together[alike] = replace(line, owed=replace(one, owners=tuple(dict.fromkeys(owners))))
-        return tuple(together.values())
+        return merge_owners(self.lines)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -120,7 +112,32 @@ def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
 def duties_at_home(tx: Transaction, person: str, now: datetime) -> tuple[DutyLine, ...]:
     """What somebody can do now, and what they owe late or soon."""
     found = [line for body in _bodies(tx, person) for line in _lines(tx, body, person, now, AT_HOME, own=True)]
-    return _each_once(line for line in (*found, *_of_drafts(tx, person)) if _is_near(line.owed, now))
+    return select_for_home(tx, found, person, now)
+
+
+def select_for_home(tx: Transaction, lines: Iterable[DutyLine], person: str, now: datetime) -> tuple[DutyLine, ...]:
+    """Return the person's own tasks that belong on Home, with those on their drafts, by deadline."""
+    return _each_once(line for line in (*lines, *_of_drafts(tx, person)) if line.mine and _is_near(line.owed, now))
+
+
+def merge_owners(lines: Iterable[DutyLine]) -> tuple[DutyLine, ...]:
+    """Merge the lines of people who have the same task, such as twelve members' votes. Overdue tasks come first."""
+    merged: dict[tuple[object, ...], DutyLine] = {}
+    for line in sorted(lines, key=lambda line: (not line.late, line.owed.due)):
+        first = merged.setdefault(line.owed.group, line)
+        if first is not line:
+            owners = tuple(dict.fromkeys((*first.owed.owners, *line.owed.owners)))
+            merged[line.owed.group] = replace(
+                first, owed=replace(first.owed, owners=owners, title=first.owed.shared_title)
+            )
+    return tuple(merged.values())
+
+
+def load_names(tx: Transaction, people: Iterable[str]) -> dict[str, str]:
+    """Return the known names of these people, by ID."""
+    ids = tuple(dict.fromkeys(people))
+    tx.together("people", ids)
+    return {person: known.name for person in ids if (known := tx.person(person)) and known.name != person}
 
 
 def _is_near(owed: Duty, now: datetime) -> bool:
@@ -153,16 +170,28 @@ def _runs(tx: Transaction, body: Body, person: str) -> bool:
 
 
 def _bodies(tx: Transaction, person: str) -> tuple[Body, ...]:
-    """The bodies to which somebody belongs, those below them, whose reviews may be theirs, and any that asks them."""
+    bodies = list_task_bodies(tx, person)
+    read_ahead(tx, bodies)
+    return bodies
+
+
+def list_task_bodies(tx: Transaction, person: str) -> tuple[Body, ...]:
+    """Return the bodies in which a person can have tasks, without reading the business of any other.
+
+    These are their own, any that awaits their answer, and the sub-committees of those that they help to run.
+    """
     everywhere = tx.bodies()
     read_places(tx, everywhere, person)
-    own = {body.id: body for body in (*bodies_for(tx, person), *bodies_of(tx, person))}
-    asking = tx.bodies_asking(person)
-    parents = ((one, parent_here(tx, one)) for one in everywhere)
-    others = (one for one, its in parents if one.id in asking or (its is not None and its.id in own))
-    found = tuple((own | {body.id: body for body in others}).values())
-    read_ahead(tx, found)
-    return found
+    own = bodies_of(tx, person)
+    wanted = {body.id for body in own} | tx.bodies_asking(person)
+    wanted |= {nomination.body for nomination in tx.open_nominations_of(person)}
+    offices, seats = {body for body, _ in tx.offices_of(person)}, set(tx.seats_of(person))
+    led = offices | {
+        body.id for body in own if any((body.id, seat) in seats for seat in tx.terms(body.terms).may_preside)
+    }
+    if led:
+        wanted |= {body.id for body in everywhere if (parent := parent_here(tx, body)) and parent.id in led}
+    return tuple(body for body in everywhere if body.id in wanted)
 
 
 def _lines(
@@ -172,13 +201,18 @@ def _lines(
 
     `own`: only what concerns that person.
     """
-    found = to_do(tx, body, now, now + within, only=person if own else "")
-    together = all_missed(found, now)
-    alike = ((one, together[one.sort] if is_missed(one, now) else (one,)) for one in found)
+    lines = build_lines(to_do(tx, body, now, now + within, only=person if own else ""), body, person, now)
+    return tuple(line for line in lines if line.mine or not own)
+
+
+def build_lines(duties: Collection[Duty], body: Body, person: str, now: datetime) -> tuple[DutyLine, ...]:
+    """Return a line for each task. A series of missed tasks shares the line of its latest."""
+    series = all_missed(duties, now)
+    pairs = ((duty, series[duty.sort] if is_missed(duty, now) else (duty,)) for duty in duties)
     return tuple(
-        DutyLine(owed=one, body=body, late=one.due <= now, mine=one.concerns(person), earlier=missed[:-1])
-        for one, missed in alike
-        if one is missed[-1] and (not own or one.concerns(person))
+        DutyLine(owed=duty, body=body, late=duty.due <= now, mine=duty.concerns(person), earlier=missed[:-1])
+        for duty, missed in pairs
+        if duty is missed[-1]
     )
 
 

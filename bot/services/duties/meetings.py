@@ -16,7 +16,7 @@ from bot.services.duties.around_meetings import (
     from_before,
     minutes_to_send,
 )
-from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, without_repeats
+from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
 from bot.services.duties.calendar import dated
 from bot.services.duties.duty import NO_DAY
 from bot.services.duties.owners import MEMBERS
@@ -92,20 +92,10 @@ def _items(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Du
 
 
 def _papers(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
-    """Until somebody says that agenda and papers are out."""
-    if sitting is not None and sitting.papers_sent_at is not None:
+    """Return the task of sending the papers, until they are sent or the meeting starts."""
+    if not _is_ahead(here, meeting, sitting) or (sitting is not None and sitting.papers_sent_at is not None):
         return None
-    if not _is_ahead(here, meeting, sitting):
-        return _missed(here, meeting, sitting, due)
     return _made(here, meeting, due, here.who(due.owner), "meeting-agenda")
-
-
-def _missed(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
-    """What nobody did before a meeting that was held: it stands on the list until somebody says what became of it."""
-    was_held = sitting is not None and sitting.state is SittingState.CLOSED
-    if not was_held or not here.keeps(due.on) or f"{due.name}:{meeting.id}" in here.done:
-        return None
-    return without_repeats(_made(here, meeting, due, here.owing(due), DUTY_DONE))
 
 
 def _declarations(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
@@ -155,19 +145,17 @@ def _chair(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Du
 
 
 def _elsewhere(_here: BodyThatDay, _meeting: Meeting, _sitting: Sitting | None, _due: Due) -> Duty | None:
-    """A duty that follows from a decision or from the minutes is owed there, and not by its day around a meeting."""
+    """Return no task: it follows from a decision or the minutes, or is only an invitation in the meeting notice."""
     return None
 
 
 def _own(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
     """Something that the terms want around each meeting, and only a person can say is done."""
     form = here.form(due.name)
-    if f"{due.name}:{meeting.id}" in here.done or _is_met(here, meeting, form):
-        return None
     follows = form is not None and form.due.days_after is not None
-    if not follows and meeting.held_at <= here.now:
-        return _missed(here, meeting, sitting, due)
-    if follows and meeting.held_at <= here.now and (sitting is None or sitting.began_at is None):
+    if meeting.held_at <= here.now and (not follows or sitting is None or sitting.began_at is None):
+        return None
+    if f"{due.name}:{meeting.id}" in here.done or _is_met(here, meeting, form):
         return None
     return _made(here, meeting, due, here.owing(due), DUTY_DONE)
 
@@ -193,7 +181,7 @@ def _made(
 
 _HOW: dict[str, Callable[[BodyThatDay, Meeting, Sitting | None, Due], Duty | None]] = {
     "agenda-items": _items,
-    "items-asked": _items,
+    "items-asked": _elsewhere,
     "papers": _papers,
     "declarations": _declarations,
     "financial-log": _log,

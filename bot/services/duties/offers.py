@@ -14,6 +14,8 @@ from bot.services.duties.meetings import LAST
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.unconfirmed_alternates import doubted
+from bot.services.record.matter_questions import list_reviewers
+from bot.services.record.similar_matters import find_occasion
 from bot.services.setup.checks import others, terms_of
 from storage.facts import DraftState, ItemKind, MandateKind, OfferState, SittingState
 
@@ -38,6 +40,23 @@ def on_offers(here: BodyThatDay) -> Iterator[Duty]:
     for meeting in [one for one in here.meetings if _has_begun(here, one)][-LAST:]:
         yield from _sendings(here, meeting)
     yield from _changes(here)
+    yield from _list_matter_questions(here)
+
+
+def _list_matter_questions(here: BodyThatDay) -> Iterator[Duty]:
+    """Yield the task of saying whether two matters are the same. It has no title, as either may be confidential."""
+    for question in here.tx.open_matter_questions(here.body.id):
+        earlier, later = find_occasion(here.tx, question.earlier), find_occasion(here.tx, question.later)
+        if earlier is None or (later is not None and later.matter == earlier.matter):
+            continue
+        reviewers = list_reviewers(here.tx, here.body, earlier, later)
+        reviewers = [person for person in reviewers if not (question.conflicted and person == question.typed_by)]
+        if reviewers:
+            owner = question.asked if question.asked in reviewers else reviewers[0]
+            fields: DutyFields = {"subject": question.id, "since": question.typed_at}
+            yield here.owed(
+                "same-matter", question.id, here.within(question.typed_at), (owner,), "same-matter", **fields
+            )
 
 
 def _proposals(here: BodyThatDay) -> Iterator[Duty]:

@@ -14,6 +14,7 @@ from bot.services.duties.offers import on_offers
 from bot.services.duties.open_decisions import on_open
 from bot.services.duties.people import about_people
 from bot.services.duties.petitions import on_petitions
+from bot.services.people.in_body import those_presiding
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -51,9 +52,14 @@ def to_do(tx: Transaction, body: Body, now: datetime, until: datetime, *, only: 
     If `only` names a person, other people's duties may be left out.
     """
     here = body_that_day(tx, body, now, until)
-    if only and only not in (*here.holders.values(), *here.presiding):
+    if only and is_bystander(tx, body, only):
         here = replace(here, aside=only)
     return tuple(duty for duty in _in_order(here, _SOURCES) if duty.due <= until or duty.can_be_done(now))
+
+
+def is_bystander(tx: Transaction, body: Body, person: str) -> bool:
+    """Return whether a person is neither a member nor in the chair, so that members' votes need not be worked out."""
+    return person not in (*tx.holders(body.id).values(), *those_presiding(tx, body))
 
 
 def to_be_said(tx: Transaction, body: Body, now: datetime, until: datetime) -> tuple[Duty, ...]:

@@ -27,6 +27,11 @@ _OFFICES = {
 }
 
 
+def is_chair_or_secretary(tx: Transaction, body: Body, person: str) -> bool:
+    """Return whether a person gets the weekly list for a body, and chases its overdue tasks."""
+    return person in (*those_presiding(tx, body), *tx.officers(body.id, SECRETARIAT))
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BodyPeople:
     """A body with its people as they are now."""

@@ -45,7 +45,7 @@ def about_people(here: BodyThatDay) -> Iterator[Duty]:
     yield from _sub_groups(here)
     if not here.aside:
         yield from _first_declarations(here)
-        yield from _alternates(here)
+    yield from _alternates(here)
     yield from _vacancies(here)
     yield from staying_away(here)
     yield from _gap(here)
@@ -178,12 +178,11 @@ def _members(here: BodyThatDay) -> Iterator[Duty]:
     if len(noted) < count:
         return
     last = [meeting for meeting, _ in noted]
-    since = seated_since(tx, here.body.id, here.zone)
     for seat, person in here.holders.items():
         states = [one.get(seat) for _, one in noted]
         if person is None or not set(states) <= {Came.APOLOGIES, Came.NEITHER}:
             continue
-        key = f"{seat}:{last[-1].id}"
+        key, since = f"{seat}:{last[-1].id}", seated_since(tx, here.body.id, here.zone)
         if f"{ASK_AFTER}:{key}" in here.done or since.get(seat, date.min) > here.day(last[0].held_at):
             continue
         others = tuple(one for one in here.presiding if one != person)

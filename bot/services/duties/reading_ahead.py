@@ -21,25 +21,25 @@ LATEST = 2
 
 
 def read_places(tx: Transaction, bodies: Collection[Body], person: str) -> None:
-    """What tells to which of these bodies somebody belongs, or is asked something in."""
+    """Batch the reads that say which of these bodies a person belongs to, or is asked something in."""
     read_bodies(tx, bodies)
     tx.at_once(
-        (one.id for one in bodies),
-        *(tx.unsettled, tx.holders, tx.attendees, tx.mandates, tx.parent_named),
-        lambda body: tx.officers(body, SECRETARIAT),
+        (body.id for body in bodies),
+        tx.attendees,
         lambda _: tx.bodies(),
         lambda _: tx.seats_of(person),
         lambda _: tx.offices_of(person),
+        lambda _: tx.mandates_of(person),
         lambda _: tx.bodies_asking(person),
+        lambda _: tx.open_nominations_of(person),
     )
-    tx.together("decisions", [one.id for body in bodies for one in tx.unsettled(body.id)])
 
 
 def read_ahead(tx: Transaction, bodies: Collection[Body]) -> None:
     """From now on one question to any of these bodies, or to what is open in them, is one to all."""
     read_bodies(tx, bodies)
-    unsettled = [one for body in bodies for one in tx.unsettled(body.id)]
     _of_bodies(tx, [one.id for one in bodies])
+    unsettled = [one for body in bodies for one in tx.unsettled(body.id)]
     meetings = [one for body in bodies for one in _meetings(tx, body)]
     read_decisions(tx, unsettled, meetings)
 
@@ -54,9 +54,11 @@ def read_ahead(tx: Transaction, bodies: Collection[Body]) -> None:
 def _of_bodies(tx: Transaction, bodies: Collection[str]) -> None:
     tx.at_once(
         bodies,
+        *(tx.unsettled, tx.holders, tx.attendees, tx.mandates, tx.parent_named),
+        lambda body: tx.officers(body, SECRETARIAT),
         *(tx.body, tx.versions, tx.meetings_at_hand, tx.sittings_at_hand, tx.sitting_now, tx.duties_said),
         *(tx.proposals_open, tx.handovers, tx.actions_open, tx.sub_groups, tx.earlier_meetings),
-        *(tx.interests, tx.confirmations, tx.appointments),
+        *(tx.interests, tx.confirmations, tx.appointments, tx.open_matter_questions),
         lambda body: tx.latest_round(body, Confirms.DECLARATIONS),
         lambda _: tx.drafts(),
     )

@@ -85,11 +85,18 @@ def list_reviewers(tx: Transaction, body: Body, earlier: Occasion, later: Occasi
 
 def send_question(tx: Transaction, body: Body, question: MatterQuestion, person: str, *, outcome: str = "") -> None:
     """Send or refresh a person's message about a question. `outcome` says what became of a chair's action."""
+    if person and (data := describe_question(tx, question, person)):
+        data, is_answered = {**data, "outcome": outcome}, question.answered_at is not None
+        notify_about_body(tx, "matter-question", body, person, question.id, data=data, anew=is_answered)
+
+
+def describe_question(tx: Transaction, question: MatterQuestion, person: str) -> dict[str, object]:
+    """Return the data for showing a question to a person. It is empty if the earlier matter no longer exists."""
     earlier, later = find_occasion(tx, question.earlier), find_occasion(tx, question.later)
-    if not person or earlier is None:
-        return
+    if earlier is None:
+        return {}
     form = question.form or {}
-    data = {
+    return {
         "question": question.id,
         "earlier": describe_occasion(tx, earlier, person),
         "later": describe_occasion(tx, later, person) if later else {"title": form.get("title", "")},
@@ -99,10 +106,7 @@ def send_question(tx: Transaction, body: Body, question: MatterQuestion, person:
         "held": question.form is not None,
         "same": question.same,
         "by": question.answered_by or "",
-        "outcome": outcome,
     }
-    is_answered = question.answered_at is not None
-    notify_about_body(tx, "matter-question", body, person, question.id, data=data, anew=is_answered)
 
 
 def _get_decision_id(occasion: Occasion | None) -> str | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
@@ -10,13 +10,14 @@ from bot.rules.days.hours import is_quiet, next_morning
 from bot.rules.days.ladder import RungKind
 from bot.services.common.batch_reads import read_bodies
 from bot.services.duties.duty import once_owed
+from bot.services.duties.lists import load_names
 from bot.services.duties.owed import missed_alike
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
 from bot.services.reminders.became import DONE, Ended, what_became
 from bot.services.reminders.own_messages import asked_since
-from bot.services.reminders.reminders import digest_key, not_gone, owed_now, recipients
+from bot.services.reminders.reminders import digest_key, has_weekly_list, not_gone, owed_now, recipients
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 _ORDER = tuple(RungKind)
+MAX_NAMES = 6
 A_MINUTE = timedelta(minutes=1)
 
 
@@ -85,6 +87,9 @@ class DigestBrief:
     lines: tuple[DigestLine, ...]
     overtaken: bool = False
     settled: tuple[SettledLine, ...] = ()
+    is_weekly: bool = False
+    """Whether it is an officer's list for the week."""
+    names: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,14 +117,27 @@ def digest(tx: Transaction, query: DigestQuery) -> DigestBrief:
     owed = _owed_in(tx, [body for ident in by_body if (body := tx.body(ident)) is not None])
     found = [line for body, duties in owed for line in _of_body(tx, body, duties, by_body[body.id])]
     told = {(one.body, one.key) for line in found for one in line.earlier}
-    told |= {(line.owed.body, line.owed.key) for line in found if line.asked_apart}
+    asked_apart = {(line.owed.body, line.owed.key) for line in found if line.asked_apart}
+    if asked_apart and not ((message := tx.standing(digest_key(person, query.day))) and message.sent):
+        told |= asked_apart
     found = [line for line in found if (line.owed.body, line.owed.key) not in told]
     found = list({(line.owed.body, line.owed.key): line for line in found}.values())
     found.sort(key=lambda line: (line.owed.due, line.owed.key))
     now, zone = tx.now(), _clocks(tx, person, tuple(by_body))
     late = zone is not None and (now.astimezone(zone).date() > query.day or is_quiet(now, zone))
     settled = _settled(tx, query, told | {(line.body.id, line.owed.key) for line in found})
-    return DigestBrief(person=person, day=query.day, lines=tuple(found), overtaken=late, settled=settled)
+    duties = [*(line.owed for line in found), *(line.owed for line in settled)]
+    people = [named for duty in duties for named in (*duty.owners[:MAX_NAMES], duty.declarer) if named]
+    bodies = [body for ident in by_body if (body := tx.body(ident)) is not None]
+    return DigestBrief(
+        person=person,
+        day=query.day,
+        lines=tuple(found),
+        overtaken=late,
+        settled=settled,
+        is_weekly=has_weekly_list(tx, bodies, person, query.day),
+        names=load_names(tx, people),
+    )
 
 
 def _settled(tx: Transaction, query: DigestQuery, still: Collection[tuple[str, str]]) -> tuple[SettledLine, ...]:
@@ -196,7 +214,8 @@ def _of_body(tx: Transaction, body: Body, duties: Iterable[Duty], entered: Itera
         duty = owed.get(key)
         if duty is not None and one.person in recipients(tx, body, duty, one.kind):
             yours, late = one.person in duty.owners, duty.due <= now
-            missed = missed_alike(duty, owed.values(), now) if one.rung_on > duty.on else ()
+            series = missed_alike(duty, owed.values(), now) if one.rung_on > duty.on else ()
+            missed = tuple(other for other in series if other.on < one.day)  # A sent digest does not grow.
             apart = asked_since(duty, one.rung_on, now)
             line = DigestLine(
                 owed=duty, body=body, zone=terms.time_zone, kind=one.kind, yours=yours, late=late, asked_apart=apart

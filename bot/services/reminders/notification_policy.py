@@ -200,11 +200,18 @@ TABLE: tuple[Told, ...] = (
         kinds=("confirmation-prompt", "confirmations-missing", "terms-offer"),
     ),
     Told(
-        what="Everything else that is due",
-        who="whoever owes it; later whoever presides and the secretariat",
-        when="one message a day, at 8:00 on a working day",
+        what="Any other task is due",
+        who="the person who has it; once it is overdue, the Chair and the secretary",
+        when="at 8:00 on the working day before; the Chair and the secretary also on the first working day of the week",
         weight=Weight.ALWAYS,
         kinds=("digest",),
+    ),
+    Told(
+        what="The Chair or the secretary chases an overdue task",
+        who="the person who has it",
+        when="at once, at most once a day",
+        weight=Weight.ALWAYS,
+        kinds=("task-reminder",),
     ),
     Told(
         what="Something did not reach people",

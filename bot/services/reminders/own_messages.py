@@ -32,6 +32,7 @@ ASKED_IN: Mapping[str, str] = {
     "stand-down": "stand-down-asked:{meeting}",
     "accuracy": "minutes-draft:{meeting}",
     "minutes": "minutes-ready:{meeting}",
+    "same-matter": "matter-question:{subject}",
     "action": "action-given:{subject}",
 }
 """By the name of a duty, the message that asks for it when it arises: its kind and what it is about."""

@@ -94,6 +94,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "stand-in-named": (OWED, "stand-in"),
     "declare-asked": (OWED, "conflicts"),
     "digest": (OWED, ""),
+    "task-reminder": (ACTED, ""),
 }
 """What brings each kind of message, and the part of the terms on which it stands."""
 

@@ -52,20 +52,19 @@ def told_changes(tx: Transaction, body: Body, owed: Sequence[Duty], now: datetim
         if duty is not None and (line.duty, line.kind) not in heard:
             heard[line.duty, line.kind] = recipients(tx, body, duty, line.kind)
         still = line.person in heard.get((line.duty, line.kind), ())
-        late = duty.due <= now if still and duty is not None else line.late
-        if still is (line.shown is Shown.OWED) and late is line.late:
+        if still is (line.shown is Shown.OWED):
             continue
         key, stands = _digest_with(tx, line, now)
         if stands is not None and stands.busy:
             busy = True
             continue
         gone = Shown.SETTLED if stands is not None and stands.sent else Shown.DROPPED
-        lines.append((line, key, Shown.OWED if still else gone, late))
+        lines.append((line, key, Shown.OWED if still else gone, line.late))
     return Changes(lines=tuple(lines), busy=busy)
 
 
 def redraw_digests(tx: Transaction, command: RedrawDigests) -> int:
-    """Have each digest drawn anew of which a line is settled, late, or owed again; returns how many lines changed.
+    """Have each digest drawn anew of which a line is settled or owed again; returns how many lines changed.
 
     A line that was settled before its digest was sent never stood there. Nothing is sent that was not sent before.
     """
@@ -75,9 +74,9 @@ def redraw_digests(tx: Transaction, command: RedrawDigests) -> int:
     now = tx.now()
     changes = told_changes(tx, body, owed_now(tx, body, now), now)
     drawn = set()
-    for line, key, shown, late in changes.lines:
-        tx.show_line(line.number or 0, shown, late=late)
-        if Shown.SETTLED in {line.shown, shown} or late is not line.late:
+    for line, key, shown, _ in changes.lines:
+        tx.show_line(line.number or 0, shown)
+        if Shown.SETTLED in {line.shown, shown}:
             drawn.add(key)
     for key in sorted(drawn):
         tx.redraw(key=key)

@@ -1,29 +1,33 @@
-"""Who is reminded of a duty, on which morning: the rungs of each duty's ladder, entered into one digest a day."""
+"""Enter tasks into each person's digest for a day. `schedule` says on which days."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from functools import cache
 from typing import TYPE_CHECKING
 
 from bot.rules.calendar.yearly import duty_of
 from bot.rules.days.dates import DAY
-from bot.rules.days.hours import morning, next_morning, working_day
-from bot.rules.days.ladder import RungKind, list_chasers, rungs, said_again
+from bot.rules.days.hours import morning, next_morning
+from bot.rules.days.ladder import RungKind, rungs
 from bot.rules.terms.interests import Confirms
+from bot.services.duties.around_meetings import HELD
 from bot.services.duties.duty import line_of
-from bot.services.duties.owed import owed_by
+from bot.services.duties.owed import all_missed, owed_by
+from bot.services.duties.owners import is_chair_or_secretary
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
-from bot.services.people.in_body import those_presiding
+from bot.services.people.in_body import bodies_of, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.reminders.own_messages import just_asked
+from bot.services.reminders.schedule import WEEK, find_week_start, list_reminder_days
 from storage.facts import Act, PersonKind
 from storage.facts.digests import Reminder
 
 if TYPE_CHECKING:
-    from collections.abc import Container, Iterator, Sequence
+    from collections.abc import Container, Iterable, Iterator, Sequence
     from datetime import date, datetime
     from zoneinfo import ZoneInfo
 
@@ -40,8 +44,6 @@ SETTLING = timedelta(minutes=1)
 VOTES = frozenset({"vote", "consent", "consent-or-block", "vote-proxy"})
 ASKED_ONCE = frozenset({"begin", "held", "no-meeting"})
 """Questions to whoever presides: nobody else is asked them."""
-CHASED = "signature"
-"""Nothing can be spent without it, so its owner is reminded until they sign or decline, whatever the ladder says."""
 ITEMS, ASKED_APART = "items-asked", frozenset({"declarations", "accuracy"})
 """What each member is asked in the notice; the day before the meeting, and with the draft of its minutes."""
 _ASKED_YEARLY = frozenset(duty_of(confirms) for confirms in Confirms)
@@ -49,8 +51,8 @@ AHEAD = 2 * DAY
 """Wherever somebody lives, what comes within a day from now lies on one of so many days."""
 LONG_LATE = 30 * DAY
 """So long after its day nobody is reminded any more of what they confirm each year: whoever presides has the list."""
-_SHIFTED = 7
-"""Days by which days off may move a reminder to an earlier one."""
+_SHIFTED = 10
+"""Days by which a reminder can move forward to the start of its week, plus those that a check looks ahead."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -118,7 +120,45 @@ def enter_reminders(tx: Transaction, command: EnterReminders) -> int:
     now = tx.now()
     off = days_off(tx.terms(body.terms), now)
     due = sorted(_due(tx, body, command.since, now), key=lambda call: (call.person, call.rung_on))
-    return sum(_enter(tx, call, off, now) for call in due)
+    entered = [queued for call in due if (queued := _enter(tx, call, off, now)) is not None]
+    load_owed = cache(lambda other: owed_now(tx, other, now))
+    for call, at in {(call.person, call.day): (call, at) for call, at in entered}.values():
+        bodies = dict.fromkeys((body, *bodies_of(tx, call.person)))
+        is_weekly = has_weekly_list(tx, bodies, call.person, call.day)
+        for other in bodies:
+            for extra in _list_extras(tx, other, load_owed(other), call, is_weekly=is_weekly):
+                if not (extra.kind is RungKind.OWNER and just_asked(tx, extra.owed, call.person, at)):
+                    into_digest(tx, extra, at)
+    return len(entered)
+
+
+def has_weekly_list(tx: Transaction, bodies: Iterable[Body], person: str, day: date) -> bool:
+    """Return whether a person's digest of a day is an officer's list for the week."""
+    return any(
+        is_chair_or_secretary(tx, body, person)
+        and day == find_week_start(day, days_off(tx.terms(body.terms), tx.now()))
+        for body in bodies
+    )
+
+
+def _list_extras(tx: Transaction, body: Body, duties: Sequence[Duty], call: Call, *, is_weekly: bool) -> Iterator[Call]:
+    """Yield what a digest also lists: tasks due within a week or, in a weekly list, this week's and the overdue."""
+    person, day = call.person, call.day
+    last = day + (WEEK - (day.weekday() + 1) * DAY if is_weekly else WEEK)
+    repeats = {duty.key for series in all_missed(duties, tx.now()).values() for duty in series[1:]}
+    for duty in duties:
+        if duty.on > last or duty.key in repeats or duty.name == HELD or (duty.on < day and not is_weekly):
+            continue
+        if person in duty.owners:
+            if duty.on < day or duty.due > morning(day, call.zone):
+                yield replace(call, owed=duty, kind=RungKind.OWNER, rung_on=day)
+            continue
+        for rung in rungs(duty.on, duty.ladder) if duty.on < day else ():
+            is_reached = rung.kind is not RungKind.OWNER and rung.on <= day
+            if is_reached and person in recipients(tx, body, duty, rung.kind):
+                if not _told_elsewhere(tx, duty, replace(rung, on=day)):
+                    yield replace(call, owed=duty, kind=rung.kind, rung_on=day)
+                break
 
 
 def horizon(terms: Terms, now: datetime) -> datetime:
@@ -178,16 +218,13 @@ def _calls(tx: Transaction, body: Body, owing: Sequence[Duty], since: datetime, 
     off = days_off(terms, now)
     zones = _Zones(tx, terms)
     first, last = since.date() - DAY, now.date() + AHEAD
-    moved = first - timedelta(days=_SHIFTED)
+    officers = {*those_presiding(tx, body), *tx.officers(body.id, SECRETARIAT)}
     for owed in owing:
-        chasers = list_chasers(owed.on, moved, last) if owed.name == CHASED else ()
-        for rung in (*rungs(owed.on, owed.ladder), *chasers, *said_again(owed.on, owed.ladder, moved, last)):
-            day = working_day(rung.on, off, back=rung.kind is RungKind.OWNER and rung.on <= owed.on)
-            if not first <= day <= last or _told_elsewhere(tx, owed, rung):
-                continue
-            for person in recipients(tx, body, owed, rung.kind):
-                if (zone := zones[person]) is not None:
-                    yield Call(owed=owed, kind=rung.kind, rung_on=rung.on, person=person, zone=zone, day=day)
+        for is_officer in (False, True):
+            for day, rung in list_reminder_days(owed, off, first, last, is_officer=is_officer):
+                for person in () if _told_elsewhere(tx, owed, rung) else recipients(tx, body, owed, rung.kind):
+                    if (person in officers) is is_officer and (zone := zones[person]) is not None:
+                        yield Call(owed=owed, kind=rung.kind, rung_on=rung.on, person=person, zone=zone, day=day)
 
 
 def _told_elsewhere(tx: Transaction, owed: Duty, rung: Rung) -> bool:
@@ -195,26 +232,27 @@ def _told_elsewhere(tx: Transaction, owed: Duty, rung: Rung) -> bool:
     if owed.act in VOTES and rung.kind is RungKind.OWNER:
         decision = tx.decision(owed.decision)
         return decision is not None and bool(tx.terms_on(decision).channels[decision.channel].reminders)
+    if owed.name == HELD:  # No reminder is about a meeting that is over. The question stays on Home.
+        return True
     if owed.name in ASKED_ONCE and rung.kind is RungKind.SECRETARIAT:
         return True
     if owed.name in _ASKED_YEARLY:
         return rung.kind is RungKind.CHAIR or rung.on > owed.on + LONG_LATE
-    if owed.name == ITEMS:
-        sitting = tx.sitting(owed.meeting)
-        return sitting is not None and bool(sitting.called_by)
     return owed.name in ASKED_APART and rung.kind is RungKind.OWNER
 
 
-def _enter(tx: Transaction, call: Call, off: Container[date], now: datetime) -> bool:
+def _enter(tx: Transaction, call: Call, off: Container[date], now: datetime) -> tuple[Call, datetime] | None:
+    """Enter a reminder into the next digest that can take it. Return it with its day and time, or None if not sent."""
     day, at = call.day, call.at
     if now > at:
         day, at = next_morning(now + SETTLING, call.zone, off)
     day, at = not_gone(tx, call.person, (day, at), call.zone, off)
     if call.kind is RungKind.OWNER and not call.of_late and at >= call.owed.due:
-        return False
+        return None
     if call.kind is RungKind.OWNER and just_asked(tx, call.owed, call.person, at):
-        return False
-    return into_digest(tx, replace(call, day=day), at)
+        return None
+    call = replace(call, day=day)
+    return (call, at) if into_digest(tx, call, at) else None
 
 
 def into_digest(tx: Transaction, call: Call, at: datetime) -> bool:

@@ -1,0 +1,159 @@
+"""The parts of Home below the tasks: open votes, coming meetings and the reader's roles."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.days.local_times import day_of
+from bot.services.common.looking import is_current
+from bot.services.duties.duty import NO_DAY
+from bot.services.people.on_decision import SECRETARIAT
+from storage.facts import DecisionState, ItemKind, MandateKind, PresenceState, SittingState
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Iterator
+    from datetime import datetime
+
+    from bot.rules.terms.parts import Terms
+    from bot.services.duties.lists import DutyLine
+    from storage.facts import Body, Decision, Meeting
+    from storage.transaction import Transaction
+
+MAX_MEETINGS = MAX_OPEN_VOTES = 3
+ABOUT_TO_START = timedelta(hours=1)
+RUNNING = frozenset({"meeting-begin", "meeting-run"})
+"""The acts of tasks that only someone who can run a meeting has."""
+_HERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING, PresenceState.ATTENDING})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Deputising:
+    """`member` is the ID of the person covered. `ends_at` is None unless the cover is for a period."""
+
+    member: str
+    ends_at: datetime | None = None
+    is_for_one_vote: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HomeRole:
+    """What the reader is on one committee. Seats and the place in attendance are IDs from its terms."""
+
+    body: Body
+    terms: Terms
+    seats: tuple[str, ...] = ()
+    offices: tuple[str, ...] = ()
+    attends_as: str = ""
+    deputises: tuple[Deputising, ...] = ()
+
+    @property
+    def is_secretary(self) -> bool:
+        return SECRETARIAT in self.offices
+
+    @property
+    def is_officer(self) -> bool:
+        return self.is_secretary or any(seat in self.terms.may_preside for seat in self.seats)
+
+    @property
+    def takes_part(self) -> bool:
+        return bool(self.seats or self.deputises)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HomeMeeting:
+    meeting: Meeting
+    role: HomeRole
+    is_now: bool = False
+    """Whether it starts within the hour or is under way, and so is the first task."""
+    has_started: bool = False
+    can_run: bool = False
+    is_present: bool = False
+    apologies: int = 0
+    to_ratify: int = 0
+
+
+def list_roles(tx: Transaction, bodies: Iterable[Body], person: str) -> tuple[HomeRole, ...]:
+    """Return the person's roles in those of these bodies in which they have any."""
+    cover: dict[str, dict[str, Deputising]] = {}
+    for nomination in tx.open_nominations_of(person):
+        member = tx.holders(nomination.body).get(nomination.seat) or nomination.nominated_by
+        cover.setdefault(nomination.body, {})[member] = Deputising(member=member, is_for_one_vote=True)
+    for mandate in tx.mandates_of(person):
+        if mandate.person == person and mandate.kind is MandateKind.ALTERNATE and is_current(tx, mandate):
+            member = tx.holders(mandate.body).get(mandate.seat) or mandate.given_by
+            cover.setdefault(mandate.body, {})[member] = Deputising(member=member, ends_at=mandate.ends_at)
+    seats, offices = tx.seats_of(person), tx.offices_of(person)
+    roles = (
+        HomeRole(
+            body=body,
+            terms=tx.terms(body.terms),
+            seats=tuple(seat for held_in, seat in seats if held_in == body.id),
+            offices=tuple(office for held_in, office in offices if held_in == body.id),
+            attends_as=next((place for place, holder in tx.attendees(body.id).items() if holder == person), ""),
+            deputises=tuple(cover.get(body.id, {}).values()),
+        )
+        for body in bodies
+    )
+    return tuple(role for role in roles if role.takes_part or role.offices or role.attends_as)
+
+
+def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[DutyLine]) -> tuple[HomeMeeting, ...]:
+    """Return the meetings that are about to start or under way, and then the next few."""
+    now, runs = tx.now(), {line.owed.meeting for line in tasks if line.owed.act in RUNNING}
+    meetings = sorted(_list_unfinished(tx, roles, runs), key=lambda entry: (entry[0].held_at, entry[0].id))
+    current = sum(has_started or meeting.held_at <= now + ABOUT_TO_START for meeting, _, has_started in meetings)
+    meetings.sort(key=lambda entry: not entry[2])
+    meetings = meetings[: current + MAX_MEETINGS]
+    tx.together("meetings", [meeting.id for meeting, _, _ in meetings])
+    result = []
+    for index, (meeting, role, has_started) in enumerate(meetings):
+        is_now, can_run = index < current, meeting.id in runs or role.is_officer
+        presences = tx.presences(meeting.id) if (not can_run if is_now else role.is_secretary) else ()
+        items = tx.items(meeting.id) if role.is_secretary and not is_now else ()
+        result.append(
+            HomeMeeting(
+                meeting=meeting,
+                role=role,
+                is_now=is_now,
+                has_started=has_started,
+                can_run=can_run,
+                is_present=any(entry.person == tx.act.person and entry.state in _HERE for entry in presences),
+                apologies=sum(entry.state is PresenceState.APOLOGIES for entry in presences),
+                to_ratify=sum(item.kind is ItemKind.RATIFICATION and item.state == "accepted" for item in items),
+            )
+        )
+    return tuple(result)
+
+
+def _list_unfinished(
+    tx: Transaction, roles: Iterable[HomeRole], runs: Collection[str]
+) -> Iterator[tuple[Meeting, HomeRole, bool]]:
+    """Yield each meeting of today or later that is not closed, and any that the reader has still to close."""
+    for role in roles:
+        if not (role.seats or role.is_secretary or role.attends_as) and all(c.is_for_one_vote for c in role.deputises):
+            continue
+        now, zone = tx.now(), ZoneInfo(role.terms.time_zone)
+        states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(role.body.id)}
+        for meeting in tx.meetings_at_hand(role.body.id):
+            state = states.get(meeting.id, SittingState.CALLED)
+            if state not in (SittingState.CALLED, SittingState.SITTING):
+                continue
+            if meeting.id in runs or day_of(meeting.held_at, zone) >= day_of(now, zone):
+                yield meeting, role, state is SittingState.SITTING or meeting.held_at <= now
+
+
+def list_open_votes(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[DutyLine]) -> tuple[Decision, ...]:
+    """Return the open votes that close soonest, leaving out those in which the reader has yet to vote."""
+    to_vote = {line.owed.decision for line in tasks if line.owed.name in {"vote", "consent"}}
+    deputised = {nomination.decision for nomination in tx.open_nominations_of(tx.act.person)}
+    votes = (
+        decision
+        for role in roles
+        for decision in tx.unsettled(role.body.id)
+        if decision.state is DecisionState.OPEN and decision.id not in to_vote
+        if role.seats or role.offices or role.attends_as or decision.id in deputised
+    )
+    return tuple(sorted(votes, key=lambda decision: (decision.closes_at or NO_DAY, decision.ref))[:MAX_OPEN_VOTES])

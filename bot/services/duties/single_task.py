@@ -1,0 +1,97 @@
+"""Open one task from its row, or remind the people who have it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from bot.services.common.messages import notify_about_body
+from bot.services.common.visibility import Shown, can_see
+from bot.services.duties.drafts import on_drafts
+from bot.services.duties.lists import SAYABLE, DutyLine, load_names
+from bot.services.duties.owed import to_do
+from bot.services.duties.reading_ahead import read_ahead
+from bot.services.people.places import roles_in
+from bot.services.record.matter_questions import describe_question
+from storage.facts import Act
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from storage.transaction import Transaction
+
+REMINDER = "task-reminder"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskQuery:
+    """`key` is the task's key in the body whose ID is `body`."""
+
+    act: Act
+    body: str
+    key: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskBrief:
+    line: DutyLine
+    question: Mapping[str, object] = field(default_factory=dict)
+    """The data of the question, if the task is to say whether two matters are the same."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RemindOwners:
+    act: Act
+    body: str
+    key: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OwnersReminded:
+    """`people` is empty if the task is not overdue, or the person who asked does not run the committee."""
+
+    people: tuple[str, ...] = ()
+    names: tuple[str, ...] = ()
+    """In the order of `people`, and empty where no name is known."""
+
+
+def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
+    """Return a task of the person who asks, or None if it is finished or is not theirs."""
+    person, now, body = query.act.person, tx.now(), tx.body(query.body)
+    tasks = list(on_drafts(tx, person))
+    if body is not None:
+        read_ahead(tx, (body,))
+        tasks += [(body, duty) for duty in to_do(tx, body, now, now + SAYABLE, only=person)]
+    for owning_body, duty in tasks:
+        if duty.key == query.key and duty.concerns(person):
+            question = tx.matter_question(duty.subject) if duty.name == "same-matter" else None
+            line = DutyLine(owed=duty, body=owning_body, late=duty.due <= now, mine=True)
+            return TaskBrief(line=line, question=describe_question(tx, question, person) if question else {})
+    return None
+
+
+def remind_owners(tx: Transaction, command: RemindOwners) -> OwnersReminded:
+    """Queue a reminder for everyone who has this overdue task. Each person gets at most one a day for it."""
+    body, person, now = tx.lock_body(command.body), command.act.person, tx.now()
+    if body is None or not can_see(Shown.DUTIES, roles_in(tx, body.id, tx.terms(body.terms), person)):
+        return OwnersReminded()
+    overdue = [duty for duty in to_do(tx, body, now, now) if duty.due <= now]
+    groups = {duty.group for duty in overdue if duty.key == command.key}
+    tasks = {owner: duty for duty in overdue if duty.group in groups for owner in duty.owners if owner != person}
+    names = load_names(tx, tasks)
+    for owner, duty in tasks.items():
+        data = {
+            "task": f"{body.id}:{duty.key}",
+            "name": duty.name,
+            "title": duty.title,
+            "held_at": duty.held_at.isoformat() if duty.held_at else "",
+            "zone": duty.zone,
+            "due_on": duty.on.isoformat(),
+            "words": dict(duty.words),
+            "body": body.name,
+            "person": person,
+        }
+        notify_about_body(tx, REMINDER, body, owner, f"{body.id}:{duty.key}:{now.date()}", data=data)
+    return OwnersReminded(people=tuple(tasks), names=tuple(names.get(owner, "") for owner in tasks))

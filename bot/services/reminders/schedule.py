@@ -1,0 +1,70 @@
+"""The days on which a task causes a digest to be sent.
+
+Everyone is reminded on the last working day before a task is due. The Chair and the secretary get everything else in
+one list, on the first working day of the week.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from bot.rules.days.dates import DAY
+from bot.rules.days.hours import working_day
+from bot.rules.days.ladder import Rung, RungKind, list_chasers, rungs, said_again
+
+if TYPE_CHECKING:
+    from collections.abc import Container, Iterator
+    from datetime import date
+
+    from bot.services.duties.duty import Duty
+
+WEEK = timedelta(days=7)
+CHASED = "signature"
+"""Nothing can be spent without it, so its owner is reminded until they sign or decline, whatever the ladder says."""
+
+
+def find_week_start(day: date, days_off: Container[date]) -> date:
+    """Return the first working day of the week that a day is in."""
+    return working_day(day - day.weekday() * DAY, days_off, back=False)
+
+
+def list_reminder_days(
+    duty: Duty, days_off: Container[date], first: date, last: date, *, is_officer: bool
+) -> list[tuple[date, Rung]]:
+    """Return the days from `first` to `last` on which a task is raised, each with its step of the ladder, in order."""
+    early = (
+        (day, Rung(kind=RungKind.OWNER, on=day)) for day in _list_days_before(duty, days_off, is_officer=is_officer)
+    )
+    late = _list_days_after(duty, days_off, first - WEEK - WEEK, last, is_officer=is_officer)
+    return sorted((step for step in (*early, *late) if first <= step[0] <= last), key=lambda step: step[0])
+
+
+def _list_days_before(duty: Duty, days_off: Container[date], *, is_officer: bool) -> set[date]:
+    """Steps within the last week become one reminder. Earlier ones are kept, because no other digest would list them."""
+    before = duty.ladder.before
+    if not any(before):
+        return {working_day(duty.on, days_off, back=True)} if before else set()
+    advance = [duty.on - days * DAY for days in before if days > WEEK.days]
+    if is_officer:
+        days = {start for day in (*advance, duty.on) if (start := find_week_start(day, days_off)) <= duty.on}
+    else:
+        days = {working_day(day, days_off, back=True) for day in advance}
+    return days | {working_day(duty.on - DAY, days_off, back=True)}
+
+
+def _list_days_after(
+    duty: Duty, days_off: Container[date], first: date, last: date, *, is_officer: bool
+) -> Iterator[tuple[date, Rung]]:
+    if duty.on > last:
+        return
+    for rung in list_chasers(duty.on, first, last) if duty.name == CHASED else ():
+        yield working_day(rung.on, days_off, back=False), rung
+    escalations = (rung for rung in rungs(duty.on, duty.ladder) if rung.kind is not RungKind.OWNER and rung.on >= first)
+    for rung in (*escalations, *said_again(duty.on, duty.ladder, first, last)):
+        if not is_officer:
+            yield working_day(rung.on, days_off, back=False), rung
+        elif (start := find_week_start(rung.on, days_off)) >= rung.on:
+            yield start, rung
+        else:
+            yield find_week_start(rung.on + WEEK, days_off), rung
