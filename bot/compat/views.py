@@ -9,6 +9,7 @@ from bot.compat.calls import old_form_of, with_old_parameter
 from bot.compat.card import by_others, further
 from bot.compat.constants import MAX_NATURE_LENGTH, MAX_TITLE_LENGTH
 from bot.compat.duties import Waits, to_duty
+from bot.compat.home import DUE
 from bot.rules.facts.findings import Finding, Outcome
 from bot.services.common.to_rule import ToRule
 from bot.services.duties.lists import DutyLine
@@ -26,7 +27,6 @@ from bot.views.decisions.one_line import put_line
 from bot.views.decisions.presence import is_asked, so_far
 from bot.views.decisions.wording import quorum_so_far
 from bot.views.duties.buttons import duty_buttons
-from bot.views.duties.home import DUE
 from bot.views.duties.naming import duty_line
 from bot.views.meetings.forms import NOTE
 from bot.views.meetings.forms import settle as current_settle
@@ -125,10 +125,10 @@ def settle(one: ItemBrief, words: Words) -> Block:
 
 
 def due_here(lines: Sequence[DutyLine], words: Words) -> list[Block]:
-    blocks = [header(words.say("home-duties"))] if lines else []
+    blocks = [header(words.say("home-to-do", count=len(lines)))] if lines else []
     for index, line in enumerate(lines[:DUE]):
         duty = duty_line(line.owed, words, late=line.late)
-        text = words.say("duty-in-body", duty=duty, body=own(line.body.name, MAX_TITLE_LENGTH))
+        text = f"{duty} · {own(line.body.name, MAX_TITLE_LENGTH)}"
         blocks += [rich(bullets([text])), actions(f"due.{index}", *duty_buttons(line.owed, words))]
     return blocks
 

@@ -25,6 +25,7 @@ from bot.services.minutes.copies import LETTER
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.notices import Way, WayQuery, put_off, way_of
 from bot.services.reminders.notification_policy import WEIGHT, Weight
+from bot.services.reminders.own_messages import RepeatQuery, is_scheduled_reminder, repeats_request
 from bot.services.reminders.reasons import occasion
 from bot.tenant import TEAM
 from bot.text import tongues
@@ -150,7 +151,7 @@ class Delivery:
             elif (pause := await self.gate.check_pause(parcel.team)) is not None:
                 later = self.clock.now() + timedelta(seconds=pause[0])
                 await self.store.postpone(parcel, later, pause[1], unsent=True)
-            elif not await self._throttle_update(parcel) and not await self._suppress_by_preference(parcel):
+            elif not await self._throttle_update(parcel) and not await self._suppress(parcel):
                 await self._render_and_send(parcel, until)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
@@ -243,6 +244,16 @@ class Delivery:
             return None
         self._limiter.wake_after(pace)
         return self.clock.now() + timedelta(seconds=pace)
+
+    async def _suppress(self, parcel: OutboxMessage) -> bool:
+        """Mark a message as sent if it repeats a request or its recipient does not want it. Return whether it was."""
+        act = Act(team=parcel.team, person="", request="", via="delivery")
+        if is_scheduled_reminder(parcel) and await self.store.read(
+            repeats_request, RepeatQuery(act=act, message=parcel)
+        ):
+            await self.store.mark_sent(parcel, "", "")
+            return True
+        return await self._suppress_by_preference(parcel)
 
     async def _suppress_by_preference(self, parcel: OutboxMessage) -> bool:
         """Return whether the recipient's notification preferences suppress this message.

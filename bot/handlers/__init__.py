@@ -53,6 +53,7 @@ from bot.handlers.personal import (
     home_buttons,
     interests,
     notices,
+    tasks,
 )
 from bot.handlers.votes import (
     alternates,
@@ -111,6 +112,7 @@ HANDLERS = (
     recording,
     reminding,
     typing_votes,
+    tasks,
     home_buttons,
     inviting,
     papers,

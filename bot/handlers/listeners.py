@@ -22,6 +22,7 @@ from bot.handlers.core.incidents import log_unhandled_error, reject_malformed, r
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_fallback_handler
 from bot.handlers.decisions import looking_up
+from bot.handlers.personal import tasks
 from bot.tenant import TEAM
 
 log = structlog.get_logger(__name__)
@@ -144,7 +145,9 @@ async def run_handler(
     try:
         answer = await handler(desk, interaction) if handler else None
         if desk.home_is_stale(interaction):
-            desk.run_in_background(_refresh_home(desk, interaction))
+            desk.run_in_background(_refresh(looking_up.redraw_home, desk, interaction))
+        if tasks.shows_tasks(interaction) and desk.modal_is_stale(interaction):
+            desk.run_in_background(_refresh(tasks.refresh_tasks, desk, interaction))
     except Exception as error:  # noqa: BLE001  any fault is logged, and the person is given its incident number
         answer = await report_incident(desk, interaction, error)
     match answer:
@@ -156,8 +159,8 @@ async def run_handler(
             return await ack(**restore_slack_ids(interaction, answer))
 
 
-async def _refresh_home(desk: HandlerContext, interaction: Interaction) -> None:
+async def _refresh(redraw: Handler, desk: HandlerContext, interaction: Interaction) -> None:
     try:
-        await looking_up.redraw_home(desk, interaction)
+        await redraw(desk, interaction)
     except Exception as error:  # noqa: BLE001  the request is already acknowledged, but the fault is still reported
         await report_incident(desk, interaction, error)

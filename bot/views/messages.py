@@ -13,6 +13,7 @@ from bot.views.decisions.translation import read_in
 from bot.views.duties import pages as duty_pages
 from bot.views.duties import sending
 from bot.views.duties.digest import digest
+from bot.views.duties.task import render_reminder
 from bot.views.duties.unsigned import unsigned
 from bot.views.meetings import (
     agenda,
@@ -226,6 +227,7 @@ RENDER: Mapping[str, Render] = {
     "earlier-ruling": earlier_rulings.render_notice,
     "abstention-asked": abstaining.asked,
     "duty-said": duty_pages.said_done,
+    "task-reminder": render_reminder,
     "matter-marked": matters.marked,
     "file": files.elsewhere,
     "files-barred": files.barred,
@@ -239,7 +241,7 @@ RENDER_DAILY: Mapping[str, Render] = {"digest": lambda brief, _data, words: dige
 
 RENDER_EXPIRED = dict.fromkeys(
     ("reminder", "nudge", "card-direct", "proxy-reminder"), _require_decision(requests.spent)
-)
+) | {"meeting-tomorrow": _require_meeting(tomorrow.render_expired)}
 """Replacements for messages that have been sent and no longer ask anything of their reader."""
 
 

@@ -13,7 +13,7 @@ from storage.facts.digests import Reminder, Shown, Standing, ToldLine
 from storage.queries.next_check import NextCheckQueries
 from storage.queries.row_mapper import RowMapper
 from storage.tables.digests import Reminders, ToldLines
-from storage.tables.ledger import REQUESTS
+from storage.tables.ledger import ASKING, REQUESTS
 
 REMINDERS, LINES = RowMapper(Reminder, Reminders, by="number"), RowMapper(ToldLine, ToldLines, by="number")
 _given = tuple(name for name in LINES.names if name != "number")
@@ -71,6 +71,11 @@ _DATA = Prepared(
         _outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(REQUESTS)
     )
 )
+_SENT_REQUESTS = Prepared(
+    select(_outbox.key, _outbox.sent_ts)
+    .where(_outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(ASKING))
+    .where(_outbox.to == bindparam("person"), _outbox.sent_ts != "")
+)
 
 
 class DigestQueries(NextCheckQueries):
@@ -99,6 +104,12 @@ class DigestQueries(NextCheckQueries):
     def request_data(self, decision: str) -> dict[str, Mapping[str, object]]:
         """Return the data of each request to sign, confirm or break a tie in a decision, by message key."""
         return {row[0]: row[1] for row in self._link.rows(_DATA, team=self.team, decision=decision)}
+
+    def sent_requests(self, decision: str, person: str) -> dict[str, str]:
+        """Return Slack's timestamp of each request about a decision that a person has been sent, by message key."""
+        return {
+            row[0]: row[1] for row in self._link.rows(_SENT_REQUESTS, team=self.team, decision=decision, person=person)
+        }
 
     def add_told(self, line: ToldLine) -> None:
         """Keep what a line says; the same line again is nothing new."""

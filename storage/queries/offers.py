@@ -62,7 +62,7 @@ _NOMINATIONS = {
     for decision in (False, True)
 }
 
-_decisions = t.table_of(t.Decisions).c
+_decisions = DECISIONS.table.c
 _DEPUTISING = Prepared(
     NOMINATIONS.select()
     .where(_n.person == bindparam("person"), _n.state == OfferState.ACCEPTED)

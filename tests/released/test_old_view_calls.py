@@ -94,7 +94,7 @@ def test_an_item_is_rendered_without_its_meeting():
 def test_at_most_six_duties_are_shown_with_their_buttons():
     blocks = view("duties:due_here", [duty_briefs.line()] * 7)
     assert list_actions(blocks) == ["duty.done"] * 6
-    assert read(blocks)[0] == WORDS.say("home-duties")
+    assert read(blocks)[0] == "To do (7)"
     assert read(blocks)[1].endswith("Rhydfelin Cluster")
     assert view("duties:due_here", []) == []
 

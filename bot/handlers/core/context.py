@@ -119,6 +119,10 @@ class HandlerContext:
         """Return True if the request came from Home and changed something, so that Home needs refreshing."""
         return _stale.get() and _is_from_home(tap)
 
+    def modal_is_stale(self, tap: Interaction) -> bool:
+        """Return True if a button in a modal ran a service, and its handler has not updated that modal."""
+        return _stale.get() and self._changed_at.get(str(tap.view.get("id"))) != tap.act.action_ts
+
     async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
         """Run a service in a transaction. It has committed when this returns."""
         answer = await self.store.run(service, command)

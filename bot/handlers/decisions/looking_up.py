@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import secrets
 from contextlib import suppress
 
 import aiohttp
@@ -47,8 +48,9 @@ async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def publish_home(desk: HandlerContext, tap: Interaction) -> None:
     """Draw one's own page as it is now."""
-    brief = await desk.read(home_of, HomeQuery(act=tap.act))
-    await desk.client.views_publish(user_id=tap.act.person, view=home(brief, await desk.words(tap)))
+    brief = await desk.read(home_of, HomeQuery(act=tap.act, tab_only=True))
+    view = home(brief, await desk.words(tap), visit=secrets.token_hex(4))
+    await desk.client.views_publish(user_id=tap.act.person, view=view)
 
 
 async def redraw_home(desk: HandlerContext, tap: Interaction) -> None:

@@ -10,6 +10,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.duties.lists import DutiesQuery, duties_of, duties_to_say
 from bot.services.duties.settled import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from bot.views.components import pages
+from bot.views.components.blocks import note
 from bot.views.duties import pages as duty_pages
 from bot.views.votes import decision_forms
 
@@ -37,30 +38,24 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
     chosen, alike, _ = (tap.entered("duty") or tap.value).partition(duty_pages.ALIKE)
     body, _, duty = chosen.partition(":")
     needed = tap.entered("became") != duty_pages.BECAME[1]
-    note, every = tap.entered("note"), bool(alike)
-    command = SayDutyDone(act=tap.act, body=body, duty=duty, note=note, needed=needed, alike=every)
+    command = SayDutyDone(act=tap.act, body=body, duty=duty, note=tap.entered("note"), needed=needed, alike=bool(alike))
     result = await desk.run(say_duty_done, command)
     said = await desk.words(tap)
     if isinstance(result, FieldErrors):
         return {"response_action": "errors", "errors": decision_forms.field_errors(result.errors, tap.view, said)}
     if isinstance(result, Refusal):
         return {"response_action": "update", "view": pages.refusal(result.finding, None, said)}
-    return {"response_action": "update", "view": pages.receipt(said.say("duty-recorded"), said)}
+    return await desk.confirm(tap, note([said.say("duty-recorded" if needed else "duty-recorded-dropped")]))
 
 
 async def undo(desk: HandlerContext, tap: Interaction) -> Answer:
-    """One tap, asked about first; the answer is private."""
+    """Reopen a task. In the list of tasks, the list itself shows the change."""
     result = await desk.run(take_back_duty, TakeBackDuty(act=tap.act, done=tap.value))
-    said = await desk.words(tap)
-    if tap.view.get("type") == "modal":
-        page = (
-            pages.refusal(result.finding, None, said)
-            if isinstance(result, Refusal)
-            else pages.receipt(said.say("duty-undone"), said)
-        )
-        await desk.update_modal(tap, page)
-    elif not (tap.view or isinstance(result, Refusal)):
-        await desk.send_ephemeral(tap, said.say("duty-undone"))
+    words = await desk.words(tap)
+    if not isinstance(result, Refusal):
+        await desk.send_ephemeral(tap, words.say("duty-undone"))
+    elif tap.view.get("type") == "modal":
+        await desk.update_modal(tap, pages.refusal(result.finding, None, words))
     return None
 
 

@@ -1,22 +1,49 @@
-"""The buttons of one's own page that lead to what can also be typed; there the answer is a page."""
+"""The buttons on Home, Admin and Settings that open a page. Most pages can also be reached by a command."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from bot.handlers.bodies import members
+from bot.handlers.bodies import (
+    between,
+    budgets,
+    earlier,
+    erasing,
+    founding,
+    letterheads,
+    matters,
+    members,
+    publishing,
+    written_terms,
+)
+from bot.handlers.core.context import find_origin
 from bot.handlers.decisions import looking_up
-from bot.handlers.meetings import calling
-from bot.handlers.personal import acting, calendars, duties, interests
+from bot.handlers.meetings import calling, files
+from bot.handlers.personal import acting, attendance, calendars, duties, interests, notices
 from bot.handlers.votes import recording
+from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.views.components import home_pages
+from bot.views.duties.home import GO
+from bot.views.duties.menus import render_admin, render_settings
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.handlers.core.context import Answer, Handler, HandlerContext
     from bot.handlers.core.interactions import Interaction
+
+
+async def open_admin(desk: HandlerContext, tap: Interaction) -> Answer:
+    bodies = await desk.read(bodies_in_charge_of, DraftsQuery(act=tap.act))
+    await desk.open_modal(tap, render_admin(await desk.words(tap), is_officer=bool(bodies)))
+    return None
+
+
+async def _open_settings(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.open_modal(tap, render_settings(await desk.words(tap)))
+    return None
+
 
 _TYPED: Mapping[str, Handler] = {
     "home.duties": duties.show,
@@ -29,16 +56,44 @@ _TYPED: Mapping[str, Handler] = {
     "home.decisions": looking_up.decisions,
     "home.help": looking_up.help_,
 }
+_MODULES = (
+    between,
+    budgets,
+    earlier,
+    erasing,
+    founding,
+    letterheads,
+    matters,
+    members,
+    publishing,
+    written_terms,
+    files,
+    attendance,
+    notices,
+)
+_PAGES: Mapping[str, Handler] = {
+    **{verb: handler for module in _MODULES for verb, handler in module.VERBS.items()},
+    "settings": _open_settings,
+}
+"""By the value of a `GO` button, which is the page's command."""
 
 
 async def page(desk: HandlerContext, tap: Interaction) -> Answer:
-    """What the sub-verb answers privately in a channel, as a page; some open a page themselves."""
-    answer: Any = await _TYPED[tap.name](desk, replace(tap, channel="", text="", value=""))
+    """Open a command's page. If the command answers with a message, show that in a modal."""
+    if tap.name == GO:
+        name, handler = tap.value, _PAGES.get(tap.value)
+        command = replace(tap, name=name, channel=find_origin(tap), text="", value="")
+    else:
+        name, handler = tap.name.removeprefix("home."), _TYPED[tap.name]
+        command = replace(tap, channel="", text="", value="")
+    answer: Any = await handler(desk, command) if handler else None
     if answer is not None:
-        said = await desk.words(tap)
         blocks = answer["blocks"] if isinstance(answer, dict) else home_pages.sentence(answer)
-        await desk.open_modal(tap, home_pages.page(tap.name.removeprefix("home."), blocks, said))
+        await desk.open_modal(tap, home_pages.page(name, blocks, await desk.words(tap)))
+    if tap.view.get("type") == "home":
+        # Go to… keeps its choice until Home is published again, and Slack does not report the same choice twice.
+        desk.run_in_background(looking_up.redraw_home(desk, tap))
     return None
 
 
-ACTIONS = dict.fromkeys(_TYPED, page)
+ACTIONS = {**dict.fromkeys((*_TYPED, GO), page), "home.admin": open_admin}

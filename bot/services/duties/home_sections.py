@@ -11,7 +11,7 @@ from bot.rules.days.local_times import day_of
 from bot.services.common.looking import is_current
 from bot.services.duties.duty import NO_DAY
 from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import DecisionState, ItemKind, MandateKind, PresenceState, SittingState
+from storage.facts import DecisionState, ItemKind, ItemState, MandateKind, PresenceState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator
@@ -122,7 +122,9 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 can_run=can_run,
                 is_present=any(entry.person == tx.act.person and entry.state in _HERE for entry in presences),
                 apologies=sum(entry.state is PresenceState.APOLOGIES for entry in presences),
-                to_ratify=sum(item.kind is ItemKind.RATIFICATION and item.state == "accepted" for item in items),
+                to_ratify=sum(
+                    item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED for item in items
+                ),
             )
         )
     return tuple(result)

@@ -71,6 +71,7 @@ class BodyDuties:
     body: Body
     lines: tuple[DutyLine, ...]
     done: tuple[SaidLine, ...]
+    reader: str = ""
 
     @property
     def by_duty(self) -> tuple[DutyLine, ...]:
@@ -102,7 +103,7 @@ def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
         mine += [line for line in found if line.mine]
         lines = tuple(line for line in found if line.owed.due <= now + SOON)
         if _runs(tx, body, person):
-            run.append(BodyDuties(body=body, lines=lines, done=_done(tx, body, now)))
+            run.append(BodyDuties(body=body, lines=lines, done=_done(tx, body, now), reader=person))
         else:
             said += [one for one in _done(tx, body, now) if one.done.person == person]
     mine += () if here else _of_drafts(tx, person)

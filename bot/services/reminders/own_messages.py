@@ -1,7 +1,8 @@
-"""What somebody was asked in a message of its own is not asked again in the digest of the same hours."""
+"""Avoid repeating a request that someone has only just been sent."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -10,10 +11,12 @@ if TYPE_CHECKING:
     from datetime import date, datetime
 
     from bot.services.duties.duty import Duty
+    from storage.facts import Act, OutboxMessage
     from storage.transaction import Transaction
 
 THE_SAME_HOURS = timedelta(hours=12)
 """What was asked in the evening is still fresh in the morning."""
+MINUTES_AGO = timedelta(minutes=15)
 ASKED_IN: Mapping[str, str] = {
     "signature": "signature-request:{decision}",
     "ratification": "ratification-prompt:{decision}:{meeting}",
@@ -51,3 +54,24 @@ def asked_since(owed: Duty, rung_on: date, now: datetime) -> bool:
     """Whether a reminder from before a meeting is over: what the meeting answered is asked in a message of its own."""
     ahead = rung_on <= owed.on
     return owed.name == "ratification" and ahead and owed.held_at is not None and owed.held_at <= now
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RepeatQuery:
+    act: Act
+    message: OutboxMessage
+
+
+def is_scheduled_reminder(message: OutboxMessage) -> bool:
+    """Return whether a message is an unsent vote reminder from the terms' schedule, whose slots are named like "1d"."""
+    is_reminder = message.kind in {"reminder", "proxy-reminder"} and not message.sent_ts
+    return is_reminder and str(message.data.get("slot", "")).removesuffix("d").isdigit()
+
+
+def repeats_request(tx: Transaction, query: RepeatQuery) -> bool:
+    """Return whether the person was asked for the same vote minutes ago, as when both were held up by downtime."""
+    message = query.message
+    same_vote = message.key.rpartition(f":{message.data['slot']}")[0] + ":"
+    since = (tx.now() - MINUTES_AGO).timestamp()
+    sent = tx.sent_requests(message.decision or "", message.to)
+    return any(key.startswith(same_vote) and float(stamp) > since for key, stamp in sent.items())

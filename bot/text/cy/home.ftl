@@ -1,48 +1,93 @@
-### The Home tab.
+### The Home tab, and the Admin and Settings pages.
 
-## Home pages
+## Sections
 
-button-home-dates = Dyddiadau nesaf
-button-home-calendar = Calendr
-button-home-meetings = Cyfarfodydd
-button-home-acting = Pwy sy’n gweithredu dros bwy
-button-home-votes = Fy mhleidleisiau
-button-home-interests = Buddiannau a ddatganwyd
-button-home-members = Aelodau
-button-home-help = Cymorth
+home-to-do = I’w wneud ({ $count })
+home-to-do-none = I’w wneud
+home-up-to-date = Does dim byd yn aros amdanoch.
+home-overdue = Yn hwyr gan eraill
+home-open = Pleidleisiau agored
+home-coming = I ddod
+home-none = Nid ydych ar bwyllgor eto
+home-none-intro = Mae Quorate yn trefnu pleidleisiau, cyfarfodydd a chofnodion pwyllgorau. I ymuno â phwyllgor, gofynnwch i’w ysgrifennydd eich ychwanegu.
 
-## Home
+## Open votes and meetings
 
-button-open-urgent = Penderfynu ar frys
-button-open = Agor penderfyniad
-duty-hint-rule-on-conflict = Os na chaiff yr aelod bleidleisio, ni fydd pleidlais a roddwyd eisoes yn cyfrif mwyach.
-duty-hint-rule-after-close = Mae’r bleidlais wedi cau, ac mae’r canlyniad yn dibynnu ar eich dyfarniad.
-duty-hint-activate = Mae’r manylion yn eich negeseuon gennyf.
-duty-in-body = { $duty } – { $body }
-home-duties = I’w wneud yn fuan, neu’n hwyr
-digest-more = Mae mwy ({ $count }): tapiwch “Dangos popeth i’w wneud”.
-home-waits = Yn aros amdanoch
-home-waits-none = Nid oes dim yn aros amdanoch.
-home-vote = Pleidleisiwch ar “{ $title }” erbyn { $moment }
-home-vote-now = Pleidleisiwch ar “{ $title }”
-home-open = Hefyd ar agor i bleidleisio
-home-recent = Wedi cau’n ddiweddar
-home-you = Cipolwg
-home-place = { $body }: { $parts }.
-home-alternate = { $alternate } dros aelod
-home-alternates = Mae { $who } yn gweithredu drosoch ({ $alternate }).
-home-acting-for = Rydych yn gweithredu dros: { $who }.
-home-proxies-given = Mae eich procsi gan: { $who }.
-home-instructed = { $ref }: pleidlais eich procsi yw { $choice } (cyfeirnod { $proxy }).
-home-instructed-asked = { $ref }: pleidlais eich procsi fyddai { $choice } (cyfeirnod { $proxy }). Bydd yn cyfrif dim ond os bydd yr aelod yn derbyn.
-home-proxies-held = Mae gennych brocsi: { $who }.
-home-declared = { $count ->
-    [0] Rydych wedi datgan nad oes gennych fuddiannau.
-    [one] Rydych wedi datgan un buddiant.
-    [two] Rydych wedi datgan { $count } fuddiant.
-   *[other] Rydych wedi datgan { $count } buddiant.
-  }
-home-not-declared = Nid ydych wedi datgan eich buddiannau eto.
-home-next-meeting = Cyfarfod nesaf: { $moment }.
-button-home-alternate = Enwi { $alternate }
-button-home-proxy = Rhoi procsi am gyfnod
+home-closes = Yn cau: { $deadline }
+home-voted = Wedi pleidleisio: { $voted } o { $total }
+home-voted-with-you = Wedi pleidleisio: { $voted } o { $total }, gan eich cynnwys chi
+home-responded = Wedi ymateb: { $voted } o { $total }
+home-meeting = Cyfarfod { $committee }
+home-apologies = Ymddiheuriadau: { $count }
+home-to-ratify = Penderfyniadau i’w cadarnhau: { $count }
+home-present = Rydych wedi’ch nodi’n bresennol
+
+## Roles
+
+home-chair = { CAP($chair) }
+home-member = aelod
+home-a-member = aelod
+home-secretary = Ysgrifennydd: { $committees }
+home-deputy = { CAP($alternate) } ar ran { $who }
+home-deputy-until = { CAP($alternate) } ar ran { $who } tan { $day }
+
+## Buttons
+
+button-home-show-all = Dangos pob un ({ $count })
+button-home-agenda = Agenda
+button-home-edit-agenda = Golygu’r agenda
+button-home-here = Rydw i yma
+button-home-call = Galw cyfarfod
+button-home-download = Lawrlwytho
+button-home-admin = Gweinyddu
+button-home-setup = Sefydlu pwyllgor
+button-home-open = Agor
+
+## Places to go. Each key ends with the command that opens the same page.
+
+go-to = Mynd i…
+go-decisions = Log penderfyniadau
+go-meetings = Cyfarfodydd a chofnodion
+go-members = Aelodau
+go-clauses = Cylch gorchwyl
+go-interests = Cofrestr buddiannau
+go-file = Lawrlwytho dogfen
+go-settings = Gosodiadau / Settings
+go-notify = Hysbysiadau
+go-calendar = Calendr
+go-acting = Dirprwyon a phrocsïau
+go-votes = Eich pleidleisiau
+go-report = Anfon adroddiad
+go-attendance = Presenoldeb
+go-risks = Risgiau
+go-groups = Is-grwpiau
+go-parent = Rhiant-bwyllgor
+go-publish = Cyhoeddi ar-lein
+go-letterhead = Pennawd llythyr
+go-earlier = Mewnforio hen gofnodion
+go-erase = Dileu testun
+
+## Admin
+
+home-admin-members = Aelodau a swyddogion
+home-admin-terms = Cylch gorchwyl
+home-admin-budgets = Cyllidebau
+home-admin-reports = Adroddiadau
+home-admin-publishing = Cyhoeddi
+home-admin-import = Mewnforio a dileu
+home-admin-officers-only = Mae’r dudalen hon ar gyfer cadeirydd ac ysgrifennydd pwyllgor.
+
+## Page titles
+
+title-settings = Gosodiadau
+title-page-acting = Dirprwyon
+title-page-budgets = Cyllidebau
+title-page-calendar = Calendr
+title-page-dates = Dyddiadau posibl
+title-page-decisions = Log penderfyniadau
+title-page-duties = Tasgau
+title-page-help = Cymorth
+title-page-interests = Buddiannau
+title-page-meetings = Cyfarfodydd
+title-page-members = Aelodau
+title-page-votes = Eich pleidleisiau

@@ -1,298 +1,291 @@
-### Tasks, digests and calendars.
+### Tasks, digests, calendars and reports to the parent committee.
 
-problem-who-asks = rhaid iddo fod yn “for” (y rhai sy’n gofyn ac sydd â phleidlais) neu’n “present” (pawb sy’n gofyn)
-problem-only-remote = ni all sefyll ond o dan channels.remote
+## The names of tasks. What a task is about goes on the next line, so most names leave it out.
 
-## Calendars
+duty-own = { $title }
+duty-action = { $title }
+duty-action-earlier = { $title } (wedi’i fewnforio)
+duty-vote = Pleidleisio
+duty-consent = Ymateb
+duty-vote-proxy = Bwrw pleidlais procsi
+duty-move-to-vote = Symud i bleidlais
+duty-proposal = Adolygu cynnig aelod
+duty-rule-on-conflict = Dyfarnu ar fuddiant
+duty-rule-on-conflict-of = Dyfarnu ar fuddiant { $who }
+duty-rule-on-item = Dyfarnu ar fuddiant ar gyfer { $date }
+duty-same-matter = Dweud a yw dau gynnig yr un peth
+duty-answer-nomination = Ateb cais i ddirprwyo
+duty-answer-mandate = Ateb cais i ddirprwyo
+duty-answer-proxy = Ateb cais i ddal procsi
+duty-answer-mandate-proxy = Ateb cais i ddal procsi
+duty-signature = Llofnodi penderfyniad
+duty-signatory = Penodi llofnodwr
+duty-signature-declined = Trafod llofnod a wrthodwyd
+duty-casting-vote = Penderfynu ar eich pleidlais fwrw
+duty-result-confirmation = Cadarnhau’r canlyniad
+duty-presence = Cadarnhau a oeddech yn bresennol
+duty-ratification = I’w gadarnhau ar { $date }
+duty-ratifying-meeting = Galw cyfarfod i gadarnhau
+duty-committed = Cofnodi’r hyn a ymrwymwyd eisoes
+duty-approval = Cael cymeradwyaeth eich sefydliad
+duty-dispute-notice = Rhoi hysbysiad o anghydfod
+duty-dispute-end = Cofnodi diwedd yr anghydfod
+duty-agenda-items = Cyflwyno unrhyw eitemau ar gyfer { $date }
+duty-items-asked = Awgrymu eitemau ar gyfer { $date }
+duty-agenda = Cytuno ar agenda { $date }
+duty-papers = Anfon papurau { $date }
+duty-declarations = Datgan unrhyw fuddiannau ar gyfer { $date }
+duty-apologies-cover = Trefnu rhywun yn eich lle ar { $date }
+duty-chair-cover = Dod o hyd i rywun i gadeirio ar { $date }
+duty-stand-down = Penderfynu a ddylid canslo cyfarfod { $date }
+duty-begin = Cynnal cyfarfod { $date }
+duty-run = Gorffen cyfarfod { $date }
+duty-held = A gafodd cyfarfod { $date } ei gynnal?
+duty-financial-log = Cwblhau log ariannol { $date }
+duty-confirm-alternate = Cadarnhau pwy oedd yn dirprwyo ar eich rhan ar { $date }
+duty-minutes = Anfon cofnodion drafft { $date }
+duty-accuracy = Gwirio cofnodion drafft { $date }
+duty-minutes-approval = Cymeradwyo cofnodion { $date } yn y cyfarfod
+duty-minutes-approval-earlier = Cymeradwyo cofnodion { $date } (wedi’u mewnforio) yn y cyfarfod
+duty-minutes-copies = Anfon copïau o gofnodion { $date }
+duty-minutes-release = Rhyddhau cofnodion { $date } i’r aelodau
+duty-meeting-gap = Galw’r cyfarfod nesaf
+duty-no-meeting = Galw cyfarfod: dim un ers 3 mis
+duty-asked-meeting = Galw’r cyfarfod ar gais yr aelodau
+duty-own-meeting = Galw’r cyfarfod y gwnaethoch ofyn amdano
+duty-first-declaration = Datganiad cyntaf o fuddiannau
+duty-declarations-refresh = Datganiad blynyddol o fuddiannau
+duty-membership-confirmation = Cadarnhau eich aelodaeth
+duty-alternate = Enwi { $alternate }
+duty-vacancy = Llenwi swydd wag
+duty-missed-meetings = Holi am absenoldeb cyson
+duty-member-absent = Holi am absenoldeb cyson aelod
+duty-member-taken-up = Rhoi absenoldeb aelod ar yr agenda
+duty-sub-group-end = Dod ag is-grŵp i ben neu ei ymestyn
+duty-second-person = Cymeradwyo newid i’r aelodaeth
+duty-activate = Cymeradwyo’r rheolau newydd
+duty-activate-new = Cymeradwyo pwyllgor newydd
+duty-go-on-setting-up = Gorffen sefydlu pwyllgor
+duty-go-on-changing = Gorffen newid y rheolau
+duty-terms-review = Adolygu’r cylch gorchwyl
+duty-membership-review = Adolygu’r aelodaeth
+duty-chair-rotation = Dewis neu ailbenodi: { $chair }
+duty-spending-plan = Llunio’r cynllun gwariant blynyddol
+duty-risk-assessment = Cytuno ar yr asesiad risg blynyddol
+duty-payment-protocol = Cytuno ar y protocol taliadau blynyddol
+duty-schedules-review = Adolygu’r atodlenni
+duty-business-plan = Cytuno ar y cynllun busnes blynyddol
+duty-pooled-fund-report = Anfon adroddiad misol y cronfeydd cyfun
+duty-budget-setting = Pennu’r gyllideb
+duty-budget-plan = Dosbarthu cynllun y gyllideb
+duty-budget-sign-off = Cymeradwyo’r gyllideb yn derfynol
 
-calendar-nobody = Nid ydych yn perthyn i gorff yma, felly nid oes calendr i chi.
-feed-no-site = Nid oes gan Quorate gyfeiriad gwe cyhoeddus eto, felly ni all roi cyfeiriad calendr i chi. Mae angen i weinyddwr Quorate osod { $setting }, fel y mae’r ddogfennaeth yn esbonio.
-feed-made-twice = Rydych eisoes wedi gwneud y cyfeiriad hwn. Os na wnaethoch ei gopïo, gwnewch un newydd.
-feed-stopped = Nid yw’r cyfeiriad yn gweithio mwyach. Ni fydd calendrau a oedd yn ei ddefnyddio yn cael dim newydd.
-feed-stopped-already = Nid oedd cyfeiriad i’w atal.
+## Rows
 
-## Duties
+task-papers = Anfon papurau { $committee }
+task-agenda = Cytuno ar agenda { $committee }
+task-activate-new = Cymeradwyo rheolau { $committee }
+task-go-on-setting-up = Gorffen sefydlu { $committee }
+task-go-on-changing = Gorffen newid rheolau { $committee }
+task-due = Erbyn { $deadline }
+task-due-vote = Pleidleisiwch erbyn { $deadline }
+task-due-consent = Ymatebwch erbyn { $deadline }
+task-vote-now = Pleidleisiwch nawr
+task-overdue = { $count ->
+    [one] Yn hwyr ers { $day }
+   *[other] { $count } yn hwyr ers { $day }
+  }
+task-was-due = Erbyn { $day }
+task-was-due-on = { $title }, erbyn { $day }
+task-signature-of = { $who }: llofnod
+task-people-more = { $count } arall
+task-ruling-open = Mae’n effeithio ar y bleidlais agored
+task-ruling-closed = Mae’r canlyniad yn dibynnu ar eich dyfarniad
 
-duty-undone = Tynnwyd yn ôl: mae i’w wneud o hyd.
-duty-recorded = Cofnodwyd. Ni ofynnir i neb amdano mwyach.
+## One task
 
-## Calendar entries
-
-duty-agenda-items = anfon eich eitemau ar gyfer agenda’r cyfarfod ({ $date })
-duty-items-asked = awgrymu unrhyw beth yr hoffech ei gael ar agenda’r cyfarfod ({ $date })
-duty-apologies-cover = ar ôl eich ymddiheuriad ar gyfer y cyfarfod ({ $date }): anfon rhywun, rhoi procsi neu rannu eich barn
-duty-chair-cover = dod o hyd i rywun i gadeirio’r cyfarfod ({ $date }) yn lle’r { $chair }
-duty-stand-down = dweud a ddylid canslo’r cyfarfod ({ $date })
-duty-financial-log = cwblhau log ariannol y cyfarfod ({ $date }) cyn ei gau
-duty-minutes-approval = cael cymeradwyaeth i gofnodion y cyfarfod ({ $date }) yn y cyfarfod nesaf
-duty-minutes-copies = anfon copïau o gofnodion y cyfarfod ({ $date }) at y rhai a enwir yn y cylch gorchwyl
-duty-minutes-release = rhyddhau cofnodion cymeradwy y cyfarfod ({ $date }) i’r aelodau
-duty-ratifying-meeting = galw’r cyfarfod nesaf, er mwyn iddo allu cadarnhau { $ref }
-duty-signature-declined = trafod gyda’r llofnodwr pam na chafodd “{ $title }”{ $sum } ei lofnodi
-duty-dispute-notice = rhoi hysbysiad o anghydfod: ni chytunwyd ar “{ $title }” am yr eildro
-duty-dispute-end = dweud pan fydd yr anghydfod ar “{ $title }” wedi dod i ben, fel y gellir pleidleisio arno eto
-duty-casting-vote = rhoi’r bleidlais fwrw ar “{ $title }”{ $sum }
-duty-result-confirmation = cadarnhau bod y bleidlais ar “{ $title }”{ $sum } wedi’i chynnal yn unol â’r rheolau
-duty-move-to-vote = dechrau’r bleidlais ar “{ $title }”{ $sum }: mae aelod yn anghytuno
-duty-rule-on-conflict = dyfarnu ar wrthdaro buddiannau: “{ $title }”
-duty-rule-on-conflict-of = dyfarnu ar y gwrthdaro buddiannau a ddatganodd { $who }: “{ $title }”
-duty-rule-on-item = dyfarnu ar wrthdaro buddiannau: “{ $title }”, ar gyfer y cyfarfod ({ $date })
-duty-answer-nomination = dweud a fyddwch yn gweithredu dros aelod ar “{ $title }”{ $sum }
-duty-answer-proxy = dweud a fyddwch yn dal procsi ar “{ $title }”{ $sum }
-duty-vote-proxy = defnyddio’r procsi sydd gennych ar “{ $title }”{ $sum }
-duty-confirm-alternate = dweud a wnaethoch anfon { $title } i’r cyfarfod ({ $date })
-duty-answer-mandate = dweud a fyddwch yn gweithredu am gyfnod fel: { $title }
-duty-answer-mandate-proxy = dweud a fyddwch yn dal procsi am gyfnod: { $title }
-duty-second-person = dweud a ydych yn cytuno i newid pobl. Corff: { $title }
-duty-terms-review = adolygu’r cylch gorchwyl
-duty-membership-review = adolygu’r aelodaeth
-duty-membership-confirmation = dweud a fyddwch yn parhau’n aelod
-duty-chair-rotation = dewis rhywun newydd fel { $chair }, neu gytuno i barhau fel y mae
-duty-declarations-refresh = cadarnhau’r buddiannau yr ydych wedi’u datgan, fel bob blwyddyn
-duty-spending-plan = llunio cynllun gwariant y flwyddyn
-duty-risk-assessment = adolygu a chytuno ar asesiad risg y flwyddyn
-duty-payment-protocol = cytuno ar brotocol taliadau’r flwyddyn
-duty-schedules-review = adolygu’r atodlenni
-duty-business-plan = cytuno ar gynllun busnes y flwyddyn
-duty-pooled-fund-report = anfon yr adroddiad misol ar y cronfeydd cyfun
-duty-budget-setting = pennu’r gyllideb
-duty-budget-plan = dosbarthu cynllun y gyllideb
-duty-budget-sign-off = cymeradwyo’r gyllideb yn derfynol
-duty-missed-meetings = gofyn pam na ddaeth neb i’r cyfarfodydd diwethaf ar ran { $title }
-duty-meeting-gap = galw’r cyfarfod nesaf: nid yw’r cylch gorchwyl yn caniatáu bwlch hirach
-duty-no-meeting = trefnu’r cyfarfod nesaf: ni fu cyfarfod ers tri mis
-duty-first-declaration = datgan eich buddiannau ar gyfer y gofrestr, neu ddweud nad oes gennych rai
-duty-activate-new = gwirio’r corff newydd a’i roi ar waith: { $title }
-duty-go-on-setting-up = gorffen sefydlu: { $title }
-duty-go-on-changing = gorffen y cylch gorchwyl newydd: { $title }
-duty-done-undated = Wedi’i wneud, yn ôl { $who }: { $duty }
-duty-done-line = Wedi’i wneud, yn ôl { $who }: { $duty } (erbyn { $day })
-duty-dropped-undated = Nid oes ei angen, yn ôl { $who }: { $duty }
-duty-dropped-line = Nid oes ei angen, yn ôl { $who }: { $duty } (erbyn { $day })
-duty-said-undated = Mae { $who } yn dweud bod hyn wedi’i wneud. { $duty }. Corff: { $body }.
-duty-dropped-said-undated = Mae { $who } yn dweud nad oes angen hyn mwyach. { $duty }. Corff: { $body }.
-duty-action-earlier = cam gweithredu: { $title } (cofnodwyd cyn Quorate)
-duty-minutes-approval-earlier = cael cymeradwyo cofnodion y cyfarfod ar { $date } yn y cyfarfod nesaf (cofnodwyd cyn Quorate)
-meeting-present = Yn bresennol: { $names }.
-meeting-acting = Yn bresennol fel { $alternate }: { $names }.
-meeting-attending = Hefyd yn bresennol, heb bleidlais: { $names }.
-meeting-expected = Yn dweud y byddant yno: { $names }.
-meeting-apologies = Ymddiheuriadau: { $names }.
-meeting-left = Wedi gadael: { $names }.
-duty-member-absent = holi am aelod na ddaeth i’r un o’r cyfarfodydd diwethaf ac na anfonodd neb: { $title }
-duty-sub-group-end = dod â’r is-grŵp “{ $title }” i ben, neu roi diwrnod olaf arall iddo
-duty-member-taken-up = rhoi lle’r aelod hwn ar yr agenda, gan iddo golli cymaint ag y mae’r cylch gorchwyl yn ei ganiatáu: { $title }
-duty-asked-meeting = galw’r cyfarfod y mae aelodau’n gofyn amdano: “{ $title }”
-duty-own-meeting = galw’r cyfarfod y gwnaethoch ofyn amdano: “{ $title }”. Nid oes neb arall wedi’i alw mewn pryd
+title-task = Eich tasg
+task-finished = Does dim mwy i chi ei wneud ar y dasg hon.
+duty-hint-activate = Mae’r rheolau yn eich negeseuon gan Quorate.
+duty-hint-second = Mae’r newid yn eich negeseuon gan Quorate.
+title-task-reminder = Nodyn atgoffa
+task-reminder-from = Mae { $who } wedi anfon y nodyn atgoffa hwn.
+task-reminded = Wedi atgoffa: { $who }. Ni fydd neb yn cael mwy nag un nodyn y dydd am y dasg hon.
+task-not-reminded = Ni anfonwyd y nodyn atgoffa. Nid yw’r dasg yn hwyr mwyach, neu nid ydych yn rhedeg y pwyllgor hwn mwyach.
 
 ## Buttons
 
+button-task-vote = Pleidleisio
+button-task-respond = Ymateb
+button-task-review = Adolygu
+button-task-rule = Dyfarnu
+button-task-declare = Datgan
+button-task-sign = Llofnodi
+button-task-appoint = Penodi
+button-task-cover = Trefnu rhywun
+button-task-run = Cynnal y cyfarfod
+button-task-remind = Atgoffa
+button-home-alternate = Enwi { $alternate }
+button-done = Nodi fel wedi’i wneud
 button-accept-for-a-time = Derbyn
-button-alternate-sent = Fi a anfonodd y person hwn
-button-alternate-attends = Fi, ond nid i bleidleisio
-button-alternate-not-sent = Nid fi
+button-alternate-sent = Fy nirprwy i
+button-alternate-attends = Dirprwy heb bleidlais
+button-alternate-not-sent = Nid fy nirprwy i
 button-nothing-to-declare = Dim i’w ddatgan
-button-copy-minutes = Anfon y cofnodion ymlaen
+button-copy-minutes = Anfon copïau
 button-release-minutes = Rhyddhau i’r aelodau
-button-report = Anfon
-button-dates = Awgrymu dyddiadau: { $body }
-button-duty-done = Dweud beth ddigwyddodd
-button-held = Do, nodi beth ddigwyddodd
-button-not-held = Naddo, ni chafodd ei gynnal
+button-report = Anfon adroddiad
+button-dates = Awgrymu dyddiadau
+button-held = Cofnodi’r cyfarfod
+button-not-held = Ni chafodd ei gynnal
 button-confirm-membership = Rhoi ateb arall
-button-confirm-declarations = Gwirio fy natganiadau
 button-add-item = Ychwanegu eitem
-button-agree-stand-down = Cytuno i’w ganslo
-button-minutes = Darllen y cofnodion
-button-send-minutes = Anfon y drafft at yr aelodau
-button-approve-minutes = Cymeradwywyd y cofnodion
-button-done = Nodi ei fod wedi’i wneud
+button-agree-stand-down = Cytuno i ganslo
+button-minutes = Cofnodion
+button-send-minutes = Anfon y drafft
+button-approve-minutes = Cymeradwyo’r cofnodion
 button-handover-agree = Cytuno
-button-handover-decline = Peidio â chytuno
-button-group-change = Newid
-button-group-end = Mae wedi dod i ben
+button-handover-decline = Gwrthod
+button-group-change = Golygu
+button-group-end = Dod â’r is-grŵp i ben
 
-## Calendar lines
+## Digests
 
+digest-lead = Pethau i’w gwneud: { $count }
+digest-week = Eich wythnos: { $first } i { $last }
+digest-later = Mae tasgau diweddarach ar y tab Home.
+digest-more = Mae { $count } arall ar y tab Home.
+digest-became-done = Wedi’i wneud
+digest-became-missed = Wedi cau, heb ei wneud
+digest-became-not-needed = Dim angen mwyach
+digest-became-not-ratified = Heb ei gadarnhau
+digest-became-with-others = Gyda rhywun arall nawr
+
+## The list of tasks
+
+duties-mine = Eich tasgau
+duties-more = Mae { $count } arall i’w gwneud yn ddiweddarach.
+duties-none = Does gennych ddim byd i’w wneud yn y mis nesaf.
+duties-cut = I weld y gweddill, teipiwch /quorate todo yn sianel y pwyllgor.
+
+## Mark as done
+
+title-duty-done = Nodi fel wedi’i wneud
+duty-none-to-say = Does gennych ddim tasg i’w nodi fel wedi’i gwneud.
+duty-which = Tasg
+duty-which-all = Pob un ({ $count }): { $task }
+duty-became = Canlyniad
+duty-became-done = Wedi’i wneud
+duty-became-not-needed = Dim angen mwyach
+duty-note = Nodyn neu ddolen
+    .hint = Gall y cadeirydd a’r ysgrifennydd ddarllen hwn, a gall fynd at yr aelodau. Os nad oes angen y dasg, dywedwch pam.
+duty-recorded = Wedi nodi bod y dasg wedi’i gwneud.
+duty-recorded-dropped = Wedi nodi nad oes angen y dasg mwyach.
+duty-marked = Mae { $who } wedi nodi bod hyn wedi’i wneud
+duty-dropped = Mae { $who } wedi nodi nad oes angen hyn mwyach
+duty-said-count = Tasgau hwyr: { $count }
+button-duty-undo = Ailagor y dasg
+duty-undone = Mae’r dasg wedi’i hailagor. Mae angen ei gwneud o hyd.
+
+## Calendar
+
+calendar-title = I ddod
+calendar-empty = Does dim byd wedi’i drefnu eto.
+calendar-nobody = Nid ydych ar bwyllgor eto, felly does gennych ddim calendr.
+calendar-line = { $when }: { $said }
+calendar-more = Mae { $count } arall yn y ddolen calendr.
+calendar-at = { $said }, { $place }
+calendar-lasts = { $said } ({ $length })
+calendar-given = { $said } (anfonwyd yr hysbysiad: { $day })
 calendar-off = Wedi’i ganslo: { $said }
 calendar-withdrawn = Wedi’i dynnu’n ôl: { $said }
-calendar-notice = Diwrnod olaf i roi rhybudd: { $kind } ({ $held })
-calendar-around-agenda-items = Diwrnod olaf ar gyfer eitemau’r agenda: y cyfarfod ({ $held })
-calendar-around-papers = Anfon yr agenda a’r papurau: y cyfarfod ({ $held })
-calendar-around-minutes = Anfon y cofnodion drafft: y cyfarfod ({ $held })
-calendar-deadline = Y bleidlais yn cau ({ $ref }): { $title }
+calendar-notice = Diwrnod olaf i anfon hysbysiad: { $kind } ar { $held }
+calendar-around-agenda-items = Eitemau’r agenda ar gyfer { $held }
+calendar-around-papers = Agenda a phapurau ar gyfer { $held }
+calendar-around-minutes = Cofnodion drafft { $held }
+calendar-deadline = Y bleidlais yn cau: { $title } ({ $ref })
 calendar-duty = I’w wneud: { $duty }
 
-## Calendars
+## Calendar links
 
-calendar-title = Beth sydd nesaf
-calendar-empty = Nid oes dim wedi’i drefnu eto.
-calendar-line = { $when }: { $said }
-calendar-more = { $count ->
-    [one] Mae un arall yn y calendr isod.
-   *[other] Mae { $count } arall yn y calendr isod.
- }
-calendar-at = { $said }, { $place }
-calendar-given = { $said } (rhoddwyd rhybudd: { $day })
-feed-mine = fy holl gyrff
+title-feed = Dolen calendr
+feed-mine = Eich holl bwyllgorau
+feed-all = Fy mhwyllgorau (Quorate)
 feed-summary = { $body }: { $said }
-feed-intro = Gall eich rhaglen galendr eich hun ddangos hyn i gyd a’i gadw’n gyfredol. Gwnewch gyfeiriad preifat yma, a thanysgrifiwch iddo yno.
-feed-made = Dyma eich cyfeiriad calendr preifat, ar gyfer { $what }:
-feed-how = Copïwch ef i’ch rhaglen galendr, lle mae’n dweud “tanysgrifio” neu “ychwanegu trwy URL”. Yna bydd newidiadau’n cyrraedd ohonynt eu hunain, mor aml ag y mae’r rhaglen yn gwirio.
-feed-secret = Dim ond unwaith y byddwch yn ei weld. Gall unrhyw un sydd ag ef ddarllen y calendr hwn, felly peidiwch â’i rannu. Mae “Gwneud cyfeiriad newydd” yn ei atal ac yn rhoi un newydd i chi. Nid yw’n dangos pleidleisiau.
-feed-again-title = Gwneud cyfeiriad newydd?
-feed-again-question = Bydd y cyfeiriad presennol yn stopio ar unwaith. Bydd angen yr un newydd ar raglenni calendr sy’n ei ddefnyddio.
-feed-again-yes = Gwneud un newydd
-feed-again-no = Cadw’r hen un
-title-feed = Cyfeiriad calendr
-button-feed-make = Gwneud fy nghyfeiriad calendr: { $what }
-button-feed-again = Gwneud cyfeiriad newydd: { $what }
-button-feed-stop = Atal fy nghyfeiriad calendr: { $what }
-calendar-lasts = { $said } ({ $length })
-
-## Digest
-
-duty-owed-by = Yn aros am: { $who }.
-duty-of-others = { $duty }. { $owed }
-button-home-duties = Dangos popeth i’w wneud
-digest-others = Yn hwyr, ac yn aros am eraill
-digest-settled = Ers anfon hyn
-digest-lead = { $count ->
-    [one] Un peth i chi ei wneud
-   *[other] Pethau i chi eu gwneud: { $count }. Y mwyaf brys: { $duty }
- }
-digest-lead-others = { $count ->
-    [one] Mae un peth yn hwyr gan rywun arall
-   *[other] Pethau sy’n hwyr gan eraill: { $count }
- }
-digest-lead-over = Nid oes dim mwy i chi ei wneud yma
-digest-and-more = { $duty }, a { $count } arall tebyg
-digest-became-done = Wedi’i wneud: { $duty }
-digest-became-done-by = Mae { $who } wedi gwneud hyn: { $duty }
-digest-became-missed = Heb ei wneud erbyn { $day }: { $duty }
-digest-became-not-needed = Nid oes ei angen mwyach: { $duty }
-digest-became-not-ratified = Heb ei gadarnhau, felly nid oes angen hyn mwyach: { $duty }
-digest-became-with-others = Nid gyda chi mwyach, yn aros am { $who }: { $duty }
-
-## Icalendar
-
-feed-all = Fy nghyrff (Quorate)
-feed-lasts = Nid yw’r amser gorffen wedi’i gofnodi, felly dangosir awr.
+feed-intro = Gallwch gael dolen breifat i weld y dyddiadau hyn yn eich ap calendr.
+feed-no-site = Nid yw dolenni calendr ar gael eto. Gofynnwch i weinyddwr Quorate osod { $setting }.
+feed-how = Yn eich ap calendr, dewiswch danysgrifio neu ychwanegu drwy URL, a gludwch y ddolen hon.
+feed-secret = Dim ond unwaith y byddwch yn gweld y ddolen hon. Gall unrhyw un sydd â hi ddarllen eich calendr, ond nid eich pleidleisiau.
+feed-made-twice = Mae’r ddolen hon wedi’i chreu eisoes. Os na wnaethoch ei chopïo, dewiswch Newid y ddolen.
+feed-stopped = Mae’r ddolen wedi’i diffodd. Ni fydd calendrau oedd yn ei defnyddio yn cael eu diweddaru.
+feed-stopped-already = Doedd dim dolen i’w diffodd.
+feed-again-title = Newid y ddolen hon?
+feed-again-question = Bydd eich dolen bresennol yn stopio gweithio ar unwaith.
+feed-lasts = Does dim amser gorffen, felly mae’n ymddangos fel 1 awr.
 feed-clause = Cymal { $clause } y cylch gorchwyl.
+button-feed-make = Cael dolen calendr
+button-feed-again = Newid y ddolen
+button-feed-stop = Diffodd y ddolen
 
-## Naming
-
-duty-approval = dweud pan fydd eich sefydliad wedi cymeradwyo “{ $title }”
-duty-proposal = ateb y penderfyniad arfaethedig “{ $title }”
-duty-papers = anfon yr agenda a’r papurau ar gyfer y cyfarfod ({ $date })
-duty-agenda = cytuno ar agenda’r cyfarfod ({ $date })
-duty-declarations = dweud a oes gennych wrthdaro buddiannau ag unrhyw beth ar agenda’r cyfarfod ({ $date })
-duty-begin = dechrau’r cyfarfod ({ $date }), neu ei ganslo
-duty-held = a gafodd y cyfarfod ({ $date }) ei gynnal?
-duty-minutes = anfon cofnodion drafft y cyfarfod ({ $date })
-duty-accuracy = gwirio cofnodion drafft y cyfarfod ({ $date })
-duty-ratification = cael cadarnhad i “{ $title }”{ $sum } yn y cyfarfod ({ $date })
-duty-signature = llofnodi “{ $title }”{ $sum }
-duty-committed = cofnodi faint a ymrwymwyd eisoes ar gyfer “{ $title }”{ $sum }, na chafodd ei gadarnhau
-duty-signatory = enwi rhywun a all lofnodi “{ $title }”{ $sum }
-duty-vote = pleidleisio ar “{ $title }”{ $sum }
-duty-consent = dweud a ydych yn cytuno â “{ $title }”{ $sum }
-duty-presence = dweud a oeddech yn y cyfarfod a bleidleisiodd ar “{ $title }”
-duty-activate = gwirio’r cylch gorchwyl newydd, a dod ag ef i rym
-duty-action = cam gweithredu: { $title }
-duty-alternate = enwi rhywun ({ $alternate }) ar gyfer y sedd: { $title }
-duty-vacancy = llenwi’r sedd wag: { $title }
-duty-run = rhedeg y cyfarfod ({ $date }): mae wedi dechrau
-duty-own = { $title }
-duty-due = { $duty } – erbyn { $day }{ $cited }
-duty-late = { $duty } – yn hwyr, roedd i’w wneud erbyn { $day }{ $cited }
-duty-missed = { $duty } – heb ei wneud erbyn { $day }{ $cited }
-duty-missed-often = { $duty } – heb ei wneud { $count } o weithiau, o’r cyntaf ({ $first }) i’r olaf ({ $day }){ $cited }
-duty-sum = , { $amount }
-
-## Pages
-
-duties-mine = I chi ei wneud
-duties-more = A mwy, i’w gwneud yn ddiweddarach: { $count }.
-duties-none = Nid oes gennych ddim i’w wneud o fewn y mis nesaf.
-duties-of-body = { $body }: yr hyn sydd gan bawb i’w wneud
-duties-counted = I’w wneud o fewn y mis nesaf, neu’n hwyr: { $count }. Yn hwyr: { $late }.
-duty-said-count = { $duty } ({ $count } o weithiau)
-button-duty-undo = Nid yw hynny’n gywir: ei dynnu’n ôl
-duty-undo-title = Tynnu hyn yn ôl?
-duty-undo-sure = Yna bydd i’w wneud eto, a bydd pobl yn cael eu hatgoffa. Bydd yr hyn a ddywedwyd, a’i fod wedi’i dynnu’n ôl, yn aros ar gofnod.
-duty-none-to-say = Nid oes angen eich gair ar ddim yma. Mae pob peth wedi’i wneud eisoes, yn perthyn i rywun arall, neu â’i fotwm ei hun.
-title-duty-done = Beth ddigwyddodd?
-duty-which = Pa un?
-duty-which-all = Y cyfan ({ $count }): { $duty }
-duty-became = A yw wedi’i wneud?
-duty-became-done = Ydy, mae wedi’i wneud
-duty-became-not-needed = Nac ydy, ac nid oes ei angen mwyach
-duty-note = Beth a wnaed, neu pam nad oes ei angen
-    .hint = Ychydig eiriau, neu ddolen. Bydd yn aros ar gofnod, a bydd y cadeirydd yn ei weld.
-duty-dropped-said = Mae { $who } yn dweud nad oes angen hyn mwyach. { $duty } (erbyn { $day }). Corff: { $body }.
-duty-said-note = { $note }
-duty-said-undone = Tynnwyd hyn yn ôl: mae i’w wneud o hyd.
-
-## Sending
+## Reports to the parent committee
 
 budget-sum = { $budget }: { $left } ar ôl, allan o { $amount }
-report-intro = Bydd hwn yn mynd at y corff uwch ({ $to }). Bydd ei ysgrifenyddiaeth yn cael gwybod ar unwaith.
-report-intro-outside = Mae hwn ar gyfer y corff uwch ({ $to }), nad yw yn y man gwaith Slack hwn. Byddaf yn ei gadw ar gofnod, ac yn rhoi’r testun i chi i’w anfon.
-report-no-parent = Nid oes neb wedi dweud eto i ba gorff y mae eich corff chi’n adrodd. Gall y sawl sy’n ei redeg wneud hynny: teipiwch /quorate parent.
-report-duty = Pa ddyletswydd y mae hwn yn ei chyflawni?
-report-no-duty = Dim un: ni ofynnodd neb amdano
-report-title = Beth ydyw?
-    .hint = Fel y dylai ymddangos ar yr agenda: adroddiad, cynllun, cofnodion cyfarfod.
-report-words = Y testun, neu ddolen iddo
-    .hint = Gadewch yn wag ar gyfer adroddiad arferol: mae’r penderfyniadau ers yr un diwethaf, yr arian a’r cyfarfodydd yn cael eu hychwanegu’n awtomatig.
-report-asks = Beth dylai { $to } ei wneud ag ef?
-report-asks-approve = Ei gymeradwyo
-report-asks-note = Ei nodi
-report-asks-nothing = Dim: mae er gwybodaeth, ac nid yw’n mynd ar agenda
-report-went = Anfonwyd at y corff uwch: { $to }.
+report-intro = Derbynnydd: { $to }
+report-intro-outside = Nid yw { $to } yn y man gwaith Slack hwn. Byddwch yn cael y testun i’w anfon eich hun.
+report-no-parent = Does dim rhiant-bwyllgor eto. Gall y cadeirydd neu’r ysgrifennydd ychwanegu un o dan Gweinyddu, Adroddiadau.
+report-duty = Pa dasg mae hwn yn ei chwblhau?
+report-no-duty = Dim un
+report-title = Teitl
+    .hint = Bydd hwn yn ymddangos ar agenda’r rhiant-bwyllgor.
+report-words = Testun neu ddolen
+    .hint = Bydd penderfyniadau diweddar a chyllidebau yn cael eu hychwanegu, oni bai eich bod yn gofyn am gymeradwyaeth.
+report-attention = Pwyntiau i sylw
+report-concern = Pryderon am wariant neu gynnydd
+    .hint = Nodwch beth sy’n cael ei wneud amdanynt.
+report-asks = Diben
+report-asks-approve = I’w gymeradwyo
+report-asks-note = I’w nodi
+report-asks-nothing = Er gwybodaeth, nid ar gyfer yr agenda
+report-went = Wedi’i anfon. Derbynnydd: { $to }.
 report-on-agenda = Mae ar agenda cyfarfod { $date }.
-report-on-next = Bydd yn mynd ar agenda’r cyfarfod nesaf sy’n cael ei alw.
-report-by-hand = Anfonwch y testun hwn: nid yw { $to } yn y man gwaith Slack hwn. Derbynnydd: { $who }. Mae copi ar gofnod yma.
-report-came-approve = Mae { $body } yn gofyn i’ch grŵp gymeradwyo hwn: { $title }
-report-came-note = Mae { $body } yn gofyn i’ch grŵp nodi hwn: { $title }
-report-came-nothing = Mae { $body } yn anfon hwn at eich grŵp er gwybodaeth: { $title }
-report-became-approved = Penderfynodd { $by } ar hyn { MEDDAL($date) }, ac fe’i derbyniwyd: { $title }
-report-became-not-approved = Pleidleisiodd { $by } ar hyn { MEDDAL($date) }, ac fe’i gwrthodwyd: { $title }
-report-became-decided = Y penderfyniad oedd: { $text }
-report-became-noted = Nododd { $by } hwn { MEDDAL($date) }: { $title }
-report-became-discussed = Trafododd { $by } hwn { MEDDAL($date) }, heb wneud penderfyniad arno: { $title }
-report-became-reviewed = Adolygodd { $by } hwn { MEDDAL($date) }: { $title }
-report-became-note = O’r cofnodion: { $note }
-report-attention = Beth sydd angen eu sylw?
-    .hint = Mewn ychydig frawddegau. Gadewch yn wag os nad oes dim.
-report-concern = A ydych yn pryderu am arian neu gynnydd?
-    .hint = Beth yw’r pryder, a beth sy’n cael ei wneud amdano.
+report-on-next = Bydd ar agenda’r cyfarfod nesaf.
+report-by-hand = Wedi’i gofnodi, ond heb ei anfon. Anfonwch y testun hwn eich hun. Derbynnydd: { $who }.
+report-came-approve = Mae { $committee } wedi anfon hwn i’w gymeradwyo
+report-came-note = Mae { $committee } wedi anfon hwn i’w nodi
+report-came-nothing = Mae { $committee } wedi anfon hwn er gwybodaeth
+report-became-approved = Mae { $by } wedi derbyn y cynnig ({ $date })
+report-became-not-approved = Nid yw { $by } wedi derbyn y cynnig ({ $date })
+report-became-noted = Mae { $by } wedi nodi hwn ({ $date })
+report-became-discussed = Mae { $by } wedi trafod hwn, heb benderfynu ({ $date })
+report-became-reviewed = Mae { $by } wedi adolygu hwn ({ $date })
+report-label-decided = Cynnig
+report-label-note = O’r cofnodion
 
-## Unsigned
+## Chair’s action that is not signed
 
-unsigned-yet = Nid oes neb wedi llofnodi eich penderfyniad brys { $decision }{ $sum }.
-unsigned-asked = Gofynnwyd hyd yma: { $who }.
-unsigned-signed = Mae { $who } wedi llofnodi { $decision }.
-unsigned-over = { $decision }: nid yw’n aros am lofnod mwyach.
+unsigned-yet = Nid yw eich penderfyniad brys wedi’i lofnodi eto.
+unsigned-asked = Wedi gofyn hyd yma: { $who }.
+unsigned-signed = Mae { $who } wedi llofnodi.
+unsigned-over = Nid oes angen llofnod ar hwn mwyach.
 
-## Tomorrow
+## The day before a meeting
 
-notice-title = { $kind }, { $body }
-notice-when = *{ $token }*
+tomorrow-headline = Nodyn atgoffa am gyfarfod
 tomorrow-agenda = Ar yr agenda
 
-## Notices
+## Notifications
 
-notices-title = Eich negeseuon
-notices-now = Rydych yn cael: { $chosen }.
-notices-recorded = Cofnodwyd. O hyn ymlaen byddwch yn cael: { $chosen }.
-notices-all = popeth
-notices-owed = yr hyn sy’n gofyn rhywbeth gennych
-notices-digest = un neges y bore
-notices-all-means = Popeth: hefyd canlyniadau pleidleisiau a newyddion eich grwpiau.
-notices-owed-means = Yr hyn sy’n gofyn rhywbeth gennych: pleidleisiau, llofnodion, ceisiadau. Mae’r canlyniadau yn y sianel.
-notices-digest-means = Un neges y bore, gyda phopeth sy’n aros amdanoch. Daw’r hyn na all aros ar unwaith.
-button-notices-all = Popeth
-button-notices-owed = Yr hyn sy’n gofyn rhywbeth
-button-notices-digest = Un neges y bore
+notices-now = Dyma eich gosodiad presennol.
+notices-recorded = Wedi’i gadw. Dyma eich gosodiad nawr.
+notices-all = Popeth
+notices-owed = Ceisiadau’n unig
+notices-digest = Crynodeb y bore
+notices-all-means = Ceisiadau, canlyniadau a newyddion y pwyllgor.
+notices-owed-means = Pleidleisiau, llofnodion a hysbysiadau. Mae’r canlyniadau’n aros yn y sianel.
+notices-digest-means = Mae ceisiadau’n aros tan 08:00. Mae hysbysiadau a phethau brys yn dal i ddod ar unwaith.
+button-notices-choose = Dewis
+
+## Problems in a file of terms of reference
+
+problem-who-asks = rhaid iddo fod yn “for” (y rhai sy’n gofyn ac sydd â phleidlais) neu’n “present” (pawb sy’n gofyn)
+problem-only-remote = dim ond o dan channels.remote y mae hwn yn cael ei ganiatáu

@@ -1,47 +1,108 @@
-### The Home tab.
+### The Home tab, and the Admin and Settings pages.
 
-## Home pages
+## Sections
 
-button-home-dates = Next dates
-button-home-calendar = Calendar
-button-home-meetings = Meetings
-button-home-acting = Who acts for whom
-button-home-votes = My votes
-button-home-interests = Declared interests
-button-home-members = Members
-button-home-help = Help
+home-to-do = To do ({ $count })
+home-to-do-none = To do
+home-up-to-date = You’re up to date.
+home-overdue = Overdue from others
+home-open = Open votes
+home-coming = Coming up
+home-none = You’re not on a committee yet
+home-none-intro = Quorate runs committee votes, meetings and minutes. To join a committee, ask its secretary to add you.
 
-## Home
+## Open votes and meetings
 
-button-open-urgent = Decide urgently
-button-open = Open a decision
-duty-hint-rule-on-conflict = If the member may not vote, a vote already cast no longer counts.
-duty-hint-rule-after-close = Voting has closed, and the result depends on your ruling.
-duty-hint-activate = The details are in your messages from me.
-duty-in-body = { $duty } – { $body }
-home-duties = Due soon, or late
-digest-more = { $count } more: tap “Show everything to do”.
-home-waits = Waiting for you
-home-waits-none = Nothing is waiting for you.
-home-vote = Vote on “{ $title }” by { $moment }
-home-vote-now = Vote on “{ $title }”
-home-open = Also open for votes
-home-recent = Recently closed
-home-you = About you
-home-place = { $body }: { $parts }.
-home-alternate = { A($alternate) } for a member
-home-alternates = { $who } acts for you as { $alternate }.
-home-acting-for = You act for: { $who }.
-home-proxies-given = Your vote is with { $who }.
-home-instructed = On { $ref } your proxy votes: { $choice } (reference { $proxy }).
-home-instructed-asked = On { $ref } your proxy would vote: { $choice } (reference { $proxy }). It counts only if the member accepts.
-home-proxies-held = You carry the vote of: { $who }.
-home-declared = { $count ->
-    [0] You declared that you have no interests.
-    [one] You have declared one interest.
-   *[other] You have declared { $count } interests.
+home-closes = Closes { $deadline }
+home-voted = { $voted } of { $total } { $voted ->
+    [one] has
+   *[other] have
+  } voted
+home-voted-with-you = { $voted } of { $total } { $voted ->
+    [one] has
+   *[other] have
+  } voted, including you
+home-responded = { $voted } of { $total } { $voted ->
+    [one] has
+   *[other] have
+  } responded
+home-meeting = { $committee } meeting
+home-apologies = { $count ->
+    [one] 1 apology
+   *[other] { $count } apologies
   }
-home-not-declared = You have not declared your interests yet.
-home-next-meeting = Next meeting: { $moment }.
-button-home-alternate = Name { A($alternate) }
-button-home-proxy = Give a proxy
+home-to-ratify = { $count ->
+    [one] 1 decision to ratify
+   *[other] { $count } decisions to ratify
+  }
+home-present = You’re marked as present
+
+## Roles
+
+home-chair = { CAP($chair) }
+home-member = member
+home-a-member = a member
+home-secretary = Secretary: { $committees }
+home-deputy = { CAP($alternate) } for { $who }
+home-deputy-until = { CAP($alternate) } for { $who } until { $day }
+
+## Buttons
+
+button-home-show-all = Show all { $count }
+button-home-agenda = Agenda
+button-home-edit-agenda = Edit agenda
+button-home-here = I’m here
+button-home-call = Call a meeting
+button-home-download = Download
+button-home-admin = Admin
+button-home-setup = Set up a committee
+button-home-open = Open
+
+## Places to go. Each key ends with the command that opens the same page.
+
+go-to = Go to…
+go-decisions = Decision log
+go-meetings = Meetings and minutes
+go-members = Members
+go-clauses = Terms of reference
+go-interests = Register of interests
+go-file = Download a document
+go-settings = Settings / Gosodiadau
+go-notify = Notifications
+go-calendar = Calendar
+go-acting = Deputies and proxies
+go-votes = Your votes
+go-report = Send a report
+go-attendance = Attendance
+go-risks = Risks
+go-groups = Sub-groups
+go-parent = Parent committee
+go-publish = Publish online
+go-letterhead = Letterhead
+go-earlier = Import past records
+go-erase = Erase text
+
+## Admin
+
+home-admin-members = Members and officers
+home-admin-terms = Terms of reference
+home-admin-budgets = Budgets
+home-admin-reports = Reports
+home-admin-publishing = Publishing
+home-admin-import = Import and erase
+home-admin-officers-only = Admin is for a committee’s Chair and secretary.
+
+## Page titles
+
+title-settings = Settings
+title-page-acting = Deputies
+title-page-budgets = Budgets
+title-page-calendar = Calendar
+title-page-dates = Suggested dates
+title-page-decisions = Decision log
+title-page-duties = Tasks
+title-page-help = Help
+title-page-interests = Interests
+title-page-meetings = Meetings
+title-page-members = Members
+title-page-votes = Your votes

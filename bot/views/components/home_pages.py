@@ -21,4 +21,5 @@ def sentence(text: str) -> list[Block]:
 def page(name: str, blocks: Sequence[Block], words: Words) -> Block:
     """A page of the blocks of a private answer. `name`: of the button that asked for it."""
     kept = bounded(blocks, BLOCKS_IN_MODAL, words.say("cut-list"))
-    return modal(f"page.{name}", words.say(f"button-home-{name}"), kept, close=words.say("close-page"))
+    title = words.say(f"title-page-{name}" if words.has(f"title-page-{name}") else "button-home-admin")
+    return modal(f"page.{name}", title, kept, close=words.say("close-page"))

@@ -1,4 +1,4 @@
-"""The buttons that settle a duty, wherever it is told: on one's own page, in the list, in a digest."""
+"""The buttons for a task: the one on its row, and all those that finish it."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ TO_CHECK = "accuracy"
 """The check of draft minutes: nobody can say that they are accurate who has not read them."""
 BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "rule-on-item": ITEM_RULINGS,
+    "same-matter": (("matter.same", "button-same-matter"), ("matter.different", "button-different-matter")),
     "answer-nomination": (
         ("alternate.accept", "button-accept-for-a-time"),
         ("alternate.decline", "button-mandate-decline"),
@@ -36,20 +37,23 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
         ("mandate.decline", "button-mandate-decline"),
     ),
     "ratify": (("ratification.ratified", "button-ratified"), ("ratification.refused", "button-not-ratified")),
-    "ratify-later": (("decision.explain", "button-explain"),),
-    "settle-signature": (("decision.explain", "button-explain"),),
+    "ratify-later": (("decision.explain", "button-how-decided"),),
+    "settle-signature": (("decision.explain", "button-how-decided"),),
     "record-committed": (("money.committed", "button-record-committed"),),
-    "declare-first": (("interest.declare", "button-declare"), ("interest.nothing", "button-nothing")),
+    "declare-first": (
+        ("interest.declare", "button-declare-interest"),
+        ("interest.nothing", "button-nothing-to-declare"),
+    ),
     "confirm": (("result.confirm", "button-confirm-result"),),
     "were-you-there": (("vote.object", "button-were-you-there"),),
     "confirm-membership": (("confirm.member", "button-go-on"), ("confirm.open", "button-confirm-membership")),
-    "confirm-declarations": (("confirm.open", "button-confirm-declarations"),),
+    "confirm-declarations": (("confirm.open", "button-task-declare"),),
     "agenda-item": (("agenda.add", "button-add-item"),),
-    "meeting-agenda": (("agenda.show", "button-agenda"),),
+    "meeting-agenda": (("agenda.show", "button-task-review"),),
     "meeting-stand-down": (("meeting.agree-stand-down", "button-agree-stand-down"),),
     "meeting-declare": (
         ("meeting.nothing-to-declare", "button-nothing-to-declare"),
-        ("item.conflict", "button-item-conflict"),
+        ("item.conflict", "button-declare-interest"),
     ),
     "meeting-alternate": (
         ("alternate.sent", "button-alternate-sent"),
@@ -60,10 +64,10 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
         ("alternate.attends", "button-alternate-attends"),
         ("alternate.not-sent", "button-alternate-not-sent"),
     ),
-    "meeting-cover": (("meeting.share-view", "button-share-view"),),
-    "meeting-begin": (("meeting.run", "button-run"),),
+    "meeting-cover": (("away.open", "button-task-cover"),),
+    "meeting-begin": (("meeting.run", "button-task-run"),),
     "meeting-held": (("meeting.run", "button-held"), ("meeting.stand-down", "button-not-held")),
-    "meeting-run": (("meeting.run", "button-run"),),
+    "meeting-run": (("meeting.run", "button-task-run"),),
     "meeting-minutes": (("minutes.show", "button-minutes"), ("minutes.send", "button-send-minutes")),
     "minutes-approval": (("minutes.show", "button-minutes"), ("minutes.approve", "button-approve-minutes")),
     "minutes-approval-later": (("minutes.show", "button-minutes"),),
@@ -72,17 +76,48 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "sub-group": (("group.change", "button-group-change"), ("group.end", "button-group-end")),
     "name-alternate": (("acting.name", "button-home-alternate"),),
     "second": (("handover.agree", "button-handover-agree"), ("handover.decline", "button-handover-decline")),
-    "appoint": (("members.appoint", "button-appoint"),),
+    "appoint": (("members.appoint", "button-task-appoint"),),
     "action": (("action.done", "button-done"),),
     "call-asked": (("petition.call", "button-petition-call"),),
     "proposal": (("proposal.take", "button-proposal-take"), ("proposal.decline", "button-proposal-decline")),
-    "duty-done": (("duty.done", "button-duty-done"),),
+    "duty-done": (("duty.done", "button-done"),),
 }
 """The buttons that settle a duty by its act; what it is about is their value."""
 
 
+OPEN_TASK, REMIND = "task.open", "task.remind"
+_OPENING_LABELS = {
+    **dict.fromkeys(("vote", "vote-proxy", "casting"), "vote"),
+    **dict.fromkeys(("rule-on-conflict", "rule-after-close", "rule-on-item"), "rule"),
+    **dict.fromkeys(("declare-first", "meeting-declare"), "declare"),
+    **dict.fromkeys(("confirm", "move-to-vote", "minutes-release"), "review"),
+    **dict.fromkeys(("consent", "consent-or-block", "confirm-membership", "same-matter", "second"), "respond"),
+    **dict.fromkeys(("answer-nomination", "answer-proxy", "answer-mandate", "answer-mandate-proxy"), "respond"),
+    **dict.fromkeys(("meeting-alternate", "meeting-deputy", "meeting-held", "meeting-stand-down"), "respond"),
+    "sign": "sign",
+}
+"""By act, the label of the button that opens the task. Another act's only button goes on the row itself."""
+
+
+def render_row_button(duty: Duty, words: Words) -> Block:
+    """Return the one button on a task's row. It opens the task, or marks work done outside Quorate as done."""
+    if duty.act not in _OPENING_LABELS and len(buttons := duty_buttons(duty, words)) == 1:
+        return buttons[0]
+    return _render_task_button(OPEN_TASK, f"button-task-{_OPENING_LABELS.get(duty.act, 'review')}", duty, words)
+
+
+def render_remind_button(duty: Duty, words: Words) -> Block:
+    return _render_task_button(REMIND, "button-task-remind", duty, words)
+
+
+def _render_task_button(action: str, key: str, duty: Duty, words: Words) -> Block:
+    label = words.say(key)
+    spoken = words.say("colon", label=label, said=words.called(own(duty.title, CALLED)) or duty_name(duty, words))
+    return button(action, label, f"{duty.body}:{duty.key}", spoken)
+
+
 def duty_buttons(one: Duty, words: Words) -> list[Block]:
-    """The buttons that settle it; each says what it does when it is read alone."""
+    """Return every button that finishes a task, for the screen that opens it."""
     match one.act:
         case "vote":
             return choosing(one.decision, one.ref, words)
@@ -95,7 +130,7 @@ def duty_buttons(one: Duty, words: Words) -> list[Block]:
         case "sign":
             return [_sign(one, words), _about(one, "signature.decline", "button-decline-signature", words)]
         case "call-meeting":
-            return [button("dates.show", words.say("button-dates", body=own(one.title, NAME)), one.body)]
+            return [button("dates.show", words.say("button-dates"), one.body)]
         case "rule-on-conflict" | "rule-after-close" if one.to_rule is not None:
             return _rulings(one, one.to_rule, words)
         case "casting":
@@ -124,6 +159,7 @@ def _rulings(one: Duty, asked: ToRule, words: Words) -> list[Block]:
 def _about(one: Duty, action: str, key: str, words: Words) -> Block:
     label = words.say(key, **own_words(one.words))
     value = f"{one.body}:{one.key}" if action in {"duty.done", "report.up"} else one.subject or one.body
+    value = f"meeting:{value}" if action == "away.open" else value
     spoken = words.say("button-about", label=label, ref=one.ref or duty_name(one, words))
     return button(action, label, value, spoken)
 

@@ -23,7 +23,7 @@ def called(entry: Entry, words: Words) -> str:
 
 
 def _called(entry: Entry, words: Words) -> str:
-    held = "" if entry.about is None else words.date(entry.about, entry.zone)
+    held = "" if entry.about is None else words.past(entry.about, entry.zone)
     match entry.kind:
         case EntryKind.MEETING:
             return kind_of_meeting(None, entry.name, words)
@@ -34,5 +34,4 @@ def _called(entry: Entry, words: Words) -> str:
         case EntryKind.DEADLINE:
             return words.say("calendar-deadline", ref=entry.name, title=own(entry.title, TITLE))
         case EntryKind.DUTY:
-            said = words.say("calendar-duty", duty="" if entry.duty is None else duty_name(entry.duty, words))
-            return said[:1].upper() + said[1:]
+            return words.say("calendar-duty", duty="" if entry.duty is None else duty_name(entry.duty, words))

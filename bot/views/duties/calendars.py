@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PLACE_LIMIT
-from bot.text import Words, linked, own
+from bot.text import Words, linked, own, strong
 from bot.views.components.blocks import (
     Block,
     Message,
@@ -18,6 +18,7 @@ from bot.views.components.blocks import (
     message,
     paragraph,
     rich,
+    section,
 )
 from bot.views.components.clock_fields import length
 from bot.views.components.form import modal
@@ -55,7 +56,7 @@ def calendar(brief: CalendarBrief, words: Words, *, site: str, first: str = "") 
     if (left := len(brief.entries) - len(shown)) > 0:
         blocks.append(context(words.say("calendar-more", count=left)))
     if brief.calls is not None:
-        label = words.say("button-dates", body=own(brief.calls.name, 40))
+        label = words.say("button-dates")
         blocks.append(actions("dates", button("dates.show", label, brief.calls.id)))
     blocks += [divider(), *addresses(brief, words, site)]
     return message(lines, blocks, rest=words.say("cut-list"))
@@ -66,11 +67,11 @@ def _line(entry: Entry, brief: CalendarBrief, words: Words) -> str:
 
 
 def _when(entry: Entry, words: Words) -> str:
-    return words.moment(entry.at, entry.zone) if entry.at is not None else words.day(entry.on) if entry.on else ""
+    return words.deadline(entry.at, entry.zone) if entry.at is not None else words.due(entry.on) if entry.on else ""
 
 
 def _said(entry: Entry, brief: CalendarBrief, words: Words) -> str:
-    """What an entry is, of which body, when notice of it was given, and the clause."""
+    """What an entry is, of which body, and when notice of it was given."""
     said = called(entry, words)
     if brief.here is None and len(brief.bodies) > 1:
         said = words.say("feed-summary", body=own(entry.body.name, 100), said=said)
@@ -79,15 +80,15 @@ def _said(entry: Entry, brief: CalendarBrief, words: Words) -> str:
     if entry.place:
         said = words.say("calendar-at", said=said, place=linked(own(entry.place, PLACE_LIMIT)))
     if entry.given is not None:
-        said = words.say("calendar-given", said=said, day=words.day(entry.given))
-    return words.say("with-clause", sentence=said, clause=entry.clause) if entry.clause else said
+        said = words.say("calendar-given", said=said, day=words.past(entry.given))
+    return said
 
 
 def _bullet(entry: Entry, brief: CalendarBrief, words: Words) -> Block:
     """A moment by the reader's own clock, as Slack shows it; a whole day as it is."""
     said = words.say("calendar-line", when="\n", said=_said(entry, brief, words))
     before, _, after = said.partition("\n")
-    token = words.say("date-token")
+    token = words.say("date-token-short")
     if entry.at is None or not token:
         return paragraph(f"{before}{_when(entry, words)}{after}")
     when = {
@@ -110,10 +111,10 @@ def addresses(brief: CalendarBrief, words: Words, site: str) -> list[Block]:
     blocks = [rich(paragraph(intro))]
     for name, what in _offered(brief, words):
         alive = ("" if name == ALL else name) in brief.alive
-        row = [_make(name, what, words, anew=alive)] if site else []
-        row += [_stop(name, what, words)] if alive else []
+        row = [_render_make(name, words, anew=alive)] if site else []
+        row += [button("feed.stop", words.say("button-feed-stop"), name)] if alive else []
         if row:
-            blocks.append(actions(f"feed.{name}", *row))
+            blocks += [section(strong(what)), actions(f"feed.{name}", *(_label(made, what, words) for made in row))]
     return blocks
 
 
@@ -122,23 +123,26 @@ def _offered(brief: CalendarBrief, words: Words) -> list[tuple[str, str]]:
     return [(ALL, words.say("feed-mine")), *((body.id, own(body.name, 40)) for body in bodies)]
 
 
-def _make(name: str, what: str, words: Words, *, anew: bool) -> Block:
-    made = button("feed.make", words.say("button-feed-again" if anew else "button-feed-make", what=what), name)
+def _render_make(name: str, words: Words, *, anew: bool) -> Block:
+    label = words.say("button-feed-again" if anew else "button-feed-make")
+    make = button("feed.make", label, name)
     if not anew:
-        return made
-    yes, no = words.say("feed-again-yes"), words.say("feed-again-no")
-    return asking_first(made, words.say("feed-again-title"), words.say("feed-again-question"), yes, no)
+        return make
+    return asking_first(
+        make, words.say("feed-again-title"), words.say("feed-again-question"), label, words.say("close-form")
+    )
 
 
-def _stop(name: str, what: str, words: Words) -> Block:
-    return button("feed.stop", words.say("button-feed-stop", what=what), name)
+def _label(made: Block, what: str, words: Words) -> Block:
+    spoken = words.say("colon", label=made["text"]["text"], said=what)
+    return made | button(made["action_id"], made["text"]["text"], made["value"], spoken)
 
 
 def address(what: str, link: str, words: Words) -> Block:
     """The address itself, shown this once: only its digest is kept."""
     text = {"type": "rich_text_preformatted", "elements": [{"type": "text", "text": link}]}
     blocks = [
-        rich(paragraph(words.say("feed-made", what=what))),
+        section(strong(what)),
         rich(text),
         rich(paragraph(words.say("feed-how"))),
         context(words.say("feed-secret")),

@@ -1,109 +1,105 @@
-"""The one message of a day that reminds somebody of all that is due or late, in all their bodies."""
+"""The morning's digest of tasks, and an officer's list for the week."""
 
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import UTC, datetime, time, timedelta
 from typing import TYPE_CHECKING
 
+from bot.services.duties.lists import DutyLine, merge_owners
 from bot.text import Words, own
-from bot.views.components.blocks import Block, Message, actions, bullets, button, header, paragraph, rich, top_text
-from bot.views.duties.buttons import duty_buttons
-from bot.views.duties.naming import SAID, capital, duty_line, duty_name, waiting_for
+from bot.views.components.blocks import Block, Message, header, message, primary
+from bot.views.duties.buttons import render_remind_button, render_row_button
+from bot.views.duties.naming import VOTES, join_facts
+from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
+    from collections.abc import Sequence
     from datetime import date
 
-    from bot.services.reminders.digests import DigestBrief, DigestLine, SettledLine
+    from bot.services.reminders.digests import DigestBrief
 
-NAME, MAX_LINES = 150, 20
+FRIDAY = 4
 
 
 def digest(brief: DigestBrief, words: Words) -> Message | None:
-    """First what the reader is to do, decisions before the rest; then what is late with others; then what ended since.
-
-    Nothing where nothing is owed, and nothing was told that could have ended.
-    """
-    told = _alike(sorted(brief.lines, key=lambda line: _pressing(line, brief.day)))
-    shown = told[:MAX_LINES]
-    if not shown and not brief.settled:
+    """Render up to five rows, or nothing if there is none. A finished row keeps its place and words."""
+    words = words.at(datetime.combine(brief.day, time(12), UTC))  # A redrawn digest writes its dates as it first did.
+    mine, others = _list_rows(brief)
+    if not mine and not others:
         return None
-    mine = [one for one in shown if one[0].yours]
-    others = [one for one in shown if not one[0].yours]
-    lead = _lead(told, words)
-    blocks, lines = [header(lead)], [lead]
-    for name, part in (("yours", mine), ("others", others)):
-        said = [_said(line, words, more=more) for line, more in part]
-        if mine and part is others and others:
-            lines.append(words.say("digest-others"))
-            blocks.append(rich(paragraph(lines[-1], bold=True)))
-        lines += said
-        blocks += _listed([line for line, _ in part], said, name, words)
-    if gone := [_ended(line, words) for line in brief.settled[: MAX_LINES - len(shown)]]:
-        lines += [words.say("digest-settled"), *gone]
-        blocks += [rich(paragraph(words.say("digest-settled"), bold=True)), rich(bullets(gone))]
-    if len(told) > MAX_LINES:
-        lines.append(words.say("digest-more", count=len(told) - MAX_LINES))
-        blocks.append(rich(paragraph(lines[-1])))
-    blocks.append(actions("digest", button("home.duties", words.say("button-home-duties"), "digest")))
-    return Message(top_text(lines), blocks)
+    shown = _choose(mine, brief.day, MAX_ROWS - bool(others))
+    chased = _choose(others, brief.day, MAX_ROWS - len(shown))
+    committees = {line.body.id: line.body.name for line in (*shown, *chased)}
+    several = len(committees) > 1
+    lead = _write_heading(brief, len(mine), words)
+    blocks = [header(lead)] if lead else []
+    blocks += [_render(brief, line, words, several=several, is_first=line is shown[0]) for line in shown]
+    blocks += [header(words.say("home-overdue"))] if chased else []
+    blocks += [_render(brief, line, words, several=several) for line in chased]
+
+    text = [lead, *(_summarise(brief, line, words) for line in shown)]
+    text += [words.say("home-overdue"), *(_summarise(brief, line, words) for line in chased)] if chased else []
+    hidden = len(mine) + len(others) - len(shown) - len(chased)
+    rest = words.say("digest-more", count=hidden) if hidden else words.say("digest-later") if brief.is_weekly else ""
+    committee = "" if several else own(next(iter(committees.values())), MAX_COMMITTEE_LENGTH)
+    return message(text, blocks, footer=join_facts(committee, rest))
 
 
-def _pressing(line: DigestLine, day: date) -> tuple[bool, bool, int]:
-    """The reader's own first, and of these decisions; then what is due nearest to the day, before or after it."""
-    return not line.yours, not line.owed.decision, abs((line.owed.on - day).days)
-
-
-def _lead(told: Sequence[tuple[DigestLine, int]], words: Words) -> str:
-    """How many things there are to do, and the most pressing; else how many are late with others."""
-    mine = [line.owed for line, _ in told if line.yours]
-    if mine:
-        return words.say("digest-lead", count=len(mine), duty=capital(duty_name(mine[0], words)))
-    return words.say("digest-lead-others", count=len(told)) if told else words.say("digest-lead-over")
-
-
-def _alike(lines: Iterable[DigestLine]) -> list[tuple[DigestLine, int]]:
-    """What others owe alike, as fifteen members an alternate, once with all who owe it; and how many more there are."""
-    found: dict[object, tuple[DigestLine, int]] = {}
+def _list_rows(brief: DigestBrief) -> tuple[list[DutyLine], Sequence[DutyLine]]:
+    """Return the reader's tasks and other people's, whether or not they have been finished since."""
+    lines = [
+        DutyLine(owed=line.owed, body=line.body, late=False, mine=line.yours, earlier=line.earlier)
+        for line in brief.lines
+    ]
+    lines += [
+        DutyLine(owed=line.owed, body=line.body, late=False, mine=brief.person in line.owed.owners)
+        for line in brief.settled
+    ]
+    lines = [replace(line, late=line.owed.on < brief.day) for line in lines]
+    # Open tasks come first, so that one of them stands for two votes or for a group.
+    mine: dict[tuple[str, str], DutyLine] = {}
     for line in lines:
-        one = line.owed
-        alone = line.yours or one.act == SAID
-        what = (one.key, one.subject) if alone else (one.on, one.clause, one.meeting, one.decision, line.kind)
-        alike = (one.body, one.name, *what)
-        before, count = found.get(alike, (line, -1))
-        owners = tuple(dict.fromkeys((*before.owed.owners, *one.owners)))
-        found[alike] = (replace(before, owed=replace(before.owed, owners=owners)), count + 1)
-    return list(found.values())
+        if line.mine:
+            mine.setdefault((line.body.id, line.owed.ref if line.owed.name in VOTES else line.owed.key), line)
+    return list(mine.values()), merge_owners(line for line in lines if not line.mine)
 
 
-def _listed(part: Sequence[DigestLine], said: Sequence[str], key: str, words: Words) -> Iterator[Block]:
-    """Whoever presides and the secretariat may say for others too what became of a duty."""
-    for at, line in enumerate(part):
-        yield rich(bullets([said[at]]))
-        made = duty_buttons(line.owed, words) if line.yours or line.owed.act == SAID else []
-        if made:
-            yield actions(f"{key}.{at}", *made)
+def _choose(lines: Sequence[DutyLine], day: date, limit: int) -> list[DutyLine]:
+    """Keep the tasks on decisions and those due nearest to the day, so that old ones cannot bury tomorrow's."""
+    pressing = sorted(lines, key=lambda line: (not line.owed.ref, abs((line.owed.on - day).days), line.owed.key))
+    return sorted(pressing[:limit], key=lambda line: (line.owed.due, line.owed.key))
 
 
-def _ended(line: SettledLine, words: Words) -> str:
-    """What became of it, said in each line: read alone it must not seem to ask for anything."""
-    duty = words.say("duty-in-body", duty=capital(duty_name(line.owed, words)), body=own(line.body.name, NAME))
-    became, who = line.ended.became.value, waiting_for(line.ended.by, words)
-    key = f"digest-became-{became}-by" if became == "done" and line.ended.by else f"digest-became-{became}"
-    return words.say(key, duty=duty, who=who, day=words.day(line.owed.on) if line.owed.has_day else "")
+def _write_heading(brief: DigestBrief, count: int, words: Words) -> str:
+    if not brief.is_weekly:
+        return words.say("digest-lead", count=count) if count else ""
+    friday = brief.day + timedelta(days=FRIDAY - brief.day.weekday())
+    first = str(brief.day.day) if brief.day.month == friday.month else words.past(brief.day)
+    return words.say("digest-week", first=first, last=words.past(friday))
 
 
-def _said(line: DigestLine, words: Words, *, more: int) -> str:
-    """What is to be done, by when, under which clause, in which body; of what others are to do, who.
-
-    `more`: how many duties like it are not told one by one.
-    """
-    duty = duty_line(line.owed, words, late=line.late, earlier=line.earlier)
-    said = words.say("duty-in-body", duty=duty, body=own(line.body.name, NAME))
-    if line.yours:
-        return said
-    if more:
-        said = words.say("digest-and-more", duty=said, count=more)
-    return words.say(
-        "duty-of-others", duty=said, owed=words.say("duty-owed-by", who=waiting_for(line.owed.owners, words))
+def _find_status(brief: DigestBrief, line: DutyLine, words: Words) -> str:
+    """Return what became of a finished task, or "" if it is still open."""
+    ended = next(
+        (
+            settled.ended
+            for settled in brief.settled
+            if settled.owed.key == line.owed.key and settled.body.id == line.body.id
+        ),
+        None,
     )
+    return words.say(f"digest-became-{ended.became.value}") if ended else ""
+
+
+def _render(brief: DigestBrief, line: DutyLine, words: Words, *, several: bool, is_first: bool = False) -> Block:
+    lines = describe_task(line, words, brief.names, several=several)
+    if status := _find_status(brief, line, words):
+        return render_row([*lines, status], None)
+    button = render_row_button(line.owed, words) if line.mine else render_remind_button(line.owed, words)
+    return render_row(lines, primary(button) if is_first else button)
+
+
+def _summarise(brief: DigestBrief, line: DutyLine, words: Words) -> str:
+    facts = (*describe_task(line, words, brief.names, plain=True), _find_status(brief, line, words))
+    return ". ".join(fact.replace(" · ", ", ") for fact in facts if fact) + "."

@@ -1,213 +1,205 @@
-"""The Home tab: the reader's tasks, their roles in each body, recent decisions and links to other pages."""
+"""The Home tab: the reader's tasks, open votes and coming meetings, and the buttons for their role."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Channel
-from bot.text import Words, body_words, own, person, stress
+from bot.services.duties.home import MAX_OVERDUE
+from bot.services.duties.home_sections import RUNNING
+from bot.text import Words, body_words, own
 from bot.views.bodies.setup import office_title
-from bot.views.components import languages
 from bot.views.components.blocks import (
-    BLOCKS_IN_MODAL,
     Block,
     actions,
-    bounded,
-    bullets,
     button,
+    context,
     divider,
     header,
-    paragraph,
-    rich,
+    primary,
+    section,
+    select_menu,
 )
-from bot.views.decisions.register import entry, explain
-from bot.views.decisions.wording import FIRST_WORDS, instruction
-from bot.views.duties.buttons import duty_buttons
-from bot.views.duties.naming import CALLED, duty_line
+from bot.views.decisions.presence import count_turnout
+from bot.views.decisions.translation import read_in
+from bot.views.decisions.vote_blocks import format_title, render_vote
+from bot.views.duties.buttons import render_remind_button, render_row_button
+from bot.views.duties.naming import MAX_NAME_LENGTH, VOTES, capital, join_facts
+from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Mapping, Sequence
 
-    from bot.services.duties.duty import Duty
-    from bot.services.duties.home import HomeBrief, HomePlace, Instructed
+    from bot.services.duties.home import HomeBrief
+    from bot.services.duties.home_sections import HomeMeeting, HomeRole
     from bot.services.duties.lists import DutyLine
-    from bot.services.read_models.decision import RegisterLine
+    from bot.services.read_models.decision import DecisionBrief
 
-MAX_REQUESTS, DUE, NATURE = 12, 6, 500
-RECENT = 3
-ENDED = frozenset(
-    {"sign", "settle-signature", "casting", "confirm", "ratify", "ratify-later", "rule-after-close", "were-you-there"}
+ANY = "any"
+GO = "home.go"
+"""The action that opens a page which has no action of its own. Its value is the page's name."""
+_DESTINATIONS = (
+    *(("home.decisions", "decisions"), ("home.meetings", "meetings"), ("home.members", "members"), (GO, "clauses")),
+    *(("home.interests", "interests"), (GO, "file"), (GO, "settings")),
 )
-"""What is asked for once a decision is closed."""
-VOTING = frozenset({"vote", "consent", "consent-or-block", "vote-proxy"})
-
-MAX_BODIES = 6
-"""Bodies that the page tells of."""
-PAGES = ("duties", "meetings", "calendar", "acting", "votes", "interests", "members", "decisions", "help")
-"""What can be read from the page, in the order of the buttons."""
 
 
-def home(brief: HomeBrief, words: Words) -> Block:
-    """The home tab of one reader."""
-    blocks = _waits(brief, words)
-    asked = {line.owed.decision for line in brief.duties}
-    voting_in = {place.body.id for place in brief.places if place.seats or place.acting_for}
-    blocks += _section("home-open", tuple(line for line in brief.open if line.id not in asked), words, voting_in)
-    blocks += places(brief.places, words)
-    blocks += _section("home-recent", brief.recent[:RECENT], words)
-    blocks.append(divider())
-    if brief.bodies:
-        blocks += doors(brief, words)
-    elif not brief.places:  # A deputy for a single vote has a place, but none of the committee's pages.
-        blocks.append(rich(paragraph(words.say("home-no-body"))))
-    blocks += urgent(brief.places, words)
-    blocks.append(languages.choosing(words))
-    return {"type": "home", "blocks": bounded(blocks, BLOCKS_IN_MODAL, words.say("cut-list"))}
-
-
-def _waits(brief: HomeBrief, words: Words) -> list[Block]:
-    """What somebody waits for already; then, under a heading of its own, what is due soon or late."""
-    asked = [line for line in brief.duties if line.owed.since is not None]
-    due = [line for line in brief.duties if line.owed.since is None]
-    several = len(brief.bodies) > 1
-    blocks: list[Block] = []
-    if asked or not due:
-        blocks.append(header(words.say("home-waits")))
-        blocks += _listed("wait", asked[:MAX_REQUESTS], words, several=several) or [
-            rich(paragraph(words.say("home-waits-none")))
-        ]
-    if due:
-        blocks += [header(words.say("home-duties")), *_listed("due", due[:DUE], words, several=several)]
-    if more := len(asked[MAX_REQUESTS:]) + len(due[DUE:]):
-        blocks.append(rich(paragraph(words.say("digest-more", count=more))))
-    return blocks
-
-
-def _listed(name: str, lines: Sequence[DutyLine], words: Words, *, several: bool) -> list[Block]:
-    blocks: list[Block] = []
-    for at, line in enumerate(lines):
-        made = duty_buttons(line.owed, words)
-        if line.owed.act in VOTING:
-            made.append(_render_declare_button(line.owed.decision, line.owed.ref, words))
-        if line.owed.decision:
-            made.append(_needed(line.owed, words))
-        blocks += [rich(bullets([_said(line, words, several=several)])), actions(f"{name}.{at}", *made)]
-    return blocks
-
-
-def _said(line: DutyLine, words: Words, *, several: bool) -> str:
-    """What is owed; in which body, for a reader of `several`; of a decision what it costs and says."""
-    one = line.owed
-    named = _vote(one, words) if one.act == "vote" else duty_line(one, words, late=line.late, earlier=line.earlier)
-    if several:
-        named = words.say("duty-in-body", duty=named, body=own(line.body.name, CALLED))
-    said = [words.say("full-stop", sentence=named)]
-    if words.has(hint := f"duty-hint-{one.act}"):
-        said.append(words.say(hint))
-    if one.to_rule is not None:
-        said.append(words.say("quoted", text=own(one.to_rule.conflict.nature, NATURE)))
-    elif one.text:
-        said += [words.say("full-stop", sentence=words.money(one.amount_pence))] if one.amount_pence else []
-        said.append(words.say("quoted", text=own(one.text, FIRST_WORDS)))
-    return " ".join(said)
-
-
-def _vote(one: Duty, words: Words) -> str:
-    """The matter, and by when."""
-    title = own(one.title, CALLED)
-    if not one.has_day:
-        return words.say("home-vote-now", title=title)
-    return words.say("home-vote", title=title, moment=words.moment(one.due, one.zone))
-
-
-def _needed(one: Duty, words: Words) -> Block:
-    label = words.say("button-explain" if one.act in ENDED else "button-needed")
-    return button("decision.needed", label, one.decision, words.say("button-about", label=label, ref=one.ref))
-
-
-def _render_declare_button(decision: str, ref: str, words: Words) -> Block:
-    label = words.say("button-declare")
-    return button("conflict.declare", label, decision, words.say("button-about", label=label, ref=ref))
-
-
-def _section(key: str, lines: tuple[RegisterLine, ...], words: Words, voting_in: Collection[str] = ()) -> list[Block]:
-    """List decisions under a heading. Those of the bodies in `voting_in` also offer to declare an interest."""
-    if not lines:
-        return []
-    blocks: list[Block] = [header(words.say(key))]
-    for at, line in enumerate(lines[:MAX_REQUESTS]):
-        row = explain(line, words, f"{key}.{at}")
-        if line.body.id in voting_in:
-            row["elements"].append(_render_declare_button(line.id, line.ref, words))
-        blocks += [rich(bullets([entry(line, words)])), row]
-    return blocks
-
-
-def places(found: Sequence[HomePlace], words: Words) -> list[Block]:
-    """A line for each body; nothing for somebody who belongs to none."""
-    if not found:
-        return []
-    lines = bullets([" ".join(_describe_place(place, words)) for place in found[:MAX_BODIES]])
-    return [header(words.say("home-you")), rich(lines)]
-
-
-def doors(brief: HomeBrief, words: Words) -> list[Block]:
-    """The buttons to what is done and read most; what somebody may do in no body has none."""
-    body = brief.bodies[0].id
-    seated = [place for place in brief.places if place.seats]
-    done = [button("interest.declare", words.say("button-declare"), body)]
-    if brief.opens_in:
-        done.insert(0, button("decision.open", words.say("button-open"), brief.opens_in))
-    if (place := next((one for one in seated if one.terms.alternates is not None), None)) is not None:
-        label = words.say("button-home-alternate", **body_words(place.terms))
-        done.append(button("acting.name", label, place.body.id))
-    if (place := next((one for one in seated if one.terms.proxies is not None), None)) is not None:
-        done.append(button("acting.proxy", words.say("button-home-proxy"), place.body.id))
-    read = [button(f"home.{page}", words.say(f"button-home-{page}"), body) for page in PAGES]
-    return [actions("do", *done), actions("read", *read)]
-
-
-def urgent(places: Sequence[HomePlace], words: Words) -> list[Block]:
-    """For whoever the terms of a body let decide urgent matters alone: the button to it."""
-    for place in places:
-        said = place.terms.channels.get(Channel.URGENT)
-        if said is not None and said.allowed and said.alone and place.terms.chair in place.seats:
-            return [actions("urgent", button("decision.urgent", words.say("button-open-urgent"), place.body.id))]
-    return []
-
-
-def _describe_place(place: HomePlace, words: Words) -> list[str]:
-    own_words = body_words(place.terms)
-    facts = {
-        "home-alternates": [person(who) for who in place.alternates],
-        "home-acting-for": _seats(place, place.acting_for),
-        "home-proxies-given": [person(who) for who in place.proxies_given],
-        "home-proxies-held": _seats(place, place.proxies_held),
+def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
+    """Render the Home tab. Give each `visit` a new name: Slack clears Go to… only when its block ID changes."""
+    if not (brief.roles or brief.bodies):
+        return {"type": "home", "blocks": _render_without_committee(brief, words)}
+    several = len(brief.roles) > 1
+    overdue = [
+        render_row(describe_task(line, words, brief.names, several=several), render_remind_button(line.owed, words))
+        for line in brief.overdue[:MAX_OVERDUE]
+    ]
+    overdue += [_render_show_all("overdue", len(brief.overdue), words)] if len(brief.overdue) > MAX_OVERDUE else []
+    sections = {
+        "home-overdue": overdue,
+        "home-open": [_render_open_vote(read_in(vote, words), words) for vote in brief.open_votes],
+        "home-coming": [_render_meeting(meeting, words) for meeting in brief.meetings if not meeting.is_now],
     }
-    said = [words.say("home-place", body=stress(own(place.body.name, 100)), parts=words.listing(_parts(place, words)))]
-    said += [words.say(key, who=words.listing(who), **own_words) for key, who in facts.items() if who]
-    said += [_instructed(one, words) for one in place.instructed]
-    if place.seats:
-        declared = -1 if place.declared is None else place.declared
-        said.append(words.say("home-not-declared" if declared < 0 else "home-declared", count=max(declared, 0)))
-    if place.next_meeting is not None:
-        said.append(words.say("home-next-meeting", moment=words.moment(place.next_meeting, place.terms.time_zone)))
-    return said
+    blocks = _render_to_do(brief, words, several=several)
+    for key, rows in sections.items():
+        blocks += [header(words.say(key)), *rows] if rows else []
+    blocks += [divider(), *render_footer(brief, words, visit), *render_roles(brief.roles, brief.names, words)]
+    return {"type": "home", "blocks": blocks}
 
 
-def _instructed(one: Instructed, words: Words) -> str:
-    """How one's own proxy votes, so that a slip of the finger is seen."""
-    key = "home-instructed" if one.accepted else "home-instructed-asked"
-    return words.say(key, ref=one.ref, choice=instruction(one.choice, words), proxy=one.proxy)
+def _render_without_committee(brief: HomeBrief, words: Words) -> list[Block]:
+    """Someone who is on no committee can still have tasks, such as answering a request to deputise."""
+    set_up = button("setup.new", words.say("button-home-setup"), ANY)
+    settings = button(GO, words.say("go-settings"), "settings")
+    if brief.duties:
+        return [*_render_to_do(brief, words, several=True), divider(), actions("start", set_up, settings)]
+    intro = [header(words.say("home-none")), section(words.say("home-none-intro"))]
+    return [*intro, actions("start", primary(set_up), settings)]
 
 
-def _parts(place: HomePlace, words: Words) -> list[str]:
-    """What somebody is in the body; an alternate is nothing else."""
-    attends = [attendee.title for attendee in place.terms.attendees if attendee.id == place.attends_as]
-    found = [*_seats(place, place.seats), *(own(title, 80) for title in attends)]
-    found += [office_title(office, words) for office in place.offices]
-    return found or [words.say("home-alternate", **body_words(place.terms))]
+def _render_to_do(brief: HomeBrief, words: Words, *, several: bool) -> list[Block]:
+    meetings = [meeting for meeting in brief.meetings if meeting.is_now]
+    listed = {meeting.meeting.id for meeting in brief.meetings}
+    tasks = [line for line in brief.duties if not (line.owed.act in RUNNING and line.owed.subject in listed)]
+    count = len(meetings) + len(tasks)
+    if not count:
+        return [header(words.say("home-to-do-none")), section(words.say("home-up-to-date"))]
+    vote = next((line for line in tasks if brief.vote and line.owed.name in VOTES), None)
+    meetings = meetings[: MAX_ROWS - bool(vote)]
+    # Tasks on decisions are kept first, so that old overdue ones cannot hide a vote or a ruling.
+    kept = sorted(tasks, key=lambda line: (line is not vote, not line.owed.decision))[: MAX_ROWS - len(meetings)]
+    blocks = [_render_meeting_now(meeting, words) for meeting in meetings]
+    for line in (line for line in tasks if line in kept):
+        if line is vote and brief.vote is not None:
+            committee = own(line.body.name, MAX_COMMITTEE_LENGTH) if several else ""
+            blocks += render_vote(read_in(brief.vote, words), words, committee, live=True)
+        else:
+            blocks.append(_render_task(line, words, several=several))
+    if "accessory" in blocks[0]:
+        blocks[0]["accessory"] = primary(blocks[0]["accessory"])
+    more = [_render_show_all("tasks", count, words)] if count > MAX_ROWS else []
+    return [header(words.say("home-to-do", count=count)), *blocks, *more]
 
 
-def _seats(place: HomePlace, seats: Sequence[str]) -> list[str]:
-    return [own(place.terms.seat(seat).title, 80) for seat in seats]
+def _render_task(line: DutyLine, words: Words, *, several: bool) -> Block:
+    lines = describe_task(line, words, several=several)
+    if line.owed.to_rule is not None and not line.late:
+        lines = [lines[0], words.say("task-ruling-closed" if line.owed.to_rule.final else "task-ruling-open")]
+    return render_row(lines, render_row_button(line.owed, words))
+
+
+def _render_show_all(block_id: str, count: int, words: Words) -> Block:
+    return actions(block_id, button("home.duties", words.say("button-home-show-all", count=count), ANY))
+
+
+def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
+    closes = words.say("home-closes", deadline=words.live_deadline(vote.closes_at, vote.zone)) if vote.closes_at else ""
+    voted, total = count_turnout(vote)
+    has_voted = vote.reader is not None and vote.reader.my_ballot is not None and not vote.consenting
+    key = "home-responded" if vote.consenting else "home-voted-with-you" if has_voted else "home-voted"
+    has_turnout = not (vote.needs_no_vote or vote.periods.discussed_until)
+    title = format_title(vote, words)
+    lines = [title, closes, words.say(key, voted=voted, total=total) if has_turnout else ""]
+    return render_row(lines, _render_button("decision.needed", "button-details", vote.id, title, words))
+
+
+def _render_meeting(entry: HomeMeeting, words: Words) -> Block:
+    when, committee = _format_start(entry, words), own(entry.role.body.name, MAX_COMMITTEE_LENGTH)
+    detail, key = words.say("home-meeting", committee=committee), "button-home-agenda"
+    if entry.role.is_secretary:
+        apologies = words.say("home-apologies", count=entry.apologies) if entry.apologies else ""
+        to_ratify = words.say("home-to-ratify", count=entry.to_ratify) if entry.to_ratify else ""
+        detail, key = join_facts(committee, apologies, to_ratify), "button-home-edit-agenda"
+    return render_row([when, detail], _render_button("agenda.show", key, entry.meeting.id, when, words))
+
+
+def _render_meeting_now(entry: HomeMeeting, words: Words) -> Block:
+    name = words.say("home-meeting", committee=own(entry.role.body.name, MAX_COMMITTEE_LENGTH))
+    if entry.can_run:
+        action, key = "meeting.run", "button-task-run"
+    elif entry.has_started and not entry.is_present:
+        action, key = "meeting.here", "button-home-here"
+    else:
+        action, key = "agenda.show", "button-home-agenda"
+    detail = join_facts(_format_start(entry, words), words.say("home-present") if entry.is_present else "")
+    return render_row([name, detail], _render_button(action, key, entry.meeting.id, name, words))
+
+
+def _format_start(entry: HomeMeeting, words: Words) -> str:
+    return capital(words.deadline(entry.meeting.held_at, entry.role.terms.time_zone))
+
+
+def _render_button(action: str, key: str, value: str, about: str, words: Words) -> Block:
+    label = words.say(key)
+    return button(action, label, value, words.say("colon", label=label, said=about))
+
+
+def render_footer(brief: HomeBrief, words: Words, visit: str = "") -> list[Block]:
+    """Render at most four buttons for the reader's roles, and the menu of other pages."""
+    members = [role for role in brief.roles if role.takes_part]
+    is_secretary = any(role.is_secretary for role in brief.roles)
+    tools = []
+    if any(role.is_officer or (brief.opens_in and role.seats) for role in members):
+        tools.append(button("decision.new", words.say("button-new-decision"), ANY))
+    elif is_secretary:
+        tools.append(button("meeting.call", words.say("button-home-call"), ANY))
+    if is_secretary and not members:
+        tools.append(button(GO, words.say("button-home-download"), "file"))
+    if any(role.is_officer for role in brief.roles):
+        tools.append(button("home.admin", words.say("button-home-admin"), ANY))
+    personal = []
+    if members and brief.vote is None:
+        personal.append(button("interest.declare", words.say("button-declare-interest"), members[0].body.id))
+        if any(role.seats for role in members):
+            personal.append(button("away.open", words.say("button-away"), ANY))
+    destinations = (button(action, words.say(f"go-{page}"), page) for action, page in _DESTINATIONS)
+    rows = {"tools": tools, "personal": personal, f"go-to.{visit}": [select_menu(words.say("go-to"), *destinations)]}
+    return [actions(block_id, *row) for block_id, row in rows.items() if row]
+
+
+def render_roles(roles: Sequence[HomeRole], names: Mapping[str, str], words: Words) -> list[Block]:
+    """Render the small print that says what the reader is on each committee."""
+    facts, secretary_of = [], []
+    for role in roles:
+        committee = own(role.body.name, MAX_COMMITTEE_LENGTH)
+        secretary_of += [committee] if role.is_secretary else []
+        if titles := _list_titles(role, words, is_brief=len(roles) > 1):
+            facts.append(words.say("colon", label=committee, said=", ".join(titles)))
+        for cover in role.deputises:
+            until = words.past(cover.ends_at - cover.ends_at.resolution, role.terms.time_zone) if cover.ends_at else ""
+            who = own(names.get(cover.member, ""), MAX_NAME_LENGTH) or words.say("home-a-member")
+            facts.append(
+                words.say("home-deputy-until" if until else "home-deputy", who=who, day=until, **body_words(role.terms))
+            )
+    facts += [words.say("home-secretary", committees=", ".join(secretary_of))] if secretary_of else []
+    return [context(join_facts(*facts))] if facts else []
+
+
+def _list_titles(role: HomeRole, words: Words, *, is_brief: bool) -> list[str]:
+    """With `is_brief`, as for someone on several committees, a member's role is just Chair or member."""
+    titles = [role.terms.seat(seat).title for seat in role.seats if seat in role.terms.seat_by_id]
+    if role.terms.chair in role.seats:
+        titles = [words.say("home-chair", **body_words(role.terms))]
+    elif titles and is_brief:
+        titles = [words.say("home-member")]
+    titles += [attendee.title for attendee in role.terms.attendees if attendee.id == role.attends_as]
+    titles += [office_title(office, words) for office in role.offices if office != "secretariat"]
+    return [words.called(own(title, MAX_NAME_LENGTH)) for title in titles]

@@ -1,70 +1,91 @@
-"""Duties as people read them: what is owed, by when, and under which clause."""
+"""The words for a task: its name, its subject, its deadline and the people who have it."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import ends
 from bot.text import Words, own, person
-from bot.views.votes.rulings import by_name
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Sequence
+    from datetime import date
 
     from bot.services.duties.duty import Duty
 
 CALLED = 150
-"""Characters of what somebody calls the subject of a duty."""
+"""The longest title of a task's subject."""
 CHAIR, ALTERNATE = "chair", "alternate"
 NAMED = 5
-"""People who are named of many."""
-
-
-WITHOUT_DAY = frozenset({"held", "no-meeting"})
-"""What says itself when it was."""
+"""How many people are named in a long list."""
+MAX_NAME_LENGTH = 80
+WITHOUT_DAY = frozenset({"held", "no-meeting", "run"})
+"""Tasks that are shown without a deadline."""
 SAID = "duty-done"
-"""What is settled by somebody's word: once its day has passed it was missed."""
+"""The act of tasks that a person marks as done."""
+VOTES = frozenset({"vote", "consent"})
+_TITLE_IS_TASK = frozenset({"own", "action", "action-earlier"})
+_TITLE_IS_COMMITTEE = frozenset(
+    {
+        *("first-declaration", "declarations-refresh", "membership-confirmation", "meeting-gap", "no-meeting"),
+        *("activate", "activate-new", "second-person", "go-on-setting-up", "go-on-changing"),
+    }
+)
+
+
+def name_task(
+    name: str, title: str, held_on: date | None, vocabulary: Mapping[str, str], words: Words
+) -> tuple[str, str]:
+    """Return a task's name, and the title of what it is about if that is not part of the name."""
+    title, day = words.called(own(title, CALLED)), words.past(held_on) if held_on else ""
+    task = words.say(f"duty-{name}", title=title, date=day, **own_words(vocabulary))
+    return capital(task), "" if name in _TITLE_IS_TASK or name in _TITLE_IS_COMMITTEE else title
+
+
+def split_task(duty: Duty, words: Words, names: Mapping[str, str] | None = None) -> tuple[str, str]:
+    """Like `name_task`, with the cost after the subject. A ruling names the person who declared the interest."""
+    held_on = duty.held_at.astimezone(ZoneInfo(duty.zone)).date() if duty.held_at else None
+    task, subject = name_task(duty.name, duty.title, held_on, duty.words, words)
+    if declarer := duty.declared_by or (names or {}).get(duty.declarer):
+        task = words.say("duty-rule-on-conflict-of", who=own(declarer, MAX_NAME_LENGTH))
+    return task, join_facts(subject, words.money(duty.amount_pence) if duty.amount_pence else "")
 
 
 def duty_name(one: Duty, words: Words) -> str:
-    """What is to be done, as one says it to whoever does it: "send the draft minutes of ..."."""
-    return words.say(
-        f"duty-{one.name}" if one.to_rule is None else f"duty-{one.name}-of",
-        who="" if one.to_rule is None else by_name(one.to_rule.name, one.to_rule.seat, words),
-        title=own(one.title, CALLED),
-        ref=one.ref,
-        date="" if one.held_at is None else words.date(one.held_at, one.zone),
-        sum=words.say("duty-sum", amount=words.money(one.amount_pence)) if one.amount_pence else "",
-        **own_words(one.words),
-    )
+    """Return a task and its subject on one line."""
+    return on_one_line(*split_task(one, words), words)
+
+
+def on_one_line(task: str, subject: str, words: Words) -> str:
+    return words.say("colon", label=task, said=subject) if subject else task
 
 
 def duty_line(one: Duty, words: Words, *, late: bool, earlier: Sequence[Duty] = ()) -> str:
-    """What is to be done, by when, and by which clause. `earlier`: what was missed of the same kind before."""
-    duty, cited = duty_name(one, words), words.cited(one.clause)
-    if one.name in WITHOUT_DAY:
-        said = duty
-    elif earlier:
-        days = {"first": words.day(earlier[0].on), "day": words.day(one.on)}
-        said = words.say("duty-missed-often", duty=duty, count=len(earlier) + 1, cited=cited, **days)
-    elif one.has_day:
-        key = "duty-due" if not late else "duty-missed" if one.act == SAID else "duty-late"
-        said = words.say(key, duty=duty, day=_by(one, words), cited=cited)
-    else:
-        said = f"{duty}{cited}"
-    return capital(said)
+    """Return a task with its deadline on one line. `earlier` holds the earlier missed tasks of its series."""
+    return join_facts(duty_name(one, words), format_due(one, words, late=late, earlier=earlier))
+
+
+def format_due(duty: Duty, words: Words, *, late: bool, earlier: Sequence[Duty] = (), plain: bool = False) -> str:
+    """Say when a task is due, or since when it is overdue. With `plain`, there is no emoji."""
+    if duty.name in WITHOUT_DAY or not duty.has_day:
+        return ""
+    if late:
+        overdue = words.say("task-overdue", day=words.past((*earlier, duty)[0].on), count=len(earlier) + 1)
+        return overdue if plain else f"⚠️ {overdue}"
+    is_whole_day = duty.due == ends(duty.on, ZoneInfo(duty.zone))
+    deadline = words.due(duty.on) if is_whole_day else words.live_deadline(duty.due, duty.zone)
+    return words.say(f"task-due-{duty.name}" if duty.name in VOTES else "task-due", deadline=deadline)
+
+
+def join_facts(*facts: str) -> str:
+    return " · ".join(fact for fact in facts if fact)
 
 
 def capital(said: str) -> str:
     """A sentence begins with a capital."""
     return said[:1].upper() + said[1:]
-
-
-def _by(one: Duty, words: Words) -> str:
-    """The day; of what is due at a moment, the moment."""
-    whole_day = one.due == ends(one.on, ZoneInfo(one.zone))
-    return words.day(one.on) if whole_day else words.moment(one.due, one.zone)
 
 
 def own_words(said: Mapping[str, str]) -> dict[str, str]:
@@ -73,9 +94,16 @@ def own_words(said: Mapping[str, str]) -> dict[str, str]:
     return {CHAIR: said.get(CHAIR, CHAIR), ALTERNATE: said.get(ALTERNATE, ALTERNATE), **elsewhere}
 
 
-def waiting_for(people: Sequence[str], words: Words) -> str:
-    """Those who are to do something, by name; of many the first few, and how many more there are."""
-    named = [person(one, words.say("somebody")) for one in people]
-    if len(named) > NAMED + 1:
-        named = [*named[:NAMED], words.say("duty-people-more", count=len(named) - NAMED)]
-    return words.listing(named)
+def read_vocabulary(data: Mapping[str, object]) -> dict[str, str]:
+    """Return the committee's own words from a message's data."""
+    stored = data.get("words")
+    return {str(name): str(word) for name, word in stored.items()} if isinstance(stored, Mapping) else {}
+
+
+def waiting_for(people: Sequence[str], words: Words, names: Mapping[str, str] | None = None) -> str:
+    """List people, by name where `names` has it. A long list has the first few and a count of the rest."""
+    known = names or {}
+    listed = [own(known.get(who, ""), MAX_NAME_LENGTH) or person(who, words.say("somebody")) for who in people]
+    if len(listed) > NAMED + 1:
+        listed = [*listed[:NAMED], words.say("task-people-more", count=len(listed) - NAMED)]
+    return words.listing(listed)

@@ -1,35 +1,36 @@
-"""The list of what is owed, for the reader and, for whoever runs a body, of everybody; saying that a duty is done."""
+"""The full list of tasks, the Mark as done form, and the message that reports it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.services.duties.settled import ALWAYS_NEEDED
-from bot.text import Words, cut, own, own_lines, person
+from bot.text import Words, own, own_lines, person
 from bot.views.components import form
 from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
-    LABEL,
     TEXT_IN_MESSAGE,
     Block,
     Message,
     actions,
-    asking_first,
     bullets,
     button,
     fitted,
     header,
-    note,
-    paragraph,
+    message,
+    quote,
     rich,
+    section,
     top_text,
 )
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
-from bot.views.duties.buttons import duty_buttons
-from bot.views.duties.naming import capital, duty_line, duty_name, own_words, waiting_for
+from bot.views.duties.buttons import render_remind_button, render_row_button
+from bot.views.duties.naming import duty_line, duty_name, join_facts, name_task, read_vocabulary, waiting_for
+from bot.views.duties.rows import describe_task, render_row
 
 if TYPE_CHECKING:
     from bot.services.duties.duty import Duty
@@ -43,151 +44,117 @@ ALIKE = "|all"
 
 
 def duties(brief: DutiesBrief, words: Words) -> Message:
-    """What the reader owes with its buttons; then, of each body that the reader runs, what everybody owes."""
-    lines, blocks = [words.say("duties-mine")], [header(words.say("duties-mine"))]
-    if not brief.mine:
-        blocks.append(rich(paragraph(words.say("duties-none"))))
-        lines.append(words.say("duties-none"))
-    for at, line in enumerate(brief.mine[:MINE]):
-        lines.append(_in_body(line, words))
-        blocks += [rich(bullets([lines[-1]])), actions(f"duty.{at}", *duty_buttons(line.owed, words))]
-    if len(brief.mine) > MINE:
-        lines.append(words.say("duties-more", count=len(brief.mine) - MINE))
-        blocks.append(rich(paragraph(lines[-1])))
-    for at, said in enumerate(brief.said[-MINE:]):
-        lines.append(_done(said, words))
-        blocks += [rich(bullets([lines[-1]])), actions(f"said.{at}", _undo(said.done.id, words))]
-    for one in brief.bodies:
-        more, made = _of_body(one, words)
-        lines += more
-        blocks += made
-    return Message(top_text(lines), fitted(blocks, BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, words.say("cut-duties")))
+    """Render the reader's tasks and then, for each committee that they run, everyone else's."""
+    several = len({line.body.id for line in brief.mine}) > 1
+    text, blocks = [words.say("duties-mine")], [header(words.say("duties-mine"))]
+    for line in brief.mine[:MINE]:
+        text.append(duty_name(line.owed, words))
+        blocks.append(render_row(describe_task(line, words, several=several), render_row_button(line.owed, words)))
+    if not brief.mine or len(brief.mine) > MINE:
+        text.append(words.say("duties-more", count=len(brief.mine) - MINE) if brief.mine else words.say("duties-none"))
+        blocks.append(section(text[-1]))
+    blocks += [_render_done(entry, words) for entry in brief.said[-MINE:]]
+    blocks += [block for committee in brief.bodies for block in _render_committee(committee, words)]
+    return Message(top_text(text), fitted(blocks, BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, words.say("duties-cut")))
 
 
-def _in_body(line: DutyLine, words: Words) -> str:
-    said = duty_line(line.owed, words, late=line.late, earlier=line.earlier)
-    return words.say("duty-in-body", duty=said, body=own(line.body.name, NAME))
+def _render_committee(committee: BodyDuties, words: Words) -> list[Block]:
+    """Render other people's tasks, the overdue first, and then what was recently marked as done."""
+    lines = [line for line in committee.by_duty if line.owed.owners != (committee.reader,)]
+    blocks = [
+        render_row(describe_task(replace(line, mine=False), words), render_remind_button(line.owed, words))
+        for line in lines[:EACH]
+        if line.late
+    ]
+    coming = [
+        words.say("colon", label=waiting_for(line.owed.owners, words), said=duty_line(line.owed, words, late=False))
+        for line in lines[:EACH]
+        if not line.late
+    ]
+    coming += [words.say("duties-more", count=len(lines) - EACH)] if len(lines) > EACH else []
+    blocks += [rich(bullets(coming))] if coming else []
+    blocks += [_render_done(entry, words) for entry in committee.done[-MINE:]]
+    return [header(own(committee.body.name, NAME)), *blocks] if blocks else []
 
 
-def _of_body(one: BodyDuties, words: Words) -> tuple[list[str], list[Block]]:
-    """Each duty with those who owe it, the late first; then what was said to be done lately."""
-    heading = words.say("duties-of-body", body=own(one.body.name, NAME))
-    lines, blocks = [heading], [header(heading)]
-    late = sum(line.late for line in one.lines)
-    counted = words.say("duties-counted", count=len(one.lines), late=late)
-    blocks.append(rich(paragraph(counted)))
-    lines.append(counted)
-    said = [_with_owners(line, words) for line in one.by_duty]
-    if len(said) > EACH:
-        said = [*said[:EACH], words.say("duties-more", count=len(said) - EACH)]
-    if said:
-        blocks.append(rich(bullets(said)))
-        lines += said
-    for at, told in enumerate(one.done[-MINE:]):
-        lines.append(_done(told, words))
-        blocks += [rich(bullets([lines[-1]])), actions(f"done.{one.body.id}.{at}", _undo(told.done.id, words))]
-    return lines, blocks
+def _render_done(entry: SaidLine, words: Words) -> Block:
+    done = entry.done
+    facts = {"name": done.name, "title": done.title, "held_on": entry.held_on, "count": entry.count}
+    task, subject = _name_recorded(facts, done.due_on, words)
+    outcome = words.say("duty-marked" if done.needed else "duty-dropped", who=person(done.person))
+    return render_row([task, subject, outcome], _render_undo(done.id, task, words))
 
 
-def _with_owners(line: DutyLine, words: Words) -> str:
-    owed = words.say("duty-owed-by", who=waiting_for(line.owed.owners, words))
-    duty = duty_line(line.owed, words, late=line.late, earlier=line.earlier)
-    return words.say("duty-of-others", duty=duty, owed=owed)
+def _name_recorded(data: Data, due_on: date, words: Words) -> tuple[str, str]:
+    """Return the name of a task that was marked as done, and a line with its subject and deadline."""
+    held_on, count = text_of(data, "held_on"), data.get("count", 1)
+    day = date.fromisoformat(held_on) if held_on else None
+    task, subject = name_task(text_of(data, "name"), text_of(data, "title"), day, read_vocabulary(data), words)
+    due = "" if due_on == date.max else words.say("task-was-due", day=words.past(due_on))
+    return task, join_facts(subject, due if count == 1 else words.say("duty-said-count", count=count))
 
 
-def _done(said: SaidLine, words: Words) -> str:
-    """Who said what of which duty."""
-    done = said.done
-    facts = {"name": done.name, "title": done.title, "held_on": said.held_on, "count": said.count}
-    key = f"duty-{'done' if done.needed else 'dropped'}-{'undated' if done.due_on == date.max else 'line'}"
-    return words.say(key, duty=_named(facts, {}, words), who=person(done.person), day=words.day(done.due_on))
-
-
-def _named(facts: Data, its_words: Mapping[str, str], words: Words) -> str:
-    """A duty of which something was said, and of how many of its kind."""
-    held, count = text_of(facts, "held_on"), facts.get("count", 1)
-    duty = words.say(
-        f"duty-{text_of(facts, 'name')}",
-        title=own(text_of(facts, "title"), NAME),
-        ref="",
-        sum="",
-        date=words.day(date.fromisoformat(held)) if held else "",
-        **own_words(its_words),
-    )
-    return capital(duty if count == 1 else words.say("duty-said-count", duty=duty, count=count))
-
-
-def _undo(done: str, words: Words) -> Block:
+def _render_undo(done: str, task: str, words: Words) -> Block:
     label = words.say("button-duty-undo")
-    made = button("duty.undo", label, done)
-    return asking_first(made, words.say("duty-undo-title"), words.say("duty-undo-sure"), label, words.say("close-form"))
+    return button("duty.undo", label, done, words.say("colon", label=label, said=task))
 
 
 def choosing_duty(lines: Sequence[DutyLine], words: Words) -> Block:
-    """Of which duty, what became of it, and a few words."""
+    """Render the Mark as done form with a choice of tasks."""
     if not lines:
-        said = rich(paragraph(words.say("duty-none-to-say")))
-        return form.modal("duty.none", words.say("title-duty-done"), [said], close=words.say("close-page"))
-    return _asking([_which(lines, words, entered="")], "", words)
+        empty = section(words.say("duty-none-to-say"))
+        return form.modal("duty.none", words.say("title-duty-done"), [empty], close=words.say("close-page"))
+    return _render_form([_render_choice(lines, words, entered="")], "", words)
 
 
 def saying(line: DutyLine, words: Words) -> Block:
-    """The form that asks what became of one duty; where more of its kind were missed, of all of them or of one."""
-    about = [rich(paragraph(_in_body(line, words)))]
+    """Render the Mark as done form for one task. For a missed series, it offers all of them or any one."""
+    blocks = [render_row(describe_task(replace(line, mine=True), words, several=True), None)]
     if line.earlier:
-        about.append(_which([line], words, entered=f"{_value(line.owed)}{ALIKE}"))
-    return _asking(about, _value(line.owed), words, choice=line.owed.name not in ALWAYS_NEEDED)
+        blocks.append(_render_choice([line], words, entered=f"{_value(line.owed)}{ALIKE}"))
+    return _render_form(blocks, _value(line.owed), words, can_drop=line.owed.name not in ALWAYS_NEEDED)
 
 
-def _which(lines: Sequence[DutyLine], words: Words, *, entered: str) -> Block:
-    """All that were missed of one kind together, then each."""
+def _render_choice(lines: Sequence[DutyLine], words: Words, *, entered: str) -> Block:
     choices: list[tuple[str, str]] = []
     for line in lines:
         if line.earlier:
-            said = words.say(
-                "duty-which-all", count=len(line.earlier) + 1, duty=_short(line, line.owed, words, day=False)
-            )
-            choices.append((f"{_value(line.owed)}{ALIKE}", said))
-        choices += [(_value(one), _short(line, one, words)) for one in (line.owed, *reversed(line.earlier))]
+            label = words.say("duty-which-all", count=len(line.earlier) + 1, task=_label(line, line.owed, words))
+            choices.append((f"{_value(line.owed)}{ALIKE}", label))
+        for duty in (line.owed, *reversed(line.earlier)):
+            label = _label(line, duty, words)
+            choices.append((_value(duty), f"{words.past(duty.on)}: {label}" if duty.has_day else label))
     return form.chosen(Field(name="duty", label=words.say("duty-which")), choices, entered=entered)
 
 
-def _value(one: Duty) -> str:
-    return f"{one.body}:{one.key}"
+def _value(duty: Duty) -> str:
+    return f"{duty.body}:{duty.key}"
 
 
-def _asking(blocks: list[Block], about: str, words: Words, *, choice: bool = True) -> Block:
-    """`choice`: it may not be needed any longer."""
-    became = [(one, words.say(f"duty-became-{one}"), "") for one in BECAME]
-    asked = form.picked(Field(name="became", label=words.say("duty-became")), became, entered=BECAME[0])
+def _label(line: DutyLine, duty: Duty, words: Words) -> str:
+    return f"{duty_name(duty, words)} ({line.body.key})"
+
+
+def _render_form(blocks: list[Block], about: str, words: Words, *, can_drop: bool = True) -> Block:
+    outcomes = [(outcome, words.say(f"duty-became-{outcome}"), "") for outcome in BECAME]
+    outcome = form.picked(Field(name="became", label=words.say("duty-became")), outcomes, entered=BECAME[0])
     noted = form.typed(question("note", "duty-note", words, optional=True), lines=True, most=NOTE)
-    return form.sheet("duty.done", "duty-done", [*blocks, *([asked] if choice else []), noted], words, about=about)
-
-
-def _short(line: DutyLine, one: Duty, words: Words, *, day: bool = True) -> str:
-    """A duty as a drop-down has room for it, its day first where only that tells it from others."""
-    on = f"{words.day(one.on)}: " if day and one.has_day else ""
-    return cut(f"{on}{capital(duty_name(one, words))} ({line.body.key})", LABEL)
+    return form.sheet("duty.done", "duty-done", [*blocks, *([outcome] if can_drop else []), noted], words, about=about)
 
 
 def said_done(_brief: object, data: Data, words: Words) -> Message | None:
-    """To whoever presides: somebody says that a duty is done; it can be taken back until it was."""
-    ident, name = text_of(data, "done"), text_of(data, "name")
-    if not ident or not name:
+    """Tell the Chair that a task was marked as done, with a button to undo that."""
+    done = text_of(data, "done")
+    if not done or not text_of(data, "name"):
         return None
-    its_words = data.get("words")
-    said_so = {str(k): str(v) for k, v in its_words.items()} if isinstance(its_words, Mapping) else {}
-    due_on = date.fromisoformat(text_of(data, "due_on"))
-    facts = {
-        "duty": _named(data, said_so, words),
-        "who": person(text_of(data, "person")),
-        "day": words.day(due_on),
-        "body": own(text_of(data, "body"), NAME),
-    }
-    key = "duty-said" if data.get("needed", True) else "duty-dropped-said"
-    said = [words.say(f"{key}-undated" if due_on == date.max else key, **facts)]
-    if noted := text_of(data, "note"):
-        said.append(words.say("duty-said-note", note=own_lines(noted, NOTE, "")))
-    if data.get("undone"):
-        return note([*said, words.say("duty-said-undone")])
-    return note(said) if data.get("to_read") else note(said, actions("duty", _undo(ident, words)))
+    task, subject = _name_recorded(data, date.fromisoformat(text_of(data, "due_on")), words)
+    outcome = words.say(
+        "duty-marked" if data.get("needed", True) else "duty-dropped", who=person(text_of(data, "person"))
+    )
+    undone = words.say("duty-undone") if data.get("undone") else ""
+    noted = own_lines(text_of(data, "note"), NOTE, "")
+    blocks = [render_row([task, subject, outcome, undone], None), *([rich(quote(noted))] if noted else [])]
+    if not (undone or data.get("to_read")):
+        blocks.append(actions("duty", _render_undo(done, task, words)))
+    text = [undone, words.say("colon", label=outcome, said=task), noted]
+    return message(text, blocks, footer=own(text_of(data, "body"), NAME))

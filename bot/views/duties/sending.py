@@ -1,4 +1,4 @@
-"""What goes to the body above: the form, what its people there read, and what they answer."""
+"""Reports to the parent committee: the form, the message to its secretary, and the outcome."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, own_lines, stress
+from bot.text import Words, own, own_lines, stress, strong
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, message, note, paragraph, rich
+from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
 from bot.views.decisions.funding import facts_of
@@ -50,7 +50,7 @@ def sending(brief: SendingBrief, words: Words) -> Block:
         asked.append(form.typed(field, entered=entered, lines=True, most=OWN))
     choices = [(name, words.say(f"report-asks-{name}"), "") for name in ASKS]
     wanted = one.asks if one is not None else "note"
-    asked.append(form.picked(Field(name="asks", label=words.say("report-asks", to=to)), choices, entered=wanted))
+    asked.append(form.picked(Field(name="asks", label=words.say("report-asks")), choices, entered=wanted))
     about = f"{brief.body.id}:{one.key if one is not None else ''}"
     return form.sheet("report.up", "report", asked, words, about=about)
 
@@ -63,7 +63,7 @@ def known(brief: SendingBrief, words: Words) -> str:
 
 
 def _called(one: Duty, words: Words) -> str:
-    return f"{duty_name(one, words)}, {words.day(one.on)}"
+    return f"{duty_name(one, words)}, {words.past(one.on)}"
 
 
 def _plain(text: str) -> str:
@@ -79,7 +79,7 @@ def went(answer: WentUp, words: Words) -> Block:
         return pages.page(words, "report", [words.say("report-went", to=to), on or words.say("report-on-next")])
     who = own(answer.email, NAME) if answer.email else to
     said = [
-        words.say("report-by-hand", to=to, who=who),
+        words.say("report-by-hand", who=who),
         stress(own(answer.title, TITLE)),
         own_lines(answer.words, TEXT),
     ]
@@ -90,34 +90,33 @@ def came(_brief: object, data: Data, words: Words) -> Message | None:
     """To the secretariat of the body above: what came, what is asked, and on which agenda it stands."""
     if not text_of(data, "title"):
         return None
-    facts = {"body": own(text_of(data, "from"), NAME), "title": own(text_of(data, "title"), TITLE)}
-    lines = [words.say(f"report-came-{text_of(data, 'asks')}", **facts), own_lines(text_of(data, "text"), TEXT)]
+    lead = words.say(f"report-came-{text_of(data, 'asks')}", committee=own(text_of(data, "from"), NAME))
+    title, text, agenda = own(text_of(data, "title"), TITLE), own_lines(text_of(data, "text"), TEXT), ""
     if text_of(data, "asks") != "nothing":
         held = text_of(data, "held_at")
         date = _date(held, text_of(data, "zone"), words) if held else ""
-        lines.append(words.say("report-on-agenda", date=date) if held else words.say("report-on-next"))
-    return message(lines, [rich(paragraph(line)) for line in lines])
+        agenda = words.say("report-on-agenda", date=date) if held else words.say("report-on-next")
+    blocks = [section(strong(title), lead, agenda), *([rich(quote(text))] if text else [])]
+    return message([words.say("colon", label=lead, said=title), agenda, text], blocks)
 
 
 def answered(_brief: object, data: Data, words: Words) -> Message | None:
     """To those who sent it: what the body above made of it, with the words of its minutes."""
     if not text_of(data, "became"):
         return None
-    facts = {
-        "title": own(text_of(data, "title"), TITLE),
-        "by": own(text_of(data, "by"), NAME),
-        "date": _date(text_of(data, "held_at"), text_of(data, "zone"), words),
-    }
-    said = [words.say(f"report-became-{text_of(data, 'became')}", **facts)]
-    if decided := text_of(data, "decided"):
-        said.append(words.say("report-became-decided", text=own_lines(decided, TEXT)))
-    if noted := text_of(data, "note"):
-        said.append(words.say("report-became-note", note=own_lines(noted, TEXT)))
-    return note(said)
+    day = words.past(datetime.fromisoformat(text_of(data, "held_at")), text_of(data, "zone"))
+    lead = words.say(f"report-became-{text_of(data, 'became')}", by=own(text_of(data, "by"), NAME), date=day)
+    title = own(text_of(data, "title"), TITLE)
+    text, blocks = [words.say("colon", label=lead, said=title)], [section(strong(title), lead)]
+    for name in ("decided", "note"):
+        if quoted := own_lines(text_of(data, name), TEXT):
+            text.append(words.say("colon", label=words.say(f"report-label-{name}"), said=quoted))
+            blocks.append(rich(paragraph(words.say(f"report-label-{name}"), bold=True), quote(quoted)))
+    return message(text, blocks)
 
 
 def _date(moment: str, zone: str, words: Words) -> str:
-    return words.date(datetime.fromisoformat(moment), zone)
+    return words.due(datetime.fromisoformat(moment), zone)
 
 
 MESSAGES = {"report-came": came, "report-answered": answered}

@@ -1,59 +1,47 @@
-"""The day before a meeting: when and where it is, what is on its agenda, and whether one has a conflict with it."""
+"""The reminder on the working day before a meeting: when and where it is, and what is on its agenda."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own
-from bot.views.components.blocks import (
-    Message,
-    actions,
-    bullets,
-    button,
-    header,
-    markup,
-    message,
-    note,
-    paragraph,
-    rich,
-    spaced,
-)
+from bot.views.components.blocks import Message, actions, bullets, button, header, menu, message, paragraph, rich
 from bot.views.meetings.declarations import asked_to_declare
 from bot.views.meetings.items import item_title
-from bot.views.meetings.meeting import NAME, coming, kind_of, token, when, where
+from bot.views.meetings.meeting import coming, heading, render_buttons, render_facts, render_message, state_of, where
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
+    from bot.text import Words
 
 Data = Mapping[str, object]
 AHEAD, ALWAYS_THERE, MAX_ITEMS = ("proposed", "accepted"), ("declarations", "minutes"), 10
-"""Items that stand on every agenda are not what it is about."""
+"""Standing items are left out of the reminder."""
 
 
 def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
-    """To each member and the secretariat; whoever has sent apologies reads only how to take them back."""
-    title = words.say("notice-title", kind=kind_of(brief, words), body=own(brief.body.name, NAME))
-    lead = words.say("colon", label=title, said=when(brief, words))
+    """Render the reminder, unless the meeting is over. Someone who has sent apologies is not shown the agenda."""
     if brief.sitting.state in ("closed", "stood-down"):
-        return note([lead, words.say(f"meeting-state-{brief.sitting.state}")])
-    said, row = coming(brief, words)
-    row.append(button("agenda.show", words.say("button-agenda"), brief.meeting.id))
-    place = where(brief, words)
-    blocks = [header(title), markup(words.say("notice-when", token=token(brief, words)))]
-    if place:
-        blocks.append(rich(*(paragraph(line) for line in spaced(place))))
-    if brief.reader is not None and not brief.around.absent.keys().isdisjoint(brief.reader.seats):
-        return message([lead, said], [*blocks, rich(paragraph(said)), actions("meeting", *row)])
-    items = [item_title(one, words) for one in brief.items if _is_matter(one.item.kind.value, one.item.state.value)]
-    if items:
-        blocks.append(rich(paragraph(words.say("tomorrow-agenda"), bold=True), bullets(items[:MAX_ITEMS])))
-    if said:
-        blocks.append(rich(paragraph(said)))
-    blocks += asked_to_declare(brief, words)
-    return message([lead, *place, *items[:MAX_ITEMS]], [*blocks, actions("meeting", *row)])
+        return None
+    headline, name, place = words.say("tomorrow-headline"), heading(brief, words), where(brief, words)
+    status, replies = coming(brief, words)
+    agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
+    blocks = [header(headline), render_facts(name, [*place, status])]
+    text = [words.say("colon", label=headline, said=name), *place, status]
+    if brief.reader is None or brief.around.absent.keys().isdisjoint(brief.reader.seats):
+        items = [
+            item_title(entry, words)
+            for entry in brief.items
+            if entry.item.state in AHEAD and entry.item.kind not in ALWAYS_THERE
+        ][:MAX_ITEMS]
+        blocks += [rich(paragraph(words.say("tomorrow-agenda"), bold=True), bullets(items))] if items else []
+        blocks += asked_to_declare(brief, words)
+        text += items
+    is_asking = blocks[-1]["type"] == "actions"
+    buttons = actions("meeting", agenda, menu(*replies)) if is_asking else render_buttons("meeting", [*replies, agenda])
+    return message(text, [*blocks, buttons])
 
 
-def _is_matter(kind: str, state: str) -> bool:
-    """Whether an item is still to come, and stands not on every agenda."""
-    return state in AHEAD and kind not in ALWAYS_THERE
+def render_expired(brief: MeetingBrief, _data: Data, words: Words) -> Message:
+    """Replace a reminder that was sent, once its meeting is over or cancelled."""
+    return render_message(brief, words, words.say("tomorrow-headline"), [state_of(brief, words)])

@@ -1,10 +1,11 @@
-"""The page on which somebody chooses how much they are sent."""
+"""The page for choosing how many notifications to get."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.views.components.blocks import Block, actions, bullets, button, paragraph, rich
+from bot.text import strong
+from bot.views.components.blocks import Block, button, section
 from bot.views.components.form import modal
 from storage.facts import Notices
 
@@ -13,11 +14,12 @@ if TYPE_CHECKING:
 
 
 def page(now: Notices, words: Words, *, recorded: bool = False) -> Block:
-    """What holds now, what each choice means, and a button for each of the others."""
-    first = words.say("notices-recorded" if recorded else "notices-now", chosen=words.say(f"notices-{now}"))
-    others = [
-        button(f"notices.{one}", words.say(f"button-notices-{one}"), one.value) for one in Notices if one is not now
-    ]
-    meanings = bullets([words.say(f"notices-{one}-means") for one in Notices])
-    blocks = [rich(paragraph(first), meanings), actions("notices", *others)]
-    return modal("notices", words.say("notices-title"), blocks, close=words.say("close-page"))
+    """Render a row for each choice. The current one has no button."""
+    blocks = []
+    for choice in Notices:
+        name, label = words.say(f"notices-{choice}"), words.say("button-notices-choose")
+        choose = button(f"notices.{choice}", label, choice.value, words.say("colon", label=label, said=name))
+        status = words.say("notices-recorded" if recorded else "notices-now") if choice is now else ""
+        lines = (strong(name), words.say(f"notices-{choice}-means"), status)
+        blocks.append(section(*lines, accessory=None if choice is now else choose))
+    return modal("notices", words.say("go-notify"), blocks, close=words.say("close-page"))

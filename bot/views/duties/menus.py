@@ -1,0 +1,53 @@
+"""The Admin and Settings pages: lists that lead to other screens."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.views.components import languages
+from bot.views.components.blocks import Block, actions, button, menu, section
+from bot.views.components.form import modal
+from bot.views.duties.home import ANY, GO
+from bot.views.duties.rows import render_row
+
+if TYPE_CHECKING:
+    from bot.text import Words
+
+_ADMIN = {
+    "members": ("members",),
+    "terms": ("terms",),
+    "budgets": ("budgets",),
+    "reports": ("report", "attendance", "risks", "groups", "parent"),
+    "publishing": ("publish", "letterhead"),
+    "import": ("earlier", "erase"),
+}
+"""Each row, with the pages that it leads to."""
+_SETTINGS = {"notify": GO, "calendar": "home.calendar", "acting": "home.acting", "votes": "home.votes"}
+
+
+def render_admin(words: Words, *, is_officer: bool) -> Block:
+    blocks = [_render_admin_row(row, pages, words) for row, pages in _ADMIN.items()]
+    if not is_officer:
+        blocks = [section(words.say("home-admin-officers-only"))]
+    blocks.append(actions("start", button("setup.new", words.say("button-home-setup"), ANY)))
+    return modal("page.admin", words.say("button-home-admin"), blocks, close=words.say("close-page"))
+
+
+def _render_admin_row(row: str, pages: tuple[str, ...], words: Words) -> Block:
+    name = words.say(f"home-admin-{row}")
+    if len(pages) == 1:
+        return render_row([name], _render_open(GO, pages[0], name, words))
+    return render_row([name], menu(*(button(GO, words.say(f"go-{page}"), page) for page in pages)))
+
+
+def render_settings(words: Words) -> Block:
+    blocks = [languages.choosing(words)]
+    for page, action in _SETTINGS.items():
+        name = words.say(f"go-{page}")
+        blocks.append(render_row([name], _render_open(action, page, name, words)))
+    return modal("page.settings", words.say("title-settings"), blocks, close=words.say("close-page"))
+
+
+def _render_open(action: str, page: str, name: str, words: Words) -> Block:
+    label = words.say("button-home-open")
+    return button(action, label, page, words.say("colon", label=label, said=name))
