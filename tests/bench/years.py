@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import tempfile
+from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from pathlib import Path
 from statistics import median
 from time import perf_counter
+from unittest.mock import patch
 from urllib.parse import parse_qs, urlsplit
 
 from sqlalchemy import select
@@ -36,8 +39,18 @@ BODIES = 20
 """Of the 32 in the workspace."""
 READERS = 1_000
 LINE = 1.0
+MEMBER = "U0ONECOMMITTEE"
+_HOME_TAB = partial(HomeQuery, tab_only=True)
+
+
+def _home_without_cache(tx, query):
+    with patch("bot.services.duties.task_cache._is_valid", lambda *_: False):
+        return home_of(tx, replace(query, tab_only=True))
+
+
 ASKED = {
-    "Home": (home_of, HomeQuery),
+    "Home, first visit": (_home_without_cache, HomeQuery),
+    "Home": (home_of, _HOME_TAB),
     "/quorate duties": (duties_of, DutiesQuery),
     "/quorate decisions": (register, RegisterQuery),
 }
@@ -97,6 +110,9 @@ async def _lived(world: World, doubled: int) -> None:
     with world.store._engine.database.begin() as connection:
         others = sorted({*connection.scalars(select(officers.c.body))})[BODIES:]
         connection.execute(officers.delete().where(officers.c.body.in_(others), officers.c.person == SECRETARY))
+        seats = t.table_of(t.Seats)
+        ours = seats.c.body == world.body
+        connection.execute(seats.update().where(ours, seats.c.person == PEOPLE["ahp"]).values(person=MEMBER))
         if connection.dialect.name == "postgresql":
             connection.exec_driver_sql("ANALYZE")  # as it does by itself over the years
 
@@ -116,13 +132,15 @@ async def _waits(world: World, said: str) -> None:
     tune_python()
     found = [f"{name} {await _middle(world, *asked):.0f}" for name, asked in ASKED.items()]
     print(f"  {said:<34}{'   '.join(found)}", flush=True)
+    member = [f"{name} {await _middle(world, *ASKED[name], MEMBER):.0f}" for name in ASKED if name.startswith("Home")]
+    print(f"  {'  a member of one committee':<34}{'   '.join(member)}", flush=True)
 
 
-async def _middle(world: World, query, kind) -> float:
+async def _middle(world: World, query, kind, person: str = SECRETARY) -> float:
     times = []
     for _ in range(12):
         began = perf_counter()
-        assert await world.ask(query, kind, SECRETARY)
+        assert await world.ask(query, kind, person)
         times.append((perf_counter() - began) * 1000)
     return median(times[2:])
 

@@ -132,4 +132,4 @@ def test_a_home_page_shows_the_waits_it_was_given():
     home = old("services.briefs:HomeBrief")(person=None, waits=waits, open=(), recent=(), bodies=())
     assert [wait.act for wait in home.waits] == ["vote", "action"]
     pressed = {(b["action_id"], b.get("value")) for b in buttons(view("home:home", home)["blocks"])}
-    assert pressed >= {("vote.for", "D0"), ("action.done", "A0")}
+    assert pressed >= {("task.open", "B0:vote:D0"), ("action.done", "A0")}

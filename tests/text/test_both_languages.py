@@ -11,6 +11,7 @@ from tests.text.test_welsh import PLURALS
 
 SAME = {
     "button-agenda",
+    "button-home-agenda",
     "agenda-label",
     "title-agenda",
     "appoint-person",

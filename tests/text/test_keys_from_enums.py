@@ -42,6 +42,7 @@ NEVER_RENDERED = {
     "votes-ended-{}": {"accepted", "ended"},
 }
 NOT_FROM_AN_ENUM = {
+    "go-{}",
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("button-{}-long", "card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),

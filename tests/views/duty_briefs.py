@@ -2,14 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime
+from itertools import chain
 
-from bot.rules.days.ladder import Ladder
+from bot.rules.days.ladder import Ladder, RungKind
 from bot.services.duties.duty import Duty
 from bot.services.duties.home import HomeBrief
+from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
 from bot.services.duties.lists import BodyDuties, DutiesBrief, DutyLine, SaidLine
 from bot.services.duties.names import SETTLED_BY
+from bot.services.reminders.digests import DigestBrief, DigestLine
+from bot.text import words
+from bot.views.components.blocks import Block, Message
+from bot.views.duties import menus, task
+from bot.views.duties.digest import digest
+from bot.views.duties.home import home
+from bot.views.people import notices
+from storage.facts import Meeting, Notices
 from storage.facts.duties import DutyDone
 from tests.views import briefs as b
 
@@ -29,6 +40,11 @@ VOTE = replace(
 )  # fmt: skip
 ALTERNATE = replace(REVIEW, key="alternate:gp:U0GP", name="alternate", title="General Practice", act="name-alternate")
 OWN = replace(REVIEW, key="peer-review:2026-12-16", name="own", title="Peer Review", clause="")
+SIGNATURE = replace(
+    VOTE, key="signature:D0", name="signature", act="sign", owners=("U0SIGNATORY",), on=date(2026, 12, 9),
+    due=datetime(2026, 12, 10, tzinfo=UTC),
+)  # fmt: skip
+SAY = words("en")
 DONE = DutyDone(
     team="T0", id="DD00000001", body="B0", key=OWN.key, name="own", title=OWN.title, due_on=date(2026, 12, 16),
     person="U0LEAD", note="", at=datetime(2026, 12, 1, tzinfo=UTC),
@@ -62,3 +78,54 @@ def told(own: str = "Peer Review", **more: object) -> dict[str, object]:
     """The data of a message that a duty was said to be done."""
     said = {"done": "DD00000001", "body": own, "name": "own", "title": own, "due_on": "2026-12-16", "words": WORDS}
     return {**said, "person": "U0DEVELOPMENTMANAGER", "note": own, **more}
+
+
+def role(own: str = "Rhydfelin Cluster", *seats: str, **more: object) -> HomeRole:
+    return HomeRole(body=b.body(name=own), terms=b.terms(), seats=seats, **more)
+
+
+def meeting(its_role: HomeRole, **more: object) -> HomeMeeting:
+    held = Meeting(
+        team="T0",
+        id="M0",
+        body="B0",
+        held_at=datetime(2027, 1, 18, 14, tzinfo=UTC),
+        zone="Europe/London",
+        kind="ordinary",
+    )
+    return HomeMeeting(meeting=held, role=its_role, **more)
+
+
+def digest_line(owed: Duty = REVIEW, own: str = "Rhydfelin Cluster", *, yours: bool = True) -> DigestLine:
+    kind = RungKind.OWNER if yours else RungKind.CHAIR
+    return DigestLine(
+        owed=owed, body=b.body(id=owed.body, name=own), zone=owed.zone, kind=kind, yours=yours, late=False
+    )
+
+
+def messages(own: str) -> Iterator[tuple[str, Message]]:
+    lines = (digest_line(replace(VOTE, title=own), own), digest_line(replace(OWN, title=own), own))
+    daily = DigestBrief(person="U0GP", day=date(2026, 12, 15), lines=lines)
+    late = digest_line(replace(SIGNATURE, title=own), own, yours=False)
+    yield "digest", digest(daily, SAY)
+    yield "digest (weekly)", digest(replace(daily, day=date(2026, 12, 14), lines=(*lines, late), is_weekly=True), SAY)
+
+
+def views(own: str) -> Iterator[tuple[str, Block]]:
+    for act in dict.fromkeys(chain(*SETTLED_BY.values())):
+        yield f"home, {act}", home(page(waiting(act, own)), SAY)
+        yield f"task, {act}", task.render_page(task.render_task(waiting(act, own), SAY), "B0:key", SAY)
+    member, chair, secretary = role(own, "gp"), role(own, "lead"), role(own, offices=("secretariat",))
+    votes = [replace(waiting(title=own), owed=replace(waiting(title=own).owed, key=f"vote:D{n}")) for n in range(8)]
+    yield "home", home(page(*votes, roles=(member,), vote=b.opened(title=own), meetings=(meeting(member),)), SAY)
+    now = meeting(chair, is_now=True, can_run=True)
+    yield "home of the Chair", home(page(roles=(chair,), open_votes=(b.opened(title=own),), meetings=(now,)), SAY)
+    overdue = (line(replace(SIGNATURE, title=own), own, late=True, mine=False),) * 4
+    coming = (meeting(secretary, apologies=1, to_ratify=2),)
+    yield "home of the secretary", home(page(roles=(secretary,), overdue=overdue, meetings=coming), SAY)
+    deputy = role(own, deputises=(Deputising(member="U0GP", ends_at=b.CLOSES),))
+    yield "home of a deputy", home(page(roles=(deputy,), names={"U0GP": own}), SAY)
+    yield "home without a committee", home(page(bodies=()), SAY)
+    yield "admin", menus.render_admin(SAY, is_officer=True)
+    yield "settings", menus.render_settings(SAY)
+    yield "notifications", notices.page(Notices.ALL, SAY)

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import dataclasses
-from itertools import chain
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
 from bot.services.decisions.proposal import OpeningBrief
-from bot.services.duties.names import SETTLED_BY
 from bot.services.read_models.decision import RegisterLine
 from bot.services.read_models.explanation import Explanation
 from bot.services.record.signatories import Naming
@@ -17,7 +15,6 @@ from bot.views.components import pages as pages_views
 from bot.views.decisions import opening_form
 from bot.views.decisions.plain import explanation_lines
 from bot.views.decisions.register import register
-from bot.views.duties.home import home
 from bot.views.messages import RENDER
 from bot.views.votes import decision_forms, rulings
 from bot.views.votes import explanation as pages
@@ -163,6 +160,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "channel-alert": {"body_name": own, "key": "cluster", "why": "archived"},
         "item-ruling": item,
         "duty-said": duty_briefs.told(own),
+        "task-reminder": duty_briefs.told(own, task="B0:peer-review:2026-12-16"),
         "abstention-asked": {
             "conflict": "C9",
             "title": own,
@@ -202,6 +200,7 @@ def messages(own: str):
     yield "register", register([line(own), line(own, amount_pence=None)] * 20, SAY)
     yield "register of nothing", register([], SAY)
     yield from acting_briefs.messages(own)
+    yield from duty_briefs.messages(own)
 
 
 def line(own: str, **changes) -> RegisterLine:
@@ -243,14 +242,10 @@ def views(own: str):
     yield "refusal", pages_views.refusal(NO_VOTE, b.terms(), SAY)
     yield "not found", pages_views.not_found(SAY)
     yield "nothing to open", pages_views.nothing_to_open(SAY)
-    for act in dict.fromkeys(chain(*SETTLED_BY.values())):
-        yield f"home, {act}", home(duty_briefs.page(duty_briefs.waiting(act, own)), SAY)
-    waits = (duty_briefs.waiting(title=own),) * 20
-    yield "home", home(duty_briefs.page(*waits, open=(line(own),), recent=(line(own),)), SAY)
+    yield from duty_briefs.views(own)
     yield from interest_briefs.views(own)
     yield from vote_briefs.views(own, SAY)
     yield from acting_briefs.views(own)
-    yield "home of nobody", home(duty_briefs.page(bodies=()), SAY)
 
 
 def lines(own: str) -> list[str]:

@@ -21,7 +21,8 @@ from tests.views import briefs as b
 from tests.views.reading import buttons
 from tests.views.test_safe import HOSTILE, _no_harm
 
-SAY, NOW = words(), datetime(2026, 11, 24, 9, tzinfo=UTC)
+NOW = datetime(2026, 11, 24, 9, tzinfo=UTC)
+SAY = words().at(NOW)
 HELD = datetime(2026, 12, 3, 14, tzinfo=UTC)
 SITE = "https://quorate.example.org"
 
@@ -51,47 +52,47 @@ def lines(message):
     return message.text.split("\n")
 
 
-def test_every_line_says_when_and_what_and_where_it_stands_in_the_terms():
+def test_every_line_says_when_and_what():
     assert lines(calendar(brief(*everything()), SAY, site=SITE)) == [
-        "Thursday 3 December 2026 at 14:00 GMT: Additional meeting, Cluster (notice given on Tuesday 24 November 2026)",
-        "Wednesday 25 November 2026: Last day to give notice: Additional meeting on Thursday 3 December 2026 (clause 5.1).",
-        "Friday 27 November 2026: Agenda items close for the meeting on Thursday 3 December 2026 (clause 5.5).",
-        "Friday 27 November 2026: Agenda and papers go out for the meeting on Thursday 3 December 2026 (clause 5.5).",
-        "Friday 27 November 2026: Draft minutes of the meeting on Thursday 3 December 2026 go out (clause 5.5).",
-        "Thursday 3 December 2026 at 14:00 GMT: Votes close on cluster-2026-1: Cluster",
-        "Thursday 3 December 2026 at 14:00 GMT: Cancelled: Additional meeting",
-        "Thursday 3 December 2026 at 14:00 GMT: Withdrawn: Votes close on cluster-2026-2: Cluster",
+        "Thu 3 Dec, 2pm: Additional meeting, Cluster (notice given on 24 Nov)",
+        "Wed 25 Nov: Last day to give notice: Additional meeting on 3 Dec",
+        "Fri 27 Nov: Agenda items due for 3 Dec",
+        "Fri 27 Nov: Agenda and papers due for 3 Dec",
+        "Fri 27 Nov: Draft minutes of 3 Dec due",
+        "Thu 3 Dec, 2pm: Voting closes: Cluster (cluster-2026-1)",
+        "Thu 3 Dec, 2pm: Cancelled: Additional meeting",
+        "Thu 3 Dec, 2pm: Withdrawn: Voting closes: Cluster (cluster-2026-2)",
     ]
 
 
 def test_moments_are_shown_by_the_readers_own_clock():
     shown = json.dumps(calendar(brief(entry()), SAY, site=SITE).blocks)
     assert f'"timestamp": {int(HELD.timestamp())}' in shown
-    assert "Thursday 3 December 2026 at 14:00 GMT" in shown
+    assert "Thu 3 Dec, 2pm" in shown
 
 
 def test_with_several_bodies_each_line_names_its_own():
     two = brief(entry(), here=None, bodies=(b.body(), b.body(id="B1", name="Another")))
-    assert f"GMT: {b.body().name}: Additional meeting" in calendar(two, SAY, site=SITE).text
+    assert f"2pm: {b.body().name}: Additional meeting" in calendar(two, SAY, site=SITE).text
 
 
 def test_an_empty_calendar_says_so_and_a_long_one_how_many_more_there_are():
     assert "Nothing is planned yet." in calendar(brief(), SAY, site=SITE).text
     long = calendar(brief(*(entry(uid=f"meeting-{n}") for n in range(60))), SAY, site=SITE)
     assert len(lines(long)) == 25
-    assert "35 more stand in the calendar below." in json.dumps(long.blocks)
+    assert "The calendar link has 35 more." in json.dumps(long.blocks)
 
 
 def test_an_address_can_be_made_and_one_that_is_there_be_made_anew_or_stopped():
-    row = [one["text"]["text"] for one in buttons(calendar(brief(), SAY, site=SITE).blocks)]
+    row = [one["accessibility_label"] for one in buttons(calendar(brief(), SAY, site=SITE).blocks)]
     name = b.body().name
-    assert row == ["Make my calendar address: all my bodies", f"Make my calendar address: {name}"]
+    assert row == ["Get calendar link: All your committees", f"Get calendar link: {name}"]
     alive = calendar(brief(alive=frozenset({"", "B0"})), SAY, site=SITE)
-    assert [one["text"]["text"] for one in buttons(alive.blocks)] == [
-        "Make my calendar address again: all my bodies", "Stop my calendar address: all my bodies",
-        f"Make my calendar address again: {name}", f"Stop my calendar address: {name}",
+    assert [one["accessibility_label"] for one in buttons(alive.blocks)] == [
+        "Replace link: All your committees", "Turn off link: All your committees",
+        f"Replace link: {name}", f"Turn off link: {name}",
     ]  # fmt: skip
-    assert all("confirm" in one for one in buttons(alive.blocks) if one["text"]["text"].startswith("Make"))
+    assert all("confirm" in one for one in buttons(alive.blocks) if one["text"]["text"].startswith("Replace"))
     assert {one["value"] for one in buttons(alive.blocks)} == {"all", "B0"}
 
 
@@ -103,10 +104,10 @@ def test_without_a_public_address_it_says_what_to_set_and_what_was_made_can_stil
 
 def test_the_address_is_shown_to_be_copied_and_said_to_be_secret():
     link = f"{SITE}/calendar/7Q3F7Q3F7Q/{'x' * 43}.ics"
-    view = address("all my bodies", link, SAY)
+    view = address("All your committees", link, SAY)
     check_view(view, kind="modal")
-    assert {"type": "text", "text": link} in [e for block in view["blocks"] for p in block["elements"] if "elements" in p for e in p["elements"]]  # fmt: skip
-    assert "You see it only this once." in json.dumps(view)
+    assert {"type": "text", "text": link} in [e for block in view["blocks"] for p in block.get("elements", ()) if "elements" in p for e in p["elements"]]  # fmt: skip
+    assert "This link is shown only once." in json.dumps(view)
 
 
 @pytest.mark.parametrize("own", HOSTILE)

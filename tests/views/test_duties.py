@@ -1,10 +1,10 @@
-"""Duties as people read them: what, by when, by which clause, who owes it, and the button that settles it."""
+"""The words and buttons for tasks, the full list, and the Mark as done form."""
 
 from __future__ import annotations
 
 import json
 from dataclasses import replace
-from datetime import date
+from datetime import UTC, date, datetime
 
 import pytest
 
@@ -21,7 +21,7 @@ from bot.views.messages import RENDER
 from tests.views import duty_briefs as d
 from tests.views.reading import buttons, read
 
-SAY, CYMRAEG = words("en"), words("cy")
+SAY, CYMRAEG = words("en").at(datetime(2026, 12, 1, tzinfo=UTC)), words("cy")
 LONG = "Ŵyn " * 200
 
 
@@ -32,29 +32,16 @@ def labels(blocks):
 @pytest.mark.parametrize(
     ("owed", "late", "said"),
     [
-        (d.REVIEW, False, "Review the terms of reference – by Wednesday 16 December 2026 (clause 7.1)"),
-        (d.REVIEW, True, "Review the terms of reference – missed: not done by Wednesday 16 December 2026 (clause 7.1)"),
-        (
-            d.PAPERS,
-            False,
-            "Send out the agenda and papers for the meeting on Thursday 14 January 2027 – by Wednesday 16 December 2026",
-        ),
-        (
-            d.PAPERS,
-            True,
-            "Send out the agenda and papers for the meeting on Thursday 14 January 2027 – late, it was due by Wednesday",
-        ),
-        (
-            d.VOTE,
-            False,
-            "Vote on “Wound clinic” – by Wednesday 16 December 2026 at 17:00 GMT (clause 3.2.4)",
-        ),
-        (d.ALTERNATE, False, "Name a deputy for the seat: General Practice"),
-        (d.OWN, False, "Peer Review – by Wednesday 16 December 2026"),
+        (d.REVIEW, False, "Review the terms of reference · Due Wed 16 Dec"),
+        (d.REVIEW, True, "Review the terms of reference · ⚠️ Overdue since 16 Dec"),
+        (d.PAPERS, False, "Send papers for 14 Jan · Due Wed 16 Dec"),
+        (d.VOTE, False, "Vote: Wound clinic · Voting closes Wed 16 Dec, 5pm"),
+        (d.ALTERNATE, False, "Name a deputy: General Practice · Due Wed 16 Dec"),
+        (d.OWN, False, "Peer Review · Due Wed 16 Dec"),
     ],
 )
-def test_a_line_says_what_is_owed_by_when_and_by_which_clause_in_the_bodys_own_words(owed, late, said):
-    assert duty_line(owed, SAY, late=late).startswith(said)
+def test_a_line_has_the_task_and_its_deadline_in_the_committees_own_words(owed, late, said):
+    assert duty_line(owed, SAY, late=late) == said
     assert duty_line(owed, CYMRAEG, late=late)
 
 
@@ -80,32 +67,28 @@ def test_the_list_begins_with_what_the_reader_owes_then_what_everybody_does_the_
     late = replace(d.PAPERS, owners=("U0GP",))
     message = duty_pages.duties(d.brief(d.line(), d.line(late, late=True, mine=False)), SAY)
     told = read(message.blocks)
-    assert told[0] == "For you to do"
-    assert told[1].startswith("- Review the terms of reference")
-    assert "To do within the next month, or late: 2. Late: 1." in told
-    first, second = [line for line in told if "Waiting for" in line]
-    assert "late" in first
-    assert first.endswith("Waiting for @U0GP.")
-    assert second.endswith("Waiting for @U0DEVELOPMENTMANAGER.")
-    assert labels(message.blocks) == ["Say what became of it", "That is wrong: take it back"]
+    assert told[:6] == [
+        *("Your tasks", "Review the terms of reference", "Due Wed 16 Dec"),
+        *("Rhydfelin Cluster", "@U0GP: Send Rhydfelin Cluster papers", "Due 16 Dec"),
+    ]
+    assert labels(message.blocks) == ["Mark as done", "Remind", "Reopen task"]
     check_message(message.blocks)
 
 
 def test_what_each_owes_alike_is_said_once_with_all_who_owe_it():
     votes = [replace(d.PAPERS, key=f"papers:{who}", owners=(who,)) for who in ("U0GP", "U0AHP")]
     told = read(duty_pages.duties(d.brief(*[d.line(one, mine=False) for one in votes]), SAY).blocks)
-    (said,) = [line for line in told if "Waiting for" in line]
-    assert said.endswith("Waiting for @U0GP and @U0AHP.")
+    assert [line for line in told if "papers" in line] == [
+        "- @U0GP and @U0AHP: Send papers for 14 Jan · Due Wed 16 Dec"
+    ]
 
 
 def test_a_member_sees_nobody_elses_duties():
     brief = replace(d.brief(d.line(), runs=False), said=(SaidLine(done=d.DONE),))
     message = duty_pages.duties(brief, SAY)
-    assert not any("everybody" in one for one in read(message.blocks))
-    assert labels(message.blocks) == ["Say what became of it", "That is wrong: take it back"]
-    assert (
-        read(duty_pages.duties(d.brief(runs=False), SAY).blocks)[1] == "You have nothing to do within the next month."
-    )
+    assert "Rhydfelin Cluster" not in read(message.blocks)
+    assert labels(message.blocks) == ["Mark as done", "Reopen task"]
+    assert read(duty_pages.duties(d.brief(runs=False), SAY).blocks)[1] == "You have nothing due in the next month."
 
 
 def test_the_form_asks_which_duty_and_takes_a_note():
@@ -129,8 +112,8 @@ def test_of_what_was_missed_time_and_again_one_says_it_of_all_or_of_one():
     which = next(block for block in view["blocks"] if block.get("block_id") == "duty")["element"]
     assert [(one["value"], one["text"]["text"]) for one in which["options"]] == [
         ("B0:terms-review:2026-12-16|all", "All 2: Review the terms of reference (cluster)"),
-        ("B0:terms-review:2026-12-16", "Wednesday 16 December 2026: Review the terms of reference (cluster)"),
-        ("B0:terms-review:2025-12-16", "Tuesday 16 December 2025: Review the terms of reference (cluster)"),
+        ("B0:terms-review:2026-12-16", "16 Dec: Review the terms of reference (cluster)"),
+        ("B0:terms-review:2025-12-16", "16 Dec 2025: Review the terms of reference (cluster)"),
     ]
     assert which["initial_option"] == which["options"][0]
 
@@ -143,18 +126,19 @@ def test_whether_it_is_needed_is_asked_only_where_nothing_hangs_on_it(name, aske
 
 def test_whoever_presides_reads_that_something_is_not_needed_and_of_how_many():
     message = RENDER["duty-said"](None, d.told(needed=False, count=3), SAY)
-    said = "@U0DEVELOPMENTMANAGER says that this is no longer needed in Peer Review: Peer Review, 3 times"
-    assert read(message.blocks)[0].startswith(said)
+    assert read(message.blocks)[:3] == [
+        "Peer Review",
+        "3 overdue tasks",
+        "Marked as no longer needed by @U0DEVELOPMENTMANAGER",
+    ]
 
 
 def test_whoever_presides_reads_who_said_it_with_what_and_can_take_it_back_until_it_was():
     message = RENDER["duty-said"](None, d.told(), SAY)
-    assert read(message.blocks)[0] == (
-        "@U0DEVELOPMENTMANAGER says that this is done in Peer Review: Peer Review (due by Wednesday 16 December 2026)."
-    )
-    assert labels(message.blocks) == ["That is wrong: take it back"]
+    assert read(message.blocks)[:3] == ["Peer Review", "Due 16 Dec", "Marked as done by @U0DEVELOPMENTMANAGER"]
+    assert labels(message.blocks) == ["Reopen task"]
     undone = RENDER["duty-said"](None, d.told(undone=True), SAY)
-    assert read(undone.blocks)[-1] == "This was taken back: it is still to be done."
+    assert read(undone.blocks)[3] == "Task reopened. It’s still to do."
     assert buttons(undone.blocks) == []
 
 
@@ -173,11 +157,11 @@ def test_however_much_there_is_slack_takes_it_and_no_words_of_others_become_a_ma
 
 @pytest.mark.parametrize(("owed", "more"), [(20, 0), (21, 1), (40, 20), (41, 21)])
 def test_a_list_that_is_cut_says_how_many_more_there_are(owed, more):
-    lines = tuple(d.line(replace(d.REVIEW, key=f"terms-review:{n}", title=str(n))) for n in range(owed))
+    lines = tuple(d.line(replace(d.OWN, key=f"own:{n}", title=str(n))) for n in range(owed))
     said = read(duty_pages.duties(d.brief(*lines, runs=False), SAY).blocks)
     assert (f"{more} more, due later." in said) is bool(more)
     of_body = "\n".join(read(duty_pages.duties(d.brief(*lines), SAY).blocks))
-    assert (f"{owed - 40} more, due later." in of_body.split("what everybody has to do")[1]) is (owed > 40)
+    assert (f"{owed - 40} more, due later." in of_body.split("\nRhydfelin Cluster\n")[1]) is (owed > 40)
 
 
 def test_draft_minutes_can_be_read_where_one_says_that_they_are_accurate():

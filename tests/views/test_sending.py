@@ -12,6 +12,7 @@ from tests.views import briefs as b
 from tests.views.reading import read
 
 SAY = words()
+PURPOSES = {"approve": "approval", "note": "noting", "nothing": "information"}
 HELD = "2027-02-25T14:00:00+00:00"
 
 
@@ -28,13 +29,13 @@ def went(**changes):
 
 
 def test_whoever_sends_it_reads_on_which_agenda_it_is():
-    assert "on the agenda of the meeting on Thursday 25 February 2027" in "\n".join(went())
-    assert "the next meeting that is called" in "\n".join(went(held_at=""))
+    assert "on the agenda for Thu 25 Feb" in "\n".join(went())
+    assert "the next meeting’s agenda" in "\n".join(went(held_at=""))
 
 
 def test_for_a_body_outside_there_is_a_text_to_send_and_to_whom():
     said = "\n".join(went(here=False, email="board@example.org", held_at=""))
-    assert "Please send this text to board@example.org" in said
+    assert "Send this text to board@example.org" in said
     assert "No fault." in said
 
 
@@ -49,8 +50,8 @@ def test_those_who_get_it_read_what_is_asked(asks):
         "zone": "Europe/London",
     }
     message = sending.came(None, data, SAY)
-    assert ("25 February" in message.text) is (asks != "nothing")
-    assert SAY.say(f"report-came-{asks}", body="North", title="Update") in message.text
+    assert ("25 Feb" in message.text) is (asks != "nothing")
+    assert message.text.startswith(f"For {PURPOSES[asks]}, from North: Update")
 
 
 @pytest.mark.parametrize("became", ["approved", "not-approved", "noted", "discussed", "reviewed"])
@@ -68,8 +69,8 @@ def test_what_became_of_it_is_one_sentence_for_each_end(became):
 
 def test_without_a_body_above_the_form_says_how_to_name_one():
     brief = SendingBrief(body=b.body(), to=None, owed=(), chosen=None, decided=(), budgets=(), refusal=None)
-    assert "/quorate parent" in "\n".join(read(sending.sending(brief, SAY)["blocks"]))
+    assert "under Admin, Reports" in "\n".join(read(sending.sending(brief, SAY)["blocks"]))
     outside = SendingBrief(
         body=b.body(), to=Above(name="Board"), owed=(), chosen=None, decided=(), budgets=(), refusal=None
     )
-    assert "not in this Slack" in "\n".join(read(sending.sending(outside, SAY)["blocks"]))
+    assert "isn’t in this workspace" in "\n".join(read(sending.sending(outside, SAY)["blocks"]))

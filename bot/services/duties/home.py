@@ -173,6 +173,7 @@ def _load_tab(tx: Transaction, person: str, now: datetime, *, use_cache: bool) -
     tasks, roles = select_for_home(tx, lines, person, now), list_roles(tx, bodies, person)
     chased = {role.body.id for role in roles if role.is_officer and is_chair_or_secretary(tx, role.body, person)}
     overdue = merge_owners(line for line in lines if line.late and not line.mine and line.body.id in chased)
+    overdue = tuple(sorted(overdue, key=lambda line: not line.owed.decision))  # These hold up a decision.
     first_vote = next(
         (tx.decision(line.owed.decision) for line in tasks if line.owed.name in {"vote", "consent"}), None
     )

@@ -72,6 +72,6 @@ def repeats_request(tx: Transaction, query: RepeatQuery) -> bool:
     """Return whether the person was asked for the same vote minutes ago, as when both were held up by downtime."""
     message = query.message
     same_vote = message.key.rpartition(f":{message.data['slot']}")[0] + ":"
-    since = (tx.now() - MINUTES_AGO).timestamp()
+    now, window = tx.now().timestamp(), MINUTES_AGO.total_seconds()
     sent = tx.sent_requests(message.decision or "", message.to)
-    return any(key.startswith(same_vote) and float(stamp) > since for key, stamp in sent.items())
+    return any(key.startswith(same_vote) and abs(now - float(stamp)) < window for key, stamp in sent.items())

@@ -78,8 +78,8 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "second": (("handover.agree", "button-handover-agree"), ("handover.decline", "button-handover-decline")),
     "appoint": (("members.appoint", "button-task-appoint"),),
     "action": (("action.done", "button-done"),),
-    "call-asked": (("petition.call", "button-petition-call"),),
-    "proposal": (("proposal.take", "button-proposal-take"), ("proposal.decline", "button-proposal-decline")),
+    "call-asked": (("petition.call", "button-set-date"),),
+    "proposal": (("proposal.take", "submit-opening"), ("proposal.decline", "submit-proposal-decline")),
     "duty-done": (("duty.done", "button-done"),),
 }
 """The buttons that settle a duty by its act; what it is about is their value."""

@@ -167,7 +167,7 @@ def render_footer(brief: HomeBrief, words: Words, visit: str = "") -> list[Block
         tools.append(button("home.admin", words.say("button-home-admin"), ANY))
     personal = []
     if members and brief.vote is None:
-        personal.append(button("interest.declare", words.say("button-declare-interest"), members[0].body.id))
+        personal.append(button("interest.declare", words.say("button-declare-interest"), ANY))
         if any(role.seats for role in members):
             personal.append(button("away.open", words.say("button-away"), ANY))
     destinations = (button(action, words.say(f"go-{page}"), page) for action, page in _DESTINATIONS)

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from datetime import date, datetime, timedelta
 from unittest.mock import patch
 
+import aiohttp
 import pytest
 
 from bot.delivery import outbox as delivery
@@ -15,10 +17,12 @@ from tests.clauses.room import Room
 from tests.stories.workspace import open_prepared_workspace, shown
 
 MEMBER = "AHP"
-MAX_MESSAGES = {MEMBER: 40, "LEAD": 150, "SECRETARY": 135}
+MAX_MESSAGES = {MEMBER: 40, "LEAD": 100, "SECRETARY": 100}
 """Messages of their own in a year; what the Lead and the secretary leave undone here, they are reminded of."""
 MEETINGS = tuple(date(2027, month, 11) for month in (1, 3, 5, 7, 9, 11))
 VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
+PREPARATION = {"papers", "agenda", "call-for-items", "declarations", "apologies-cover", "chair-cover", "stand-down"}
+ENTRY = re.compile(r"(\S+): (\S+) for the \w+, due (\d{4}-\d\d-\d\d)")
 
 
 @pytest.fixture
@@ -69,13 +73,41 @@ def firsts(room, who):
     return Counter(shown(one).partition("\n")[0][:60] for one in room.slack.dms(f"U0{who}"))
 
 
+async def read_timeline(room):
+    async with aiohttp.ClientSession() as session, session.get(f"{room.slack.url}/desk/timeline") as response:
+        return [line for line in (await response.json())["lines"] if line["what"] == "message"]
+
+
+def list_reminders_of_past_meetings(lines):
+    """Return the digest entries that still raise a meeting's preparation, or its start, once it is over."""
+    entries = [(line["at"], entry) for line in lines if line["kind"] == "digest" for entry in line["why"]["duties"]]
+    parsed = [(date.fromisoformat(at[:10]), *ENTRY.match(entry).groups()) for at, entry in entries]
+    cluster = [(day, name, date.fromisoformat(due)) for day, body, name, due in parsed if body == "cluster"]
+    assert {name for _, name, _ in cluster} >= {"papers", "call-for-items"}, "the reminders that the terms set"
+    return [
+        (day, name) for day, _, name, due in parsed if name in {"begin", "items-asked"} and day.isoformat() > due
+    ] + [
+        (day, name)
+        for day, name, due in cluster
+        if name in PREPARATION and any(due <= meeting < day for meeting in MEETINGS)
+    ]
+
+
 async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     """A member, the Lead and the secretary, who does this for two other bodies as well."""
     for day in sorted((*MEETINGS, *VOTES)):
         await (meets if day in MEETINGS else votes)(room, day)
     await room.days_go_by(date(2027, 11, 23))
     heard = {who: firsts(room, who) for who in MAX_MESSAGES}
-    assert heard[MEMBER].total() > len(MEETINGS) + len(VOTES), "what the member had to know never came"
+    lines = await read_timeline(room)
+    print(
+        {who: Counter(line["kind"] for line in lines if line["to"]["id"] == f"U0{who}") for who in MAX_MESSAGES},
+        {w: t.total() for w, t in heard.items()},
+    )  # TEMP
+    kinds = Counter(line["kind"] for line in lines if line["to"]["id"] == f"U0{MEMBER}")
+    assert all(kinds[kind] >= len(MEETINGS) for kind in ("meeting-notice", "meeting-tomorrow", "minutes-draft"))
+    assert kinds["reminder"] >= len(VOTES)
+    assert list_reminders_of_past_meetings(lines) == []
     many = {
         who: f"{told.total()} {told.most_common(12)}" for who, told in heard.items() if told.total() > MAX_MESSAGES[who]
     }

@@ -98,7 +98,7 @@ def test_a_duty_to_rule_after_the_close_has_the_same_two_buttons():
         ("conflict.rule.take-part", "C000000001", True),
         ("conflict.rule.speak", "C000000001", True),
     ]
-    assert "rule on the conflict that Huw Bevan (Dental) declared on “" in duty_name(owed, SAY)
+    assert duty_name(owed, SAY) == "Rule on Huw Bevan’s interest: Wound clinic"
     assert all("Huw Bevan (Dental) declared" in one["confirm"]["text"]["text"] for one in drawn)
 
 

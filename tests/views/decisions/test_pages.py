@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from bot.views.decisions.register import register
-from bot.views.duties.home import home
 from storage.facts import DecisionState
 from tests.views import briefs as b
 from tests.views import every
@@ -26,11 +25,3 @@ def test_the_register_gives_each_decision_its_state_and_a_button():
         ),
     ]
     assert [one["action_id"] for one in buttons(drawn.blocks)] == ["decision.needed", "decision.explain", "file.ask"]
-
-
-def test_the_home_page_begins_with_what_waits():
-    view = dict(every.views("Clinic"))["home"]
-    said = read(view["blocks"])
-    assert said[:2] == ["Waiting for you", "- Vote on “Clinic” by Wednesday 16 December 2026 at 17:00 GMT."]
-    nobody = home(every.duty_briefs.page(bodies=()), SAY)
-    assert "Nothing is waiting for you." in read(nobody["blocks"])

@@ -8,7 +8,7 @@ import pytest
 
 from bot.slack_simulator.blocks.surfaces import check_message
 from bot.text import words
-from bot.views.messages import AT_MEETINGS
+from bot.views.messages import AT_MEETINGS, render
 from storage.facts import PresenceState
 from tests.views.meetings.around_briefs import with_around
 from tests.views.meetings.meeting_briefs import SAY, called, closed, presences, reader
@@ -33,16 +33,16 @@ def test_it_says_what_where_and_on_what_and_asks_about_conflicts_and_whether_one
     told = TOMORROW(mine(absent={}), {}, SAY)
     check_message(told.blocks)
     said = read(told.blocks)
-    assert said[0] == "Additional meeting of Rhydfelin Cluster"
+    assert said[0] == "Meeting reminder"
     assert "Where: Winter pressures" in said
     assert "- For ratification: “Winter pressures” (cluster-2026-3)" in said
     assert "- Declarations of interest" not in said
     assert "Do you have an interest in anything on the agenda?" in said
     assert acts(told) == [
         *("meeting.nothing-to-declare", "item.conflict"),
-        *("meeting.come", "meeting.apologies", "agenda.show"),
+        *("agenda.show", "meeting.come", "away.open"),
     ]
-    assert told.text.startswith("Additional meeting of Rhydfelin Cluster: Thursday 3 December 2026 at 14:00 GMT")
+    assert told.text.startswith("Meeting reminder: Rhydfelin Cluster")
 
 
 def test_whoever_has_answered_is_not_asked_again():
@@ -62,6 +62,7 @@ def test_whoever_has_sent_apologies_can_take_them_back_and_is_asked_nothing():
 
 @pytest.mark.parametrize("language", ["en", "cy"])
 def test_once_the_meeting_is_over_it_asks_nothing(language):
-    told = TOMORROW(closed(), {}, words(language))
+    assert TOMORROW(closed(), {}, words(language)) is None
+    told = render("meeting-tomorrow", closed(), {}, (words(language),), again=True)
     assert acts(told) == []
     assert words(language).say("meeting-state-closed") in told.text

@@ -1,0 +1,140 @@
+"""Home through Slack's API: each button opens its task, and the pages behind Go to… and Admin."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+
+import pytest
+
+from bot.delivery import outbox as delivery
+from tests.stories.workspace import open_prepared_workspace, shown
+from tests.views.reading import buttons, read
+
+LEAD, SECRETARY, MEMBER, SIGNATORY = "U0LEAD", "U0SECRETARY", "U0DENTAL", "U0SIGNATORY"
+
+
+@pytest.fixture
+async def workspace(tmp_path, monkeypatch):
+    monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
+    async with open_prepared_workspace(tmp_path) as opened:
+        yield opened
+
+
+def home_blocks(workspace, user):
+    """Return Home as it was last published, without opening it again."""
+    return workspace.slack.stage.modals.homes[user].blocks
+
+
+def window(workspace, user):
+    return "\n".join(read(workspace.slack.view(user)["blocks"]))
+
+
+async def press_row(workspace, user, words):
+    blocks = (await workspace.slack.home(user))["blocks"]
+    assert words in read(blocks), read(blocks)
+    row = next(block for block in blocks if words in read([block]))
+    await workspace.slack.press_view(user, row["accessory"]["action_id"], block_id=row["block_id"], home=True)
+
+
+async def choose(workspace, user, block, command, *, home):
+    """Press a button, or choose it from its block's menu. Return the title of the page that opens, and close that."""
+    slack, action = workspace.slack, command["action_id"]
+    if command["type"] == "option":
+        await slack.press_view(user, "menu", f"{action}|{command['value']}", block_id=block["block_id"], home=home)
+    else:
+        await slack.press_view(user, action, block_id=block["block_id"], home=home)
+    view = slack.view(user)
+    assert view["callback_id"] not in {"page.admin", "page.incident"}, command
+    assert "fault" not in str(view), command
+    await slack.close(user)
+    return view["title"]
+
+
+async def test_go_to_opens_each_page_and_is_cleared_so_that_it_works_twice_running(workspace):
+    def find_menu():
+        return next(block for block in home_blocks(workspace, MEMBER) if block["block_id"].startswith("go-to"))
+
+    await workspace.slack.home(MEMBER)
+    commands, titles = buttons([find_menu()]), []
+    for command in (commands[0], *commands):
+        menu = find_menu()
+        titles.append(await choose(workspace, MEMBER, menu, command, home=True))
+        await workspace.until(lambda used=menu: find_menu()["block_id"] != used["block_id"], "a new menu")
+    assert titles[:2] == ["Decision log"] * 2
+    assert len(set(titles)) == 7
+
+
+async def test_admin_leads_to_each_of_its_pages_and_is_only_for_officers(workspace):
+    slack = workspace.slack
+    await slack.home(LEAD)
+    await slack.press_view(LEAD, "home.admin", home=True)
+    admin = slack.view(LEAD)["blocks"]
+    assert read(admin) == [
+        "Members and officers", "Terms of reference", "Budgets", "Reports", "Publishing", "Import and erase",
+    ]  # fmt: skip
+    titles = [
+        await choose(workspace, LEAD, row, command, home=False) for row in admin[:6] for command in buttons([row])
+    ]
+    assert len(set(titles)) == len(titles) == 12
+    assert "Admin" not in titles
+    await slack.command(MEMBER, slack.dm_channel(MEMBER), "/quorate admin")
+    assert window(workspace, MEMBER) == "Admin is for a committee’s Chair and secretary."
+
+
+async def test_a_ruling_is_given_from_its_row_and_the_open_task_shows_the_outcome(workspace):
+    await workspace.tap(MEMBER, "conflict.declare")
+    await workspace.fill_in(MEMBER, kind="financial", nature="My practice would rent the room out.")
+    await press_row(workspace, LEAD, "Rule on Huw Bevan’s interest")
+    before = window(workspace, LEAD)
+    assert "My practice would rent the room out." in before
+    await workspace.slack.press_view(LEAD, "conflict.rule.speak")
+    await workspace.until(lambda: window(workspace, LEAD) != before, "the outcome")
+    assert "speak" in window(workspace, LEAD)
+    await workspace.until(lambda: "Rule on" not in str(home_blocks(workspace, LEAD)), "Home without the task")
+
+
+async def test_a_vote_is_cast_from_the_list_and_moves_to_open_votes(workspace):
+    slack = workspace.slack
+    await slack.home(MEMBER)
+    await slack.command(MEMBER, slack.dm_channel(MEMBER), "/quorate duties")
+    await workspace.answer(MEMBER, "Your tasks", "task.open")
+    await slack.press_view(MEMBER, "vote.for")
+    await workspace.until(lambda: "vote.for" not in str(slack.view(MEMBER)), "the task without its buttons")
+    lines = read((await slack.home(MEMBER))["blocks"])
+    assert lines[lines.index("Open votes") + 3] == "6 of 12 have voted, including you"
+
+
+async def test_the_secretary_reminds_the_signatory_once_and_they_sign_from_the_reminder(workspace):
+    slack = workspace.slack
+    for user in (LEAD, MEMBER, "U0AHP", "U0OPTOMETRY", "U0THIRDSECTOR"):
+        await workspace.tap(user, "vote.for")
+    closes = next(at for moment, at in (await workspace.moments()).items() if moment.endswith(":close"))
+    for days in (0, 9):
+        await workspace.move(
+            to=(datetime.fromisoformat(closes) + timedelta(days=days, minutes=1)).isoformat(), settle=True
+        )
+    for _ in range(2):
+        await press_row(workspace, SECRETARY, "Alun Griffiths: signature")
+        assert window(workspace, SECRETARY).startswith("Reminder sent to Alun Griffiths.")
+        await slack.close(SECRETARY)
+    await workspace.move(seconds=1, settle=True)
+    assert sum("sent this reminder" in shown(message) for message in slack.dms(SIGNATORY)) == 1
+    await workspace.answer(SIGNATORY, "sent this reminder", "task.open")
+    await slack.press_view(SIGNATORY, "signature.sign")
+    await workspace.until(lambda: "signature.sign" not in str(slack.view(SIGNATORY)), "the signed request")
+    assert "signature" not in "\n".join(read((await slack.home(SECRETARY))["blocks"]))
+
+
+async def test_after_downtime_a_held_request_and_its_reminder_are_one_message(workspace):
+    async def count_requests(at):
+        world = workspace.slack.world
+        world.offset = at.timestamp() - world.clock()
+        await workspace.move(to=at.isoformat(), settle=True)
+        return sum("Flu posters" in message["text"] for message in workspace.slack.dms(MEMBER))
+
+    await workspace.move(to="2026-12-01T22:00:00+00:00", settle=True)
+    await workspace.slack.command(LEAD, "C0CLUSTER", "/quorate open")
+    form = {"title": "Flu posters", "text": "That we print them.", "date": "2026-12-04", "time": "17:00"}
+    assert not (await workspace.fill_in(LEAD, **form)).errors
+    assert await count_requests(datetime.fromisoformat("2026-12-01T23:00:00+00:00")) == 0
+    assert await count_requests(datetime.fromisoformat("2026-12-03T17:30:00+00:00")) == 1
