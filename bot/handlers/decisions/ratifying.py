@@ -2,17 +2,33 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from functools import partial
+from typing import Any
 
-from bot.handlers.core.answers import open_decision_modal, respond_to_form
+from bot.handlers.core.answers import open_decision_modal, render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import read_meeting_brief, refresh_parent_modal
+from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
+from bot.services.common.fields import FieldErrors
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
+from bot.services.meetings.ratification_outcomes import Answer as OutcomeAnswer
+from bot.services.meetings.ratification_outcomes import (
+    ItemOutcome,
+    PendingQuery,
+    PendingRatifications,
+    RecordOutcomes,
+    find_pending,
+    name_field,
+    record_outcomes,
+)
 from bot.services.people import meeting_facts
 from bot.services.read_models import meeting as meetings
-from bot.views.votes import decision_forms
+from bot.views.components import pages
+from bot.views.components.fields import asked_how
+from bot.views.votes import decision_forms, outcome_form
 from storage.facts import SittingState
 
 
@@ -67,5 +83,62 @@ def _seats(tap: Interaction, field: str) -> tuple[str, ...]:
     return tuple(seat for seat in tap.entered(field).split(",") if seat)
 
 
-ACTIONS = {"ratification.ratified": ask, "ratification.refused": ask}
-VIEWS = {"ratification.ratified": record, "ratification.refused": record}
+async def open_outcome_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    pending = await desk.read(find_pending, PendingQuery(act=tap.act, about=tap.value))
+    await desk.open_modal(tap, await _render_outcome_form(desk, tap, pending))
+    return None
+
+
+async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Record the form's outcomes. If one of them is a vote whose fields are not shown yet, add those first."""
+    pending = await desk.read(find_pending, PendingQuery(act=tap.act, about=tap.value))
+    entered, words = tap.all_entered, await desk.words(tap)
+    view = await _render_outcome_form(desk, tap, pending, entered)
+    fields = [block["block_id"] for block in view["blocks"] if block["type"] == "input"]
+    if not isinstance(pending, PendingRatifications) or not entered.keys() >= set(fields):
+        return {"response_action": "update", "view": view}
+    command = RecordOutcomes(
+        act=tap.act,
+        meeting=tap.value,
+        present=outcome_form.read_present(entered),
+        outcomes=tuple(_read_outcome(tap, item.decision.id, fields) for item in pending.items),
+        declared=tap.entered("declared"),
+    )
+    result = await desk.run(record_outcomes, command)
+    if isinstance(result, Refusal):
+        return {"response_action": "update", "view": pages.refusal(result.finding, pending.terms, words)}
+    if isinstance(result, FieldErrors):
+        errors = outcome_form.describe_errors(result.errors, pending, fields, words)
+        return {"response_action": "errors", "errors": errors}
+    return await desk.confirm(tap, outcome_form.render_confirmation(result, words))
+
+
+async def _render_outcome_form(
+    desk: HandlerContext,
+    tap: Interaction,
+    pending: PendingRatifications | Finding | None,
+    entered: Mapping[str, str] | None = None,
+) -> Mapping[str, Any]:
+    words = await desk.words(tap)
+    if pending is None:
+        return pages.page(words, "record-outcome", [words.say("outcome-nothing")])
+    if isinstance(pending, Finding):
+        return await render_refusal_page(desk, tap, pending)
+    meeting = await read_meeting_brief(desk, tap, pending.meeting.id) if pending.was_run else None
+    return outcome_form.render_form(pending, words, entered, asked_how(meeting, words) if meeting else ())
+
+
+def _read_outcome(tap: Interaction, decision: str, fields: Sequence[str]) -> ItemOutcome:
+    prefix, suffix = decision_forms.PROXY_FIELD, name_field("", decision)
+    proxies = (name for name in fields if name.startswith(prefix) and name.endswith(suffix))
+    return ItemOutcome(
+        decision=decision,
+        answer=OutcomeAnswer(tap.entered(name_field("outcome", decision))),
+        against=_seats(tap, name_field("against", decision)),
+        abstained=_seats(tap, name_field("abstained", decision)),
+        proxy_votes=tuple((name[len(prefix) : -len(suffix)], Choice(tap.entered(name))) for name in proxies),
+    )
+
+
+ACTIONS = {"ratification.ratified": ask, "ratification.refused": ask, "ratification.record": open_outcome_form}
+VIEWS = {"ratification.ratified": record, "ratification.refused": record, "ratification.record": save_outcomes}

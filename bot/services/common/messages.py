@@ -84,9 +84,10 @@ def announce(
 ) -> None:
     """Queue a message to the body's channel, deduplicated by `about` (by default the decision's ID).
 
-    For a confidential decision, every message except the result goes privately to each member and deputy instead.
+    For a confidential decision, every message except the result and the notice to stop goes privately to each member
+    and deputy instead.
     """
-    if decision.confidential is not None and kind != "result":
+    if decision.confidential is not None and kind not in ("result", "not-ratified"):
         for person in (*list_members(tx, decision.body), *list_deputies(tx, decision)):
             notify(tx, kind, decision, person, about or decision.id, data=data)
         return

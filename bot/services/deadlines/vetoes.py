@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.services.common.messages import announce
 from bot.services.decisions.signature import redraw_signing, signatories
 from bot.services.record.disputes import waits_for
 from bot.services.record.rules_input import load_facts
@@ -46,6 +45,5 @@ def end_veto(tx: Transaction, command: EndVeto) -> bool:
     tx.update_decision(decision.id, unopposed_at=tx.now())
     tx.log(decision.body, "clock:veto:lapsed", {"ref": decision.ref}, decision=decision.id)
 
-    announce(tx, "signature-given", decision, {"unopposed": True})
     redraw_signing(tx, facts)
     return True

@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Refusal, Result
 from bot.rules.facts.record import CastingEnd, Choice
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, refresh_card, refresh_notification, refresh_result
+from bot.services.common.messages import refresh_card, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -185,7 +185,7 @@ def _ask_or_end(tx: Transaction, facts: DecisionFacts, now: datetime, *, announc
     """Ask for the casting vote on a waiting tie, or end the tie and return True."""
     decision = facts.decision
     if (why := find_casting_end(tx, facts, now)) is not None:
-        _end_tie(tx, facts, why, min(now, decision.casting_until or now), announced=announced)
+        _end_tie(tx, facts, why, min(now, decision.casting_until or now))
         return True
     if not opened_again(tx, decision) and (voter := find_casting_voter(tx, facts)) is not None:
         send_request(tx, "casting-request", decision, [voter.person])
@@ -203,17 +203,14 @@ def _end_tie(
     at: datetime,
     *,
     by: Presider | None = None,
-    announced: bool = False,
 ) -> Result:
-    """Record that a tie ended without a casting vote. `announced`: another message already tells the channel."""
+    """Record that a tie ended without a casting vote."""
     decision = facts.decision
     kind = next(kind for kind, end in CASTING_ENDS.items() if end is why)
     seat, person = (by.seat, by.person) if by else ("", "")
     tx.add_step(Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=person, at=at))
     result = _follow_casting_step(tx, decision, person)
     tx.log(decision.body, CASTING_EVENTS[kind], {"seat": seat, "result": result.value}, decision=decision.id)
-    if not announced:
-        announce(tx, "casting-given", decision, {"ended": why.value}, about=f"{decision.id}:ended")
     return result
 
 
@@ -264,7 +261,6 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     tx.add_step(replace(_step(tx, decision, StepKind.CASTING, voter, tx.now()), choice=command.choice))
     data = {"seat": voter.seat, "choice": command.choice.value}
     tx.log(decision.body, CASTING_EVENTS[StepKind.CASTING], data, decision=decision.id)
-    announce(tx, "casting-given", decision, {**data, "by": command.act.person})
     result = _follow_casting_step(tx, decision, voter.person)
     return CastingGiven(decision=decision.id, ref=decision.ref, seat=voter.seat, choice=command.choice, result=result)
 

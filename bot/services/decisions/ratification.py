@@ -7,7 +7,7 @@ from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.coming import update_agendas
-from bot.services.common.messages import announce, list_members, notify, refresh_card, refresh_result
+from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_card, refresh_result
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.presence_counted import tell_ratified
 from bot.services.people.items_done import tick
@@ -32,9 +32,8 @@ STARTING = "starting"
 def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer: Ratification) -> None:
     """Store the answer, and bring everything up to date that speaks of the decision.
 
-    One that waits is told to whoever is to rule, and announced once it stands.
+    An answer that depends on a ruling requests that ruling, and takes effect once it is given.
     """
-    before = len([one for one in tx.meeting_answers(decision.id) if not one.waits])
     tx.add_ratification(answer)
     data = {"meeting": meeting.id, "ratified": answer.ratified}
     said = {"note": tx.text(answer.note) if answer.note else None, "vote": on_record(answer.vote)}
@@ -44,8 +43,6 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     if answer.waits:
         ask_to_rule(tx, load_facts(tx, decision))
     else:
-        about = f"{decision.id}:{before}" if before else ""
-        announce(tx, "ratified", decision, {**data, "by": answer.recorded_by, "note": answer.note}, about=about)
         tell_ratified(tx, decision, meeting, answer)
         ask_committed(tx, decision)
         if not answer.ratified:
@@ -59,13 +56,14 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
 
 
 def _send_stop_notices(tx: Transaction, decision: Decision, meeting: Meeting) -> None:
-    """Tell the members, the secretariat and the signatories, including one who signed and has since left office."""
+    """Tell the channel, members, deputies, secretary and signatories, including one who signed and has since left."""
     terms, signature = tx.terms_on(decision), tx.signature(decision.id)
-    people = {*list_members(tx, decision.body), *tx.officers(decision.body, SECRETARIAT)}
+    people = {*list_members(tx, decision.body), *list_deputies(tx, decision), *tx.officers(decision.body, SECRETARIAT)}
     if any(terms.classes[name].needs_signature for name in (decision.judged_as, decision.decision_class)):
         people |= {*signing_under(tx, decision.body, terms), *([signature.person] if signature else [])}
     chair = seated_under(tx, decision.body, terms).get(terms.chair or "")
     data = {"held_at": meeting.held_at.isoformat(), "chair": chair or ""}
+    announce(tx, "not-ratified", decision, data, about=f"{decision.id}:{meeting.id}")
     for person in sorted(people):
         notify(tx, "not-ratified", decision, person, f"{decision.id}:{meeting.id}", data=data)
 
@@ -92,17 +90,21 @@ def settle_answer(tx: Transaction, facts: DecisionFacts) -> None:
         record_answer(tx, decision, found.meeting, replace(found.answer, vote=found.vote, waits=False, at=tx.now()))
 
 
-def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew: bool = False) -> None:
-    """Prompt those who record a meeting's answer: to run the meeting or, once it is over, to say whether it ratified.
+def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew: bool = False, count: int = 1) -> None:
+    """Prompt those who record a meeting's answer: to run the meeting or, once it is over, to record the outcome.
 
-    With `anew`, the recorded answer does not stand, so the question is asked again at once.
+    With `anew`, the recorded answer does not stand, so the question is asked again at once. `count` is the number of
+    decisions that the meeting is to ratify.
     """
-    terms = tx.terms_on(decision)
-    about = _about(decision, meeting, anew=anew)
-    data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat()}
+    terms, sitting = tx.terms_on(decision), tx.sitting(meeting.id)
+    about, people = _about(decision, meeting, anew=anew), list_free_recorders(tx, decision, terms)
+    data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "count": count}
     if not anew and not is_meeting_over(tx, terms, meeting):
-        about, data = f"{about}:{STARTING}", {**data, STARTING: True}
-    for person in list_free_recorders(tx, decision, terms):
+        about, data[STARTING] = f"{about}:{STARTING}", True
+        people = tuple(dict.fromkeys((*people, *tx.officers(decision.body, SECRETARIAT))))
+    elif (sitting is not None and sitting.began_at is not None) or tx.answered_by(meeting.id):
+        data["held"] = True
+    for person in people:
         notify(tx, "ratification-prompt", decision, person, about, data=data)
 
 

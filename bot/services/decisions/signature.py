@@ -187,10 +187,11 @@ def _bar(tx: Transaction, facts: DecisionFacts, person: str, now: datetime) -> F
 
 
 def _tell(tx: Transaction, facts: DecisionFacts, data: Mapping[str, object], now: datetime) -> None:
-    """The channel and the chair hear of it; a signature declined and given later are two pieces of news."""
+    """Update the result and tell the Chair. Only a refusal to sign is also a new message in the channel."""
     decision = facts.decision
     about = f"{decision.id}:{now.isoformat()}"
-    announce(tx, "signature-given", decision, data, about=about)
+    if not data["signed"]:
+        announce(tx, "signature-given", decision, data, about=about)
     terms = tx.terms_on(decision)
     person = seated_under(tx, decision.body, terms).get(terms.chair) if terms.chair else None
     if person is not None and person != tx.act.person:

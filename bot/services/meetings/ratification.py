@@ -18,6 +18,7 @@ from bot.services.decisions.form import actors
 from bot.services.decisions.ratification import ask_to_record, record_answer
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.meetings.hand_over import check_chair_is_free
+from bot.services.meetings.ratification_notices import has_notices_due, send_notices
 from bot.services.meetings.reported_attendance import list_reported_seats, record_reported_attendance
 from bot.services.meetings.seat_returns import return_seats
 from bot.services.people.at_meeting import load_meeting
@@ -93,6 +94,16 @@ class Ratified:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Checked:
+    """An answer that is in order and ready to store. `reported` lists the seats that were said to be present."""
+
+    decision: Decision
+    asked: MeetingAsked
+    answer: Ratification
+    reported: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AskedToRatify:
     act: Act
     decision: str
@@ -115,20 +126,22 @@ class Prompted:
 def prompt_ratification(tx: Transaction, command: PromptRatification) -> Prompted:
     """Queue a prompt for each decision that awaits ratification: to run the meeting, or later to record its answer.
 
-    Each prompt is sent once per decision and meeting, until the decision is settled.
+    Each prompt is sent once per decision and meeting, until the decision is settled. The notices that go to the Chair
+    ahead of a meeting are queued here too.
     """
-    count = 0
-    for decision, meeting in find_pending_ratifications(tx, command.body, tx.now()):
-        count += 1
-        ask_to_record(tx, decision, meeting)
-    return Prompted(count=count)
+    send_notices(tx, command.body)
+    pending = list(find_pending_ratifications(tx, command.body, tx.now()))
+    for decision, meeting in pending:
+        ask_to_record(tx, decision, meeting, count=sum(other.id == meeting.id for _, other in pending))
+    return Prompted(count=len(pending))
 
 
 def ratification_due(tx: Transaction, query: PromptRatification) -> bool:
-    """Whether a meeting that has been held is due to ratify a decision, even if already prompted. Read-only."""
+    """Whether a notice is due, or a meeting that was held is to ratify a decision, even if prompted. Read-only."""
     now = tx.now()
     held = any(meeting.held_at <= now for meeting in tx.meetings(query.body))
-    return held and any(True for _ in find_pending_ratifications(tx, query.body, now))
+    is_pending = held and any(True for _ in find_pending_ratifications(tx, query.body, now))
+    return is_pending or has_notices_due(tx, query.body)
 
 
 def find_pending_ratifications(tx: Transaction, body: str, now: datetime) -> Iterator[tuple[Decision, Meeting]]:
@@ -160,12 +173,18 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
 
     If the answer depends on a missing ruling, it is stored and evaluated again once the ruling is given.
     """
+    checked = check_answer(tx, command)
+    return store_answer(tx, checked) if isinstance(checked, Checked) else checked
+
+
+def check_answer(tx: Transaction, command: Ratify) -> Checked | Refusal | FieldErrors:
+    """Lock the decision and check the answer against the rules, without storing it."""
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return refuse_unknown("no-such-decision")
     now, facts = tx.now(), load_facts(tx, decision)
     meeting = meeting_since(tx, decision, now)
-    finding = _check_may_record(tx, facts, meeting, command, now) or _check_not_ruled_out(tx, facts, meeting, command)
+    finding = check_recorder(tx, facts, meeting, command)
     if finding is not None or meeting is None:
         return refuse(tx, "ratification", finding or no_meeting(tx, decision), decision)
     note = clean_text(command.note, lines=True)
@@ -175,7 +194,6 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
     vote = declarations_first(tx, meeting, command.declared, vote)
     if isinstance(vote, FieldErrors):
         return vote
-    waits = hangs(tx, facts, vote, ratified=command.ratified)
     answer = Ratification(
         team=command.act.team,
         decision=decision.id,
@@ -185,11 +203,17 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
         note=note,
         at=now,
         vote=vote,
-        waits=waits,
+        waits=hangs(tx, facts, vote, ratified=command.ratified),
     )
-    if (denial_error := _check_denials(tx, decision, answer)) is not None:
-        return denial_error
-    record_reported_attendance(tx, asked_at(tx, facts, meeting), vote, everyone=EVERYBODY in command.present)
+    checked = Checked(decision=decision, asked=asked_at(tx, facts, meeting), answer=answer, reported=command.present)
+    return _check_denials(tx, decision, answer) or checked
+
+
+def store_answer(tx: Transaction, checked: Checked) -> Ratified:
+    decision, meeting, answer = checked.decision, checked.asked.meeting, checked.answer
+    if answer.vote is not None:
+        everyone = EVERYBODY in checked.reported
+        record_reported_attendance(tx, checked.asked, answer.vote, everyone=everyone, reported=checked.reported)
     record_answer(tx, decision, meeting, answer)
     _end_item(tx, meeting)
     return Ratified(
@@ -197,9 +221,15 @@ def ratify(tx: Transaction, command: Ratify) -> Ratified | Refusal | FieldErrors
         ref=decision.ref,
         title=decision.title,
         meeting=meeting.id,
-        ratified=command.ratified,
-        waits=waits,
+        ratified=answer.ratified,
+        waits=answer.waits,
     )
+
+
+def check_recorder(tx: Transaction, facts: DecisionFacts, meeting: Meeting | None, command: Ratify) -> Finding | None:
+    """Return the reason why the actor cannot record this answer, or None if they can."""
+    finding = _check_may_record(tx, facts, meeting, command, tx.now())
+    return finding or _check_not_ruled_out(tx, facts, meeting, command)
 
 
 def _end_item(tx: Transaction, meeting: Meeting) -> None:

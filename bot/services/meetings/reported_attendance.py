@@ -9,6 +9,8 @@ from bot.services.people.at_meeting import change, load_meeting
 from storage.facts import PresenceState
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
     from bot.rules.facts.record import MeetingVote
     from bot.services.record.ratification_votes import MeetingAsked
     from storage.transaction import Transaction
@@ -20,10 +22,12 @@ def list_reported_seats(tx: Transaction, asked: MeetingAsked) -> tuple[str, ...]
     return tuple(seat for seat in asked.people if seat in present)
 
 
-def record_reported_attendance(tx: Transaction, asked: MeetingAsked, vote: MeetingVote, *, everyone: bool) -> None:
+def record_reported_attendance(
+    tx: Transaction, asked: MeetingAsked, vote: MeetingVote, *, everyone: bool, reported: Collection[str] = ()
+) -> None:
     """Update the attendance list from the form. Someone who was listed for an earlier item, and is not now, has left.
 
-    The form does not offer recused members, so they are added only if `everyone` was reported as present.
+    Recused members are not in `vote.present`, so they are added if `reported` lists them or `everyone` was present.
     """
     meeting = None if asked.noted else load_meeting(tx, asked.meeting.id)
     if meeting is None:
@@ -35,6 +39,7 @@ def record_reported_attendance(tx: Transaction, asked: MeetingAsked, vote: Meeti
         if (seat in vote.present) != (seat in meeting.there):
             note(tx, meeting, seat, person, PresenceState.PRESENT if seat in vote.present else PresenceState.LEFT, now)
     absent = {presence.seat for presence in tx.presences(asked.meeting.id) if presence.state is PresenceState.APOLOGIES}
-    for seat in vote.recused if everyone else ():
-        if (holder := meeting.holders.get(seat)) is not None and seat not in {*absent, *meeting.there}:
+    for seat in vote.recused:
+        was_present = seat in reported or (everyone and seat not in absent)
+        if was_present and seat not in {*meeting.there, *vote.present} and (holder := meeting.holders.get(seat)):
             note(tx, meeting, seat, holder, PresenceState.PRESENT, now)

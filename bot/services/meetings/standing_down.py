@@ -11,6 +11,8 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
+from bot.services.decisions.ratification import redraw_prompts
+from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.people.at_meeting import (
     announce_at,
     change,
@@ -80,6 +82,8 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
 
 def _end(tx: Transaction, house: MeetingFacts, asked: tuple[str, ...]) -> None:
     """All agree: the meeting is stood down, and everybody is told."""
+    for decision, _ in find_pending_ratifications(tx, house.body.id, tx.now()):
+        redraw_prompts(tx, decision)
     house = change(tx, house, state=SittingState.STOOD_DOWN)
     reason = tx.text(house.sitting.reason)
     tx.log(house.body.id, "slack:meeting:stood-down", {"meeting": house.meeting.id, "reason": reason})

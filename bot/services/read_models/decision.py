@@ -220,6 +220,12 @@ class DecisionBrief:
     """When that casting vote lapses, if it does."""
     rejected_as: str = ""
     """For a chair's action: the reference of the decision in which members rejected the same matter."""
+    signature_asked_at: datetime | None = None
+    """When the signature that it waits for was first requested."""
+    ratified_at: datetime | None = None
+    """The start of the meeting that ratified it or refused to."""
+    referred_to: Meeting | None = None
+    """The meeting whose agenda has it, if it was referred or deferred."""
 
     @property
     def casting_voter(self) -> str | None:

@@ -26,6 +26,7 @@ from bot.services.record.checkpoints import words_at_close
 from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import dispute_of, is_in_force, list_successors
 from bot.services.record.facts import DecisionFacts
+from bot.services.record.first_asked import find_first_asked
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.periods import periods_of
@@ -35,7 +36,7 @@ from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, list_commitments, with_cost
 from bot.services.record.ties import find_casting_end, find_casting_voter, is_waiting_tie
-from storage.facts import DecisionState
+from storage.facts import DecisionState, ItemState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -92,6 +93,7 @@ def brief_of(
         dispute=dispute_of(tx, facts),
         **signing,
         **_casting(tx, facts, outcome, now),
+        **_find_later_meetings(tx, facts, outcome),
         room=facts.room,
         periods=periods_of(tx, decision, outcome, now),
     )
@@ -135,6 +137,19 @@ def _casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now
     return {"casting_by": voter.person if voter else "", "casting_until": facts.decision.casting_until}
 
 
+def _find_later_meetings(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None) -> dict[str, Any]:
+    """Return when a closed decision was put to a meeting for ratification, or the meeting that it was referred to."""
+    decision = facts.decision
+    if facts.ratification is not None and (meeting := tx.meeting(facts.ratification.meeting)) is not None:
+        return {"ratified_at": meeting.held_at}
+    if outcome is None or outcome.result not in (Result.REFERRED, Result.DEFERRED):
+        return {}
+    listed = {item.meeting for item in tx.matter_items(decision.matter) if item.state is not ItemState.NOT_TAKEN}
+    origin = facts.room.meeting if facts.room else None
+    later = (meeting for meeting in tx.meetings(decision.body, after=decision.closed_at) if meeting.id != origin)
+    return {"referred_to": next((meeting for meeting in later if meeting.id in listed), None)}
+
+
 def _ratifies(outcome: Outcome | None) -> bool:
     return outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
 
@@ -144,7 +159,8 @@ def _signing(tx: Transaction, facts: DecisionFacts, terms: Terms, outcome: Outco
     if outcome is None or Waiting.SIGNATURE not in outcome.waiting_for:
         return {}
     if asked := signatories(tx, terms, facts):
-        return {"signatories": asked}
+        asked_at = find_first_asked(tx, "signature-request", facts.decision, asked)
+        return {"signatories": asked, "signature_asked_at": asked_at}
     return {"unsigned": naming_of(tx, get_body(tx, facts.decision), terms)}
 
 
@@ -243,7 +259,8 @@ def _names(
     acted = [*(one.cast_by for one in facts.ballots), *(one.lodged_by for one in facts.proxies_in_force)]
     acted += [one.person for one in (facts.signature, *facts.steps) if one is not None]
     acted += [facts.decision.opened_by, *(one.declared_by for one in facts.conflicts)]
-    acted += [one.recorded_by for one in recorded]
+    acted += [one.recorded_by for one in (*recorded, facts.ratification) if one is not None]
+    acted += [conflict.ruled_by for conflict in facts.conflicts if conflict.ruled_by]
     acted += [*facts.alternates.values(), *(proxy.holder_person for proxy in facts.proxies)]
     acted += signing["unsigned"].people if "unsigned" in signing else signing.get("signatories", ())
     acted += [link.reviewed_by for link in list_denied_links(tx, facts.decision) if link.reviewed_by]

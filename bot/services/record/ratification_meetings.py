@@ -133,12 +133,16 @@ def _first_after(tx: Transaction, terms: Terms, decision: Decision) -> Meeting |
 def passed_over(tx: Transaction, decision: Decision, meeting: Meeting) -> bool:
     """Return whether a meeting closed without reaching a decision's ratification, or without the quorum to answer.
 
-    A meeting that was never started in Quorate has no such record.
+    A meeting that was never started in Quorate counts only if the ratification was recorded as not reached.
     """
     sitting = tx.sitting(meeting.id)
-    if sitting is None or sitting.state is not SittingState.CLOSED:
+    if sitting is None or sitting.state is SittingState.SITTING:
+        return False
+    if sitting.state is not SittingState.CLOSED and meeting.held_at > tx.now():
         return False
     items = [one for one in tx.items(meeting.id) if (one.kind, one.decision) == (ItemKind.RATIFICATION, decision.id)]
+    if sitting.state is not SittingState.CLOSED:
+        return any(item.state is ItemState.DEFERRED for item in items)
     if all(item.state is not ItemState.DONE for item in items):
         return True
     if any(answer.meeting == meeting.id for answer in tx.meeting_answers(decision.id)):

@@ -26,6 +26,7 @@ from bot.services.duties.reading_ahead import read_ahead
 from bot.services.duties.settled_decisions import is_settled
 from bot.services.interests.confirmation_rounds import AskYearly, next_yearly, yearly_due
 from bot.services.meetings.ratification import PromptRatification, ratification_due
+from bot.services.meetings.ratification_notices import compute_notice_time, list_coming_meetings
 from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.checkpoints import check_daily, next_check
@@ -198,6 +199,7 @@ def _list_check_times(
     yield from (meeting.held_at + TOGETHER + JUST_AFTER for meeting in tx.meetings(body.id, after=now - TOGETHER)[:1])
     recent = (meeting for meeting in tx.meetings(body.id, after=now - RECENT) if meeting.held_at <= now)
     yield from (compute_follow_up_time(tx.terms(body.terms), meeting) for meeting in recent)
+    yield from (compute_notice_time(tx.terms(body.terms), meeting) for meeting in list_coming_meetings(tx, body.id))
     yield from (at for at, _ in mornings_before(tx, body, now))
     yield from (version.holds_from for version in tx.versions(body.id))
     yield from beginnings(tx, body.id)

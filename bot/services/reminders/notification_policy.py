@@ -79,7 +79,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A meeting refused to ratify a decision",
-        who="every member, the secretariat and the signatories",
+        who="the channel, every member and deputy, the secretary and the signatories",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("not-ratified",),
@@ -114,7 +114,7 @@ TABLE: tuple[Told, ...] = (
             *("conflict-ruling", "item-ruling", "signature-request", "signatory-missing", "casting-request"),
             *("confirmation-request", "ratification-prompt", "alternate-offer", "proxy-offer", "mandate-offer"),
             *("return-asked", "alternate-noted", "handover-asked", "activation-request", "proposal-made"),
-            *("petition-due", "committed-request"),
+            *("petition-due", "committed-request", "ratification-notice"),
             *("interest-suggestion", "stand-in-named", "stand-down-asked", "agenda-asked", "count-denied"),
         ),
     ),

@@ -54,6 +54,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "signature-given": (ACTED, "signature"),
     "committed-request": (OWED, "ratification"),
     "ratification-prompt": (OWED, "ratification"),
+    "ratification-notice": (TIME, "ratification"),
     **dict.fromkeys(("ratified", "not-ratified"), (ACTED, "ratification")),
     **dict.fromkeys(("consensus-receipt", "concern-raised", "vote-opened"), (ACTED, "consensus")),
     "vote-asked": (OWED, "consensus"),

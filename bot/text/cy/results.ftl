@@ -1,128 +1,233 @@
 ### Results, rulings, signatures and ratification.
 
-veto-intro = Rydych yn rhoi feto ar hyn: { $decision }. Daw’r penderfyniad i ben, ac ni ellir dadwneud hynny.
-problem-not-alone = ni all sefyll lle mae un person yn penderfynu ar ei ben ei hun
-problem-other-class = nid yw’n ddosbarth arall o benderfyniadau
-problem-longest-notice = mae’n llai na’r rhybudd sydd ei angen
-reminder-for = Pleidleisiwch ar { $decision } erbyn { $moment }, yn lle { $seat }.
-reminder-answer-for = Dywedwch erbyn { $moment } a ydych yn cytuno, yn lle { $seat }. Ynghylch: { $decision }.
+## The result's headline
 
-## Casting
+outcome-is-final = Derbyniwyd yn derfynol
+outcome-is-not-final = Derbyniwyd, ond nid yn derfynol eto
+outcome-is-casting-vote = Derbyniwyd ar bleidlais fwrw { Y($chair) }
+outcome-is-chairs-action = Penderfynwyd drwy gam gweithredu’r cadeirydd
+outcome-is-chairs-action-not-final = Cam gweithredu’r cadeirydd, nid yn derfynol eto
+outcome-is-not-carried = Ni dderbyniwyd
+outcome-is-inquorate = Dim penderfyniad: dim cworwm
+outcome-is-tied = Pleidlais gyfartal
+outcome-is-tie-falls = Pleidlais gyfartal, felly ni dderbyniwyd
+outcome-is-no-consensus = Dim consensws
+outcome-is-deferred = Gohiriwyd
+outcome-is-dispute-procedure = Dim cytundeb: y weithdrefn anghydfod sydd nesaf
+outcome-is-ruling = Canlyniad yn aros am ddyfarniad
+outcome-is-member = Canlyniad yn aros am ateb aelod
+outcome-is-signature = Canlyniad yn aros am lofnod
+outcome-is-invalid = Dim penderfyniad dilys
+outcome-is-declined = Gwrthodwyd llofnodi
+outcome-is-vetoed = Rhoddwyd feto
+outcome-is-not-ratified = Heb ei gadarnhau
+outcome-is-disputed = Mae anghydfod am y canlyniad
+outcome-is-replaced = Disodlwyd gan bleidlais ddiweddarach
+result-not-yet = Nid oes canlyniad.
+result-on-casting-vote = Penderfynwyd ar bleidlais fwrw { Y($chair) }.
 
-result-confirmed-done = Cofnodwyd: roedd y bleidlais yn unol â’r rheolau.
+## Figures on a screen
 
-## Ratifying
-
-ratification-recorded-done = { $ratified ->
-    [yes] Cofnodwyd: cadarnhawyd.
-   *[other] Cofnodwyd: heb ei gadarnhau.
- } Mae’r sianel wedi cael gwybod.
-ratification-waits-done = Cofnodwyd. Mae’n dibynnu ar ddyfarniad ar wrthdaro buddiannau, ac mae cais am hwnnw wedi’i anfon. Nid oes angen i chi ei gofnodi eto oni bai eich bod yn cael cais.
-
-## Signing
-
-signature-declined-done = Cofnodwyd: heb ei lofnodi. Mae’r sianel wedi cael gwybod, gyda’ch rheswm.
-
-## Plain
-
-result-budgets = Cyllideb
-card-carries-label = Beth sydd ei angen i’w dderbyn:
-result-why = Pam
-result-votes = Sut pleidleisiodd pawb
-result-declared = Buddiannau a ddatganwyd
-result-money = Dywedwyd ei fod yn gwario arian
-result-uncounted = Heb eu cyfrif
-result-silent = Heb ateb
-result-not-there = Ddim yn y cyfarfod
-result-next = Beth sy’n digwydd nesaf
-explained-clauses = Y cymalau, yn eu geiriau eu hunain
-explained-readings = Sut y darllenwyd geiriau aneglur y cylch gorchwyl
-
-## Register
-
-button-budgets = Cyllidebau
-card-corrected = Wedi’i dynnu’n ôl a’i gywiro. Cyfeirnod newydd: { $ref }.
-status-before = Cofnodwyd cyn Quorate
-register-before-line = “{ $title }”: { $result }. { $day }
-register-before-plain = “{ $title }”. { $day }
-register-before-more = { $count ->
-    [one] Mae un arall yn y gofrestr fel ffeil.
-   *[other] Mae { $count } arall yn y gofrestr fel ffeil.
+figures-votes = { $for } o blaid, { $against } yn erbyn{ $abstain ->
+    [0] { "" }
+   *[other] , { $abstain } yn ymatal
  }
-register-title = Cofrestr penderfyniadau
-register-empty = Nid oes penderfyniad wedi’i agor eto.
-register-found = Penderfyniadau gyda “{ $sought }”
-register-none-found = Nid oes penderfyniad â’r geiriau hyn. Rhowch gynnig ar lai ohonynt, neu ddechrau gair yn unig.
-register-line = { $ref }, “{ $title }”: { $class }. { $state }
-register-line-money = { $ref }, “{ $title }”: { $class }, { $amount }. { $state }
-register-open = Ar agor i bleidleisiau tan { MEDDAL($moment) }.
-register-open-undated = Ar agor.
-register-withdrawn = Tynnwyd yn ôl.
-register-closed = Caeodd { MEDDAL($date) }.
-register-opened = Agorodd { MEDDAL($date) }.
-register-more = Mae { $count ->
-    [one] un arall
-   *[other] { $count } arall
- } yn y cofnod: gofynnwch i’r ysgrifenyddiaeth.
+figures-needed = { $figures } (angen { $needed })
+figures-turnout = { $count } aelod { $how ->
+    [present] yn bresennol
+    [responded] wedi ymateb
+   *[voted] wedi pleidleisio
+ }
+figures-consensus = Cytunwyd drwy gonsensws, { $count } yn bresennol
+figures-agreed = { $agree } yn cytuno{ $concerns ->
+    [0] { "" }
+   *[other] , { $concerns } yn anghytuno
+ }
 
-## Result
+## What happens next
 
-needed-said = Beth mae aelodau wedi’i ddweud
-as-recorded = Yn ôl y cofnod: { $said }
-result-check = Geiriau gwirio: { $check }. Ysgrifennwch nhw, ac ni all neb newid y cofnod hwn heb i chi sylwi.
-result-alone = Penderfynwyd ar frys
-shown-never = Ni fydd dewis neb yn cael ei ddangos, bryd hynny nac wedyn.
-result-heading = { $result }: { $title }, { $amount }
-result-not-yet = Nid oes canlyniad ar gyfer { $decision }: mae’n dal ar agor, neu wedi’i dynnu’n ôl.
+hold-signature = { $money ->
+    [yes] Peidiwch â gwario nes bod hyn wedi’i lofnodi.
+   *[no] Peidiwch â gweithredu nes bod hyn wedi’i lofnodi.
+ }
+hold-veto = { $money ->
+    [yes] Peidiwch â gwario tra bod modd rhoi feto.
+   *[no] Peidiwch â gweithredu tra bod modd rhoi feto.
+ }
+hold-yet = { $money ->
+    [yes] Peidiwch â gwario eto.
+   *[no] Peidiwch â gweithredu ar hyn eto.
+ }
+hold-stop = { $money ->
+    [yes] Peidiwch â gwario.
+   *[no] Peidiwch â gweithredu ar hyn.
+ }
+provisional-until = Gall { $money ->
+    [yes] y gwario
+   *[no] y gwaith
+ } ddechrau, yn amodol ar gadarnhad { MEDDAL($date) }.
+provisional = Gall { $money ->
+    [yes] y gwario
+   *[no] y gwaith
+ } ddechrau, yn amodol ar gadarnhad yn y cyfarfod nesaf.
+step-sign = { $who } i lofnodi erbyn { $date }
+step-signatory = Llofnodwr
+step-veto = { $who } i lofnodi neu roi feto cyn { $moment }
+step-ratify-on = { $body } i gadarnhau { MEDDAL($date) }
+step-ratify = { $body } i gadarnhau yn y cyfarfod nesaf
+step-ratification-ruling = { $ruling }, cyn bod ateb y cyfarfod yn cyfrif
+step-ratify-again = Y cyfarfod nesaf i gadarnhau, gan na all neb ddyfarnu ar y buddiant ({ $seats })
+step-confirm = { CAP($who) } i gadarnhau’r canlyniad
+step-ruling = { $who } i ddyfarnu ar fuddiant { $member }
+step-ruling-none = Ni all neb ddyfarnu ar y buddiant, felly mae angen pleidlais newydd
+step-presence = { $seats } i ddweud a oeddent yn bresennol, ynteu a yw’r procsi’n cyfrif
+step-deputy = { $seats } i ddweud a wnaethant anfon { $alternate }
+step-approval = { $seats } i gael cymeradwyaeth eu sefydliad
+step-authority = { $seats } i gael awdurdod gan eu sefydliad
+next-casting-vote = { CAP($who) } sydd â’r bleidlais fwrw.
+casting-lapses-meeting = Daw i ben pan fydd y cyfarfod yn cau.
+casting-lapses-on = Daw i ben ar ddiwedd { $date }.
+next-tie-falls = { $why ->
+    [none] Nid oes pleidlais fwrw.
+    [unused] Ni ddefnyddiodd { Y($chair) } y bleidlais fwrw.
+    [over] Nid oes modd defnyddio’r bleidlais fwrw mwyach.
+   *[other] Nid oedd neb yn gallu defnyddio’r bleidlais fwrw.
+ }
+next-signature-declined = Gwrthododd { $who } lofnodi { MEDDAL($date) }, ond gall lofnodi o hyd.
+next-earlier-stands = Nid yw hyn yn newid y penderfyniad cynharach, { $ref }.
+next-incomplete = Mae gwybodaeth ar goll o’r cofnod.
+next-if-inquorate = Gall y cynnig fynd i’r cyfarfod nesaf neu i bleidlais newydd.
+next-if-inquorate-on = Gall y cynnig fynd i’r cyfarfod { MEDDAL($date) } neu i bleidlais newydd.
+next-if-no-consensus = Gall y cynnig fynd i bleidlais.
+next-if-referred = Wedi’i gyfeirio i’r cyfarfod nesaf.
+next-if-referred-on = Wedi’i gyfeirio i’r cyfarfod { MEDDAL($date) }.
+next-if-deferred = Bydd y cynnig yn mynd i’r cyfarfod nesaf.
+next-if-deferred-on = Bydd y cynnig yn mynd i’r cyfarfod { MEDDAL($date) }.
+next-nothing-carried = Gallwch roi’r penderfyniad ar waith.
+next-nothing-authorised = Nid oes awdurdod i weithredu na gwario.
+
+## The timeline
+
+event-opened = Agorwyd { $date }
+event-closed = Caewyd { $date }
+event-closed-early = Caewyd yn gynnar { $date }, gan fod { $why ->
+    [all-answered] pawb wedi pleidleisio
+   *[outcome-certain] y canlyniad yn sicr
+ }
+event-casting = Pleidlais fwrw { $who }, { $date }: { $choice }
+event-casting-declined = Gwrthododd { $who } roi’r bleidlais fwrw, { $date }
+event-confirmed = Cadarnhaodd { $who } y canlyniad, { $date }
+event-signed = Llofnodwyd: { $who }, { $date }
+event-declined = Gwrthododd { $who } lofnodi, { $date }
+event-vetoed = Rhoddodd { $who } feto, { $date }
+event-unopposed = Dim feto o fewn yr amser
+event-ratified = Cadarnhawyd { $date }
+event-not-ratified = Gwrthodwyd cadarnhau { $date }
+
+## How it was decided
+
+title-explanation = Sut y penderfynwyd
+decided-majority = Mwyafrif: { $met ->
+    [yes] cafwyd
+    [tied] cyfartal
+   *[no] ni chafwyd
+ }
+decided-quorum = Cworwm: { $met ->
+    [yes] cafwyd
+   *[no] ni chafwyd
+ }
+decided-consensus = Consensws: { $met ->
+    [yes] cafwyd
+   *[no] ni chafwyd
+ }
+decided-other = Rheolau a ddefnyddiwyd
+decided-share = { $for } o { $base } o blaid. { CAP($share) } o { $base } yw { $exact }, felly roedd angen { $needed }{ $cited }.
+decided-heads = Cymerodd { $present } ran. Roedd angen { $needed }{ $cited }.
+decided-heads-chair = Cymerodd { $present } ran, gan gynnwys { Y($chair) }. Roedd angen { $needed }{ $cited }.
+decided-votes = Pleidleisiau
+decided-secret = Roedd hon yn bleidlais gudd.
+decided-side = { $choice } ({ $count })
+voter-deputy = { $who } ({ $alternate } ar ran { $seat })
+voter-unnamed-deputy = { $seat } ({ $alternate })
+voter-proxy = { $seat } (drwy brocsi)
+voter-free-proxy = { $seat } (drwy brocsi, dewis { $who })
+voter-joined-late = { $who } (ymunodd ar ôl i’r bleidlais agor)
+decided-interest = { $member }: { $kind }. { $ruling ->
+    [take-part] Dyfarnodd { $who } fod { $name } yn cael pleidleisio.
+    [speak] Dyfarnodd { $who } fod { $name } yn cael siarad ond nid pleidleisio.
+    [withdraw] Dyfarnodd { $who } fod { $name } i ymneilltuo.
+    [send-alternate] Dyfarnodd { $who } fod { $alternate } yn cael pleidleisio yn lle’r aelod.
+    [late-in] Ar ôl i’r bleidlais gau, dyfarnodd { $who } fod { $name } yn cyfrif.
+    [late-out] Ar ôl i’r bleidlais gau, dyfarnodd { $who } nad yw { $name } yn cyfrif.
+   *[none] Nid oes dyfarniad.
+ }
+decided-abstain = { $member }: gofynnodd { $who } i’r aelod ymatal.
+decided-abstain-lifted = { $member }: gofynnodd { $who } i’r aelod ymatal, ond cafodd bleidleisio wedyn.
+decided-ratification = Cadarnhau
+ratified-seats = Yn bresennol: { $seats }
+decided-recorded-by = Cofnodwr: { $who }
+decided-timeline = Llinell amser
+decided-signatory-reason = Rheswm y llofnodwr: “{ $reason }”
+decided-code = Cod gwirio: { $check }
+whole-text = Cynnig
+result-declared = Buddiannau
+result-uncounted = Heb eu cyfrif
+result-silent = Heb bleidleisio
+result-not-there = Yn absennol
+result-money = Gwariant
+needed-said = Sylwadau’r aelodau
+explained-readings = Sut y dehonglwyd y rheolau
+reading-words = { $said }{ $cited }
 not-met = Heb ei fodloni: { $said }
-result-office-out = Roedd rhaid i’r aelod hwn gymryd rhan, neu anfon { $alternate }: { $seats }. Nid oedd hynny’n bosibl, oherwydd gwrthdaro buddiannau{ $cited }.
+as-recorded = Yn ôl y cofnod: { $said }
+before-tie-break = Cyn y bleidlais fwrw: { $said }
+casting-totals = Gyda’r bleidlais fwrw, roedd { $for } o blaid, { $against } yn erbyn.
+result-office-out = Roedd angen i’r aelod hwn gymryd rhan, neu anfon { $alternate }: { $seats }. Roedd buddiant yn atal hynny{ $cited }.
+result-line-reason = { $said }: “{ $reason }”
+result-recused = { $seat }: wedi’i atal oherwydd buddiant
+result-vacant = { $seat }: swydd wag
+result-doubled = { $seat }: mae’r aelod yn cyfrif mewn rôl arall
+result-uncounted-line = { $seat }: { $why }
+uncounted-recused = wedi’i atal oherwydd buddiant
+uncounted-not-entitled = dim hawl i bleidleisio
+uncounted-no-seat = roedd y rôl yn wag
+uncounted-lapsed = roedd yr hawl i bleidleisio wedi dod i ben oherwydd absenoldeb
+uncounted-not-notified = ni roddwyd rhybudd ({ $alternate })
+uncounted-not-sent = nid anfonodd yr aelod y person hwn ({ $alternate })
+uncounted-alternate-acting = mae { $alternate } yn pleidleisio yn lle’r aelod
+uncounted-proxy-over-limit = roedd gan yr aelod ormod o brocsïau eisoes
+uncounted-organisation-split = mae pleidleisiau’r sefydliad yn wahanol
+uncounted-not-the-lead = aelod arall sy’n bwrw pleidlais y sefydliad
+uncounted-without-reason = mae angen rheswm dros bleidleisio yn erbyn, ac ni roddwyd un
+uncounted-attending = cymerodd yr aelod ran, felly nid oedd angen y procsi
+uncounted-too-late = daeth ar ôl i’r bleidlais gau
+uncounted-other = nid yw’r rheolau’n cyfrif y bleidlais hon
+
+## Documents and the command line
+
+result-why = Rhesymau
+result-votes = Pleidleisiau
+result-next = Camau nesaf
+result-budgets = Cyllideb
+explained-clauses = Cymalau a ddefnyddiwyd
+card-carries-label = Angen er mwyn derbyn:
 result-line = { $seat }: { $choice }
 result-line-alternate = { $seat }: { $choice } ({ $alternate })
 result-line-proxy = { $seat }: { $choice } (drwy brocsi)
-result-line-since = (Daeth i’r sedd ar ôl i’r bleidlais agor.)
-result-line-reason = { $said }: “{ $reason }”
 result-line-by = { $who } ({ $seat }): { $choice }
 result-line-alternate-by = { $who } ({ $seat }, { $alternate }): { $choice }
 result-line-proxy-by = { $who } ({ $seat }, drwy brocsi): { $choice }
-result-recused = { $seat }: gwrthdaro buddiannau, yn ôl y dyfarniad
-result-vacant = { $seat }: gwag
-result-doubled = { $seat }: mae’r aelod yn cyfrif mewn sedd arall
-result-uncounted-line = { $seat }: { $why }
-uncounted-recused = gwrthdaro buddiannau, yn ôl y dyfarniad
-uncounted-not-entitled = dim hawl i bleidleisio yma
-uncounted-no-seat = nid oedd neb yn y sedd
-uncounted-lapsed = roedd yr aelod wedi colli gormod i bleidleisio
-uncounted-not-notified = nid oedd rhybudd wedi’i roi ({ $alternate })
-uncounted-not-sent = mae’r aelod yn dweud na chafodd y person hwn ei anfon ({ $alternate })
-uncounted-alternate-acting = mae rhywun arall yn pleidleisio yn y sedd hon ({ $alternate })
-uncounted-proxy-over-limit = roedd gan yr aelod a’i daliodd gynifer o brocsïau ag a ganiateir eisoes
-uncounted-organisation-split = mae pleidleisiau’r sefydliad yn anghytuno
-uncounted-not-the-lead = aelod arall sy’n bwrw pleidlais y sefydliad
-uncounted-without-reason = dim ond gyda rheswm y mae pleidlais yn erbyn yn cyfrif, ac ni roddwyd un
-uncounted-attending = cymerodd yr aelod ran, felly nid oedd angen procsi
-uncounted-too-late = daeth ar ôl i’r bleidlais gau
-uncounted-other = nid yw’r cylch gorchwyl yn ei chyfrif
-reading-words = { $said }{ $cited }
-
-## Tallies
-
-tally-consensus = { $agree ->
-    [one] Cytunodd un aelod
-   *[other] Cytunodd { $agree } aelod
- }, { $concerns ->
+result-line-since = (Ymunodd ar ôl i’r bleidlais agor.)
+tally-consensus = Cytunodd { $agree } aelod, { $concerns ->
     [0] ac ni wnaeth neb anghytuno
-    [one] ac anghytunodd un aelod
-   *[other] ac anghytunodd { $concerns } aelod
+   *[other] ac anghytunodd { $concerns }
  }.
 tally-agreed-there = Consensws: { $there ->
-    [one] cymerodd un aelod ran, heb wrthwynebu.
+    [one] cymerodd 1 aelod ran, heb wrthwynebu.
    *[other] cymerodd { $there } aelod ran, ac ni wrthwynebodd neb.
  }
-tally-agreed-denied = { $said } Dyna sydd yn y cofnod. Ers hynny, mae’r rhain wedi dweud nad yw’n gywir: { $seats }.
-tally-agreed = { $agree ->
-    [one] Cytunodd un aelod.
-   *[other] Cytunodd { $agree } aelod.
- }
+tally-agreed-denied = { $said } Ers hynny, mae’r rhain wedi dweud nad yw’r cofnod yn gywir: { $seats }.
+tally-agreed = Cytunodd { $agree } aelod.
 card-votes = O blaid { $for }, yn erbyn { $against }, ymatal { $abstain }.
 card-votes-needed = { $tally } Roedd angen { $needed } o { $base }.
 ratified-vote = Roedd { $there } o’r { $members } aelod yn bresennol; { $against ->
@@ -134,171 +239,131 @@ ratified-vote = Roedd { $there } o’r { $members } aelod yn bresennol; { $again
  }.
 refused-vote = Roedd { $there } o’r { $members } aelod yn bresennol.
 ratified-proxies = Cyfrifwyd drwy brocsi: { $for } o blaid, { $against } yn erbyn, { $abstain } yn ymatal.
-
-## Ties
-
-casting-decline-title = Gwrthod rhoi’r bleidlais fwrw?
-casting-decline-sure = Ni chaiff { $decision } ei dderbyn. Ni allwch newid hyn wedyn.
-casting-totals = Gyda’r bleidlais fwrw, roedd { $for } o blaid a { $against } yn erbyn.
-casting-title = Rhoi’r bleidlais fwrw?
-casting-sure = Eich pleidlais fwrw ar { $decision }: { $choice }. Ni allwch ei newid.
-before-tie-break = Ar sail y pleidleisiau cyffredin yn unig: { $said }
-
-## Wording
-
-casting-lapses-meeting = Daw’r bleidlais fwrw i ben pan fydd y cyfarfod yn cau.
-casting-lapses-on = Daw’r bleidlais fwrw i ben ar ddiwedd { $date }.
-next-approval = Ni ellir ei roi ar waith eto. Rhaid i sefydliadau’r aelodau hyn gytuno o hyd: { $seats }{ $cited }.
-next-authority = Mae’n mynd ar agenda’r cyfarfod nesaf. Tan hynny, mae’r aelodau hyn yn gofyn i’w sefydliadau am awdurdod: { $seats }{ $cited }.
+card-kind = Penderfyniad ({ $class }), { $channel }
+card-kind-none = Penderfyniad ({ $class }), { $channel }. Dim gwariant, yn ôl { $who }
+card-kind-money = Penderfyniad ({ $class }), { $channel }: { $amount }
+card-closed = Caeodd y bleidlais { MEDDAL($moment) }.
+card-closed-early = Caeodd y bleidlais yn gynnar, { MEDDAL($moment) }, gan fod { $why ->
+    [all-answered] pawb wedi pleidleisio
+   *[outcome-certain] y canlyniad yn sicr
+ }{ $cited }.
+card-withdrawn = Wedi’i dynnu’n ôl. Nid oes yr un bleidlais yn cyfrif.
+card-corrected = Wedi’i dynnu’n ôl a’i gywiro. Cyfeirnod newydd: { $ref }.
 quorum-reached = Mae cworwm.
 quorum-not-yet = Nid oes cworwm eto.
 quorum-short = Nid oes cworwm eto. Angen: { $missing }.
-quorum-short-heads = { $heads ->
-    [one] un aelod arall
-   *[other] { $heads } aelod arall
- }
-quorum-short-heads-there = { $heads ->
-    [one] un aelod arall yma
-   *[other] { $heads } aelod arall yma
- }
+quorum-short-heads = { $heads } aelod arall
+quorum-short-heads-there = { $heads } aelod arall yn bresennol
 quorum-short-among = { $heads }, gan gynnwys { $offices }
 quorum-short-office = { $offices } (neu { MEDDAL($alternate) })
 quorum-short-office-sent = { $alternate } yn lle { $offices }
-quorum-short-office-out = Ni ellir penderfynu hyn eto. Rhaid cael pleidlais gan yr aelod hwn, sydd heb bleidlais oherwydd gwrthdaro buddiannau: { $offices }. Gall dyfarniad newydd adael i rywun arall bleidleisio yn lle’r aelod ({ $alternate }).
-card-withdrawn = Tynnwyd yn ôl cyn ei benderfynu. Nid oes yr un bleidlais yn cyfrif.
-card-kind = Penderfyniad ({ $class }), { $channel }
-card-kind-none = Penderfyniad ({ $class }), { $channel }. Nid yw’n gwario arian, yn ôl { $who }
-card-kind-money = Penderfyniad ({ $class }), { $channel }: { $amount }
+quorum-short-office-out = Nid oes cworwm heb yr aelod hwn, sydd wedi’i atal oherwydd buddiant: { $offices }. Gall dyfarniad newydd adael i rywun arall bleidleisio ({ $alternate }).
 vote-may-change = Gallwch newid eich pleidlais cyn hynny.
-shown-after-the-close = Ni fydd dewis neb yn cael ei ddangos cyn hynny.
-card-closed = Caeodd y bleidlais { MEDDAL($moment) }.
-card-closed-early = Caeodd y bleidlais yn gynnar, { MEDDAL($moment) }: { $why ->
-    [all-answered] roedd pawb sydd â phleidlais wedi ateb
-   *[outcome-certain] ni allai dim newid y canlyniad mwyach
- }{ $cited }.
-next-signature = Rhaid i lofnodwr awdurdodedig ei lofnodi. Tan hynny nid yw’n dod i rym, ac ni chaniateir gwario arian.
-next-signature-of = Yn aros am lofnod: { $who }. Tan hynny nid yw’n dod i rym, ac ni chaniateir gwario arian.
-next-earlier-stands = Nid yw hyn yn newid y penderfyniad cynharach, { $ref }.
-next-signature-declined = Mae { $who } wedi gwrthod llofnodi. Heb lofnod nid yw’n dod i rym, ac ni chaniateir gwario arian.
-next-ratification = Rhaid i’r cyfarfod nesaf ei gadarnhau, neu bydd y penderfyniad yn dod i ben.
-next-ratification-when = Rhaid i’r cyfarfod { MEDDAL($date) } ei gadarnhau, neu bydd y penderfyniad yn dod i ben.
-next-ratification-asked = Mae’r cyfarfod { MEDDAL($date) } i benderfynu a yw’n ei gadarnhau. Os na, daw’r penderfyniad i ben.
-next-ratification-ruling = Mae ateb y cyfarfod { MEDDAL($date) } yn dibynnu ar ddyfarniad ar wrthdaro buddiannau ({ $seats }). Yn dyfarnu: { $who }. Tan hynny nid yw wedi’i gadarnhau.
-next-ratification-ruling-nobody = Mae ateb y cyfarfod { MEDDAL($date) } yn dibynnu ar ddyfarniad ar wrthdaro buddiannau ({ $seats }), ac nid oes neb ar ôl a all ddyfarnu. Bydd y cyfarfod nesaf yn cael cais eto.
-next-provisional = Tan hynny mae mewn grym dros dro.
-next-casting-vote = Yn aros am y bleidlais fwrw: { $who }.
-next-casting-vote-over = Ni ellir rhoi’r bleidlais fwrw mwyach, felly ni chaiff y cynnig ei dderbyn.
-next-presence = Roedd aelod wedi rhoi procsi, ond nododd rhywun arall fod yr aelod yno. Mae’r aelod wedi cael cais i ateb: dim ond os nad oedd yno y mae’r procsi’n cyfrif. Nid oes dim i’w roi ar waith cyn cael ateb.
-next-member = Gweithredodd rhywun dros aelod nad oedd wedi’i enwi. Mae’r aelod wedi cael cais i ddweud a anfonodd y person hwnnw. Nid oes dim i’w roi ar waith cyn cael ateb.
-next-ruling = Mae’r canlyniad yn dibynnu ar ddyfarniad ar wrthdaro buddiannau. Yn dyfarnu: { $who }. Nid oes dim i’w roi ar waith tan hynny.
-next-ruling-nobody = Nid oes neb ar ôl a all ddyfarnu ar y gwrthdaro buddiannau, felly nid oes dim i’w roi ar waith. Gallwch agor y mater eto fel penderfyniad newydd.
-next-nothing-carried = Nid oes angen dim arall. Gallwch ei roi ar waith.
-next-lost = Nid oes dim i’w roi ar waith. Gallwch agor y mater eto fel penderfyniad newydd.
-next-inquorate = Nid oes dim i’w roi ar waith. Gall fynd i’r cyfarfod nesaf, neu gallwch ei agor eto.
-next-tied = Nid oes dim i’w roi ar waith. Gallwch agor y mater eto fel penderfyniad newydd.
-next-no-consensus = Gallwch gynnal pleidlais ar y mater nawr.
-next-referred = Bydd ar agenda’r cyfarfod nesaf.
-next-disputed = Mae’n dilyn gweithdrefn anghydfod y cytundeb nawr.
-next-deferred = Bydd ar agenda’r cyfarfod nesaf, ar ôl cael yr awdurdod sydd ar goll.
-next-not-ratified = Nid oes dim mwy i’w roi ar waith. Mae’r hyn sydd wedi’i wneud yn aros ar gofnod.
-next-undetermined = Nid oes dim i’w roi ar waith nes cael yr wybodaeth sydd ar goll.
+shown-after-the-close = Bydd y pleidleisiau’n gudd nes i’r bleidlais gau.
+shown-never = Mae hon yn bleidlais gudd.
 meeting-deadline = pan fydd y bleidlais yn cau yn y cyfarfod
 
-## After votes
+## The decision log
+
+register-title = Log penderfyniadau
+register-empty = Nid oes penderfyniadau eto.
+register-found = Penderfyniadau sy’n cyfateb i “{ $sought }”
+register-none-found = Nid oes penderfyniad yn cyfateb. Rhowch gynnig ar lai o eiriau, neu ddechrau gair.
+register-line = { $ref }, “{ $title }”: { $class }. { $state }
+register-line-money = { $ref }, “{ $title }”: { $class }, { $amount }. { $state }
+register-open = Bydd y bleidlais yn cau { MEDDAL($moment) }.
+register-open-undated = Mae’r bleidlais ar agor.
+register-withdrawn = Tynnwyd yn ôl.
+register-closed = Caewyd { $date }.
+register-opened = Agorwyd { $date }.
+register-more = { $count } arall yn y ffeil i’w lawrlwytho.
+status-before = Cofnodwyd cyn Quorate
+register-before-line = “{ $title }”: { $result }. { $day }
+register-before-plain = “{ $title }”. { $day }
+button-budgets = Cyllidebau
+
+## Add to agenda
 
 button-call = Galw cyfarfod
-to-meeting-done = Mae ar agenda’r cyfarfod { MEDDAL($date) }.
-to-meeting-done-before = Mae eisoes ar agenda’r cyfarfod { MEDDAL($date) }.
-to-meeting-waits = Mae agenda’r cyfarfod { MEDDAL($date) } bron yn barod. Gofynnwyd i’r rhai sy’n ei phennu a ddylai hyn fod arni.
-to-meeting-waits-before = Gofynnwyd eisoes i’r rhai sy’n pennu agenda’r cyfarfod { MEDDAL($date) } a ddylai hyn fod arni.
-to-meeting-none = Nid oes cyfarfod ar y gweill a all drafod hyn. Galwch gyfarfod, yna pwyswch y botwm eto.
-to-meeting-none-yet = Nid oes cyfarfod ar y gweill a all drafod hyn. Pan fydd un wedi’i alw, pwyswch y botwm eto.
+to-meeting-done = Wedi’i ychwanegu at yr agenda ar gyfer { $date }.
+to-meeting-done-before = Mae hyn eisoes ar yr agenda ar gyfer { $date }.
+to-meeting-waits = Mae cais wedi’i wneud am eitem hwyr ar gyfer { $date }. Y rhai sy’n cytuno ar yr agenda fydd yn penderfynu.
+to-meeting-none = Heb ei ychwanegu, gan nad oes cyfarfod ar y gweill. Galwch gyfarfod, yna rhowch gynnig arall arni.
+to-meeting-none-yet = Heb ei ychwanegu, gan nad oes cyfarfod ar y gweill. Rhowch gynnig arall arni pan fydd un wedi’i alw.
 
-## Awaited rulings
+## Asking for a ruling
 
+ruling-needed = Angen dyfarniad
+ruling-needed-by = Angen dyfarniad erbyn { $moment }
+ruling-declared = Mae { $who } wedi datgan buddiant { $kind }:
+ruling-was-asked = Mae { $who } wedi datgan buddiant.
 run-ruling-awaited = Mae { $who } wedi datgan buddiant. Disgwylir dyfarniad.
+ruling-kind = Math o fuddiant: { $kind }
+kind-financial = ariannol
+kind-professional = proffesiynol
+kind-personal = personol
+kind-indirect = anuniongyrchol
+ruling-asked-as = Chi sy’n dyfarnu yn lle { Y($chair) }: { $role }.
+ruling-effect = Os na chaiff { $name } bleidleisio, bydd angen { $needed } o { $base } o blaid yn lle { $needed_now } o { $base_now }.
+ruling-effect-quorum = Os na chaiff { $name } bleidleisio, ni fydd cworwm{ $cover ->
+    [yes] { " " }oni bai bod { $alternate } yn pleidleisio yn lle’r aelod
+   *[no] { "" }
+ }.
+ruling-closes = Y bleidlais yn cau { MEDDAL($moment) }
+ruling-after-close = Mae’r bleidlais wedi cau, ac mae’r canlyniad yn dibynnu ar eich dyfarniad.
+ruling-for-ratification = Mae’r cadarnhau ({ $date }) yn dibynnu ar eich dyfarniad.
+button-take-part = Caiff bleidleisio
+button-speak = Caiff siarad yn unig
+button-withdraw-member = Rhaid ymneilltuo
+button-send-alternate = Caiff { $alternate } bleidleisio
+ruling-let-alternate = Caiff { $alternate } bleidleisio yn lle’r aelod
+ruling-title = Rhoi’r dyfarniad hwn?
+ruling-sure-count-in = Bydd { $who } yn cyfrif ({ $ref }), gydag unrhyw bleidlais. Ni allwch newid hyn wedyn.
+ruling-sure-count-out = Ni fydd { $who } yn cyfrif ({ $ref }), nac unrhyw bleidlais. Ni allwch newid hyn wedyn.
+ruling-given-by-you = Rydych wedi dyfarnu { $ruling ->
+    [take-part] bod { $name } yn cael pleidleisio
+    [speak] bod { $name } yn cael siarad ond nid pleidleisio
+    [send-alternate] bod { $alternate } yn cael pleidleisio yn lle { $name }
+    [late-in] bod { $name } yn cyfrif
+    [late-out] nad yw { $name } yn cyfrif
+   *[withdraw] bod { $name } i ymneilltuo
+ }.
+ruling-given-by = Mae { $who } wedi dyfarnu { $ruling ->
+    [take-part] bod { $name } yn cael pleidleisio
+    [speak] bod { $name } yn cael siarad ond nid pleidleisio
+    [send-alternate] bod { $alternate } yn cael pleidleisio yn lle { $name }
+    [late-in] bod { $name } yn cyfrif
+    [late-out] nad yw { $name } yn cyfrif
+   *[withdraw] bod { $name } i ymneilltuo
+ }.
+ruling-too-late = Nid oes angen dyfarniad nawr.
+ruling-few-left = Os oes rhy ychydig ar ôl i benderfynu’n deg, gallwch dynnu’r cynnig yn ôl a mynd ag ef i gyfarfod.
 
-## Messages
+## Telling people about a ruling
 
-alternate-noted = Mae { $by } wedi nodi bod { $who } wedi dod drosoch i’r cyfarfod ({ $moment }).
-alternate-confirmed = Mae { $by } ({ $seat }) wedi cadarnhau anfon { $who } i’r cyfarfod ({ $moment }).
-return-asked = Mae { $back } ({ $seat }) yn ôl yn y cyfarfod, ac yn gofyn am y sedd yn ôl gan { $who }{ $cited }. Ydych chi’n cytuno?
-return-noted = Mae { $by } wedi cael y cais. Tan y daw cytundeb, mae { $who } yn dal i weithredu drosoch.
-proxy-ballot = Mae procsi { $who } gennych ar { $decision }. Sut dylid bwrw’r bleidlais?
-proxy-receipt = Rydych wedi pleidleisio drwy brocsi ({ $seat }): { $choice }. { $decision }. Eich derbynneb: { $ballot }.
-proxy-reminder = Mae procsi { $who } gennych ar { $decision }, ac nid ydych wedi dewis eto sut i’w fwrw.
-invited-to-all = Mae { $who } yn eich gwahodd i gyfarfod cyfan { $body }: { $moment }.
-meeting-moved = Dyddiad newydd: { $moment }, yn lle { $was }. Mae { $who } wedi symud y cyfarfod. Y rheswm:
-invitation-ended = Mae { $who } wedi tynnu’n ôl eich gwahoddiad i gyfarfod { $body }, { $moment }, ar gyfer yr eitem: { $item }
-declare-asked = A oes gennych wrthdaro buddiannau ag unrhyw beth ar agenda cyfarfod { $body }, { $moment }{ $cited }?
-absent-asked = Ni fyddwch yng nghyfarfod { $body }, { $moment }.
-chair-absent = Nid oes neb wedi’i enwi eto i gadeirio cyfarfod { $body }, { $moment }{ $cited }. Ymddiheuriadau: { $seat }.
-stand-in-named = Chi sy’n cadeirio cyfarfod { $body }, { $moment }. Ni all y cadeirydd arferol ({ $chair }) fod yno, ac mae wedi’ch enwi{ $cited }.
-view-given = Ni fydd { $who } ({ $seat }) yng nghyfarfod { $body }, { $moment }, ac mae am i hyn gael ei ddweud ynghylch: { $item }
-minutes-released = Mae cofnodion cymeradwy { $body }, { $date }, wedi’u rhyddhau i’r aelodau.
-body-live = Mae { $body } nawr yn penderfynu yn y sianel hon. Teipiwch /quorate members i weld pwy sydd ynddo, a /quorate help i weld beth allwch ei wneud.
-terms-coming = Mae gan { $body } gylch gorchwyl newydd, mewn grym o { MEDDAL($day) }. Bydd penderfyniadau sy’n agor cyn hynny’n cadw’r hen un. Cytunwyd: { $agreed }
-terms-in-force = Mae cylch gorchwyl newydd { $body } mewn grym o hyn ymlaen. Bydd penderfyniadau sydd ar agor yn cadw’r hen un. Cytunwyd: { $agreed }
-channel-back = Gallaf bostio yn sianel { $body } eto. Bydd y penderfyniadau agored i’w gweld yno.
-person-alert = Nid oes modd cyrraedd { $who } mwyach, sydd â lle yn y corff hwn: { $body }. Mae’r cyfrif wedi’i gau, neu nid yw’n derbyn negeseuon.
-message-alert = Ynghylch { $body }: nid yw neges wedi cyrraedd { $who }. Mae’r hyn a gofnodwyd yn dal mewn grym.
-    .mend = Rhowch wybod mewn ffordd arall, os yw’n bwysig. Teipiwch /quorate decisions i weld sut mae pethau. Os gofynnwch i’r un sy’n gofalu am Quorate, rhowch y rhif hwn: { $number }.
-body-moved = Mae { $by } wedi symud { $body } i’r sianel hon. O hyn ymlaen bydd ei benderfyniadau a’i ganlyniadau i’w gweld yma.
-card-direct = Nid ydych wedi pleidleisio eto ar { $decision }. Mae’n dod atoch yn uniongyrchol am nad oes modd cyrraedd sianel { $body }.
-record-restored = Mae { $body } wedi’i atal: mae copi wrth gefn wedi cymryd lle ei gofnod. Mae’r hyn a wnaed ar ôl { $when } ar goll.
-vote-opened = Pleidleisiwch ar { $decision } erbyn { $moment }. Mae { $who } wedi symud ymlaen i’r bleidlais.
-vote-asked = Pleidleisiwch ar { $decision } erbyn { $moment }: nid oedd pob aelod yn cytuno.
-casting-given = { $result }: { $decision }. Mae { $who } wedi rhoi’r bleidlais fwrw: { $choice }.
-urgent-decided = Mae { $who } wedi penderfynu ar frys: { $decision }
-duty-said = Mae { $who } yn dweud bod hyn wedi’i wneud. { $duty } (erbyn { $day }). Corff: { $body }.
-copies-refused = Nid oedd modd anfon cofnodion { $body }, { $date }, drwy e-bost at y canlynol:
-stand-down-asked = A ddylid canslo cyfarfod { $body }, { $moment }? Mae angen eich cytundeb{ $cited }.
-item-left-out = Nid yw “{ $item }” ar agenda cyfarfod { $body }, { $moment }. Gallwch ddod â’r eitem i gyfarfod diweddarach.
-agenda-asked = Edrychwch ar agenda cyfarfod { $body }, { $moment }. Mae angen eich cytundeb{ $cited }.
-minutes-draft = Drafft yw’r cofnodion hyn nes i’r cyfarfod nesaf eu cymeradwyo.
-minutes-approved = Mae’r cofnodion hyn wedi’u cymeradwyo.
-minutes-ready = Mae cofnodion { $body }, { $date }, wedi’u drafftio o’r hyn a nodwyd.
-committed-request = Cofnodwch faint a ymrwymwyd eisoes. Ni chadarnhawyd y gwariant hwn:
-action-given = Mae gennych gam gweithredu o gyfarfod { $body }, { $date }:
-alternate-ended = Nid ydych yn pleidleisio ar { $decision } yn lle { $seat } mwyach.
-proxy-void = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }.
-reminder = Pleidleisiwch ar { $decision } erbyn { $moment }.
-signatory-missing = Mae { $decision } wedi’i dderbyn, ac mae angen llofnod llofnodwr awdurdodedig{ $cited }.
-files-barred = Nid yw Slack yn gadael i mi anfon ffeiliau. Bydd pwy bynnag sy’n gofyn am un yn cael cyfeiriad preifat neu’r testun yn lle hynny.
-meeting-over = Mae cyfarfod { $body } ar ben ({ $date }). Yn gryno:
-seat-follows = { $who } sydd bellach yn arwain { $of }, ac felly’n cymryd y lle hwn o { MEDDAL($day) } ymlaen ({ $body }): { $place }.
-handover-asked = Mae { $by } yn gofyn i chi gytuno i newid yn y corff hwn: { $body }
-terms-offer = Mae’r cylch gorchwyl sy’n dod gyda Quorate ar gyfer “{ $terms }” wedi newid ers i { $body } ei fabwysiadu. Gyda’r un newydd byddai hyn yn wahanol:
+conflict-declared-done = Buddiant wedi’i ddatgan. Bydd { $who } yn dyfarnu a gewch bleidleisio.
+conflict-declared-nobody = Buddiant wedi’i ddatgan. Ni all neb ddyfarnu arno, felly rhowch wybod i’r ysgrifennydd. Gallwch bleidleisio o hyd.
+ruled-take-part = Cewch bleidleisio.
+ruled-speak = Cewch siarad ond nid pleidleisio.
+ruled-withdraw = Rhaid i chi ymneilltuo, ac ni chewch bleidleisio.
+ruled-send-alternate = Ni chewch bleidleisio, ond caiff { $alternate } sydd heb y buddiant.
+ruled-by = Mae { $who } wedi dyfarnu ar eich buddiant.
+ruled-abstains-no-more = Nid yw { $who } yn gofyn i chi ymatal mwyach.
+ruled-still-barred = Ni chewch bleidleisio o hyd.
+ruled-another = Mae { $who } wedi clirio un o’ch buddiannau, ond mae’r dyfarniad ar un arall yn dal mewn grym.
+ruled-unknown = Mae dyfarniad ar eich buddiant.
+ruled-void = Nid yw eich pleidlais gynharach yn cyfrif mwyach.
+ruled-take-part-again = Os cafodd eich pleidlais ei diystyru, pleidleisiwch eto cyn { $moment }.
+ruled-no-count = Nid ydych yn cyfrif tuag at y cworwm na’r mwyafrif.
+ruled-no-count-yet = Nid ydych yn cyfrif tuag at y cworwm na’r mwyafrif nes i rywun bleidleisio yn eich lle.
+ruled-after-close-in = Rydych yn cyfrif yn y canlyniad, gydag unrhyw bleidlais.
+ruled-after-close-out = Nid ydych yn cyfrif yn y canlyniad, nac unrhyw bleidlais ar eich rhan.
+ruling-given-in = Mae { $who } wedi dyfarnu bod { $seat } yn cyfrif.
+ruling-given-out = Mae { $who } wedi dyfarnu nad yw { $seat } yn cyfrif.
+ruling-given-result = Canlyniad: { $result }.
 
-## Abstaining
+## Earlier rulings, and changing one
 
-abstain-intro = Bydd yr aelod a ddewiswch yn cael siarad am “{ $title }”, ond nid pleidleisio. Mae hyn yn cyfrif fel dyfarniad{ $cited }.
-abstain-seat = Pwy ddylai ymatal?
-abstain-reason = Pam?
-    .hint = Bydd yr aelod yn ei ddarllen, a bydd yn aros ar gofnod.
-abstain-why = Y rheswm: { $reason }
-abstain-asked = Mae { $who } yn gofyn i chi ymatal ar “{ $title }”: cewch siarad, ond nid pleidleisio{ $cited }.
-abstain-noted = Mae eich cais wedi’i anfon. Pwy ddylai ymatal: { $member }. Mater: “{ $title }”{ $cited }.
-abstain-over = Cewch bleidleisio ar “{ $title }” wedi’r cyfan.
-abstain-over-noted = Mae { $member } yn cael pleidleisio ar “{ $title }” wedi’r cyfan.
-button-abstain-no-more = Caniatáu pleidleisio
-
-## Committed
-
-committed-why = Mae angen y swm ar y cofnod ariannol.
-committed-why-amount = Mae’r { $amount } cyfan yn cyfrif fel gwariant nes i chi ateb. Dim ond y gweddill sy’n dychwelyd i’r gyllideb.
-committed-not-needed = Nid oes angen i chi gofnodi swm ar gyfer y penderfyniad hwn mwyach:
-committed-amount = Faint a ymrwymwyd eisoes, mewn punnoedd?
-    .hint = Rhowch 0 os nad ymrwymwyd dim. Cofiwch gynnwys unrhyw swm a ymrwymwyd o dan fersiwn gynharach o’r cynnig hwn.
-button-record-committed = Cofnodi’r swm
-button-change-committed = Newid y swm
-
-## Earlier rulings
-
-button-may-vote = Caiff bleidleisio
-button-may-speak = Caiff siarad, nid pleidleisio
-button-must-take-no-part = Ni chaiff gymryd rhan
-button-let-alternate-vote = Caiff { $alternate } bleidleisio yn lle’r aelod
 earlier-ruling-own = Dyfarnodd { $who } ar eich buddiant ({ $date }). Mae’r dyfarniad hwnnw’n dal yn berthnasol.
     .heading = Ni chewch bleidleisio ar hyn
 earlier-ruling-member = Mae gan { $member } fuddiant ac ni chaiff bleidleisio. { CAP($who) } a ddyfarnodd hyn ({ $date }).
@@ -312,63 +377,25 @@ change-ruling-which = Dyfarniad newydd
 change-ruling-reason = Pam mae wedi newid?
     .hint = Bydd hyn yn mynd i’r gofrestr buddiannau.
 change-ruling-none = Ni chewch newid y dyfarniad hwn nawr. Dim ond y sawl sy’n dyfarnu ar bleidlais neu eitem agenda agored a gaiff wneud hynny.
-ruling-take-part = cymryd rhan a phleidleisio
-ruling-speak = siarad, ond nid pleidleisio
-ruling-withdraw = peidio â chymryd rhan
-ruling-send-alternate = peidio â chymryd rhan; caiff { $alternate } heb wrthdaro buddiannau bleidleisio yn lle’r aelod
+ruling-take-part = caiff bleidleisio
+ruling-speak = caiff siarad yn unig
+ruling-withdraw = rhaid ymneilltuo
+ruling-send-alternate = rhaid ymneilltuo, ond caiff { $alternate } bleidleisio yn lle’r aelod
 
-## Ended
+## Asking a member to abstain
 
-alternate-ended-ended = Nid ydych yn gweithredu ({ $alternate }, { $seat }) ar { $decision } mwyach: daeth hynny i ben.
-proxy-void-ended = Nid yw’r procsi ({ $seat }) ar { $decision } yn cyfrif mwyach: daeth i ben.
-void-objected = Nid yw eich pleidlais { $ballot } ar { $decision } yn cyfrif bellach, am eich bod wedi’i gwrthwynebu.
-void-recused = Nid yw eich pleidlais { $ballot } ar { $decision } yn cyfrif mwyach, oherwydd gwrthdaro buddiannau.
-void-attends = Nid yw eich pleidlais { $ballot } ar { $decision } yn cyfrif mwyach: mae’r aelod yn dweud eich bod yno i wrando, nid i bleidleisio.
-void-otherwise = Nid yw eich pleidlais { $ballot } ar { $decision } yn cyfrif mwyach.
-void-kept = Mae’n aros ar gofnod. Bydd y cworwm a’r mwyafrif yn cael eu cyfrif eto hebddi.
-alternate-unasked = Nid oes angen i chi bleidleisio ar { $decision } yn lle { $seat } mwyach.
-alternate-ended-replaced = Nid ydych yn pleidleisio ar { $decision } yn lle { $seat } mwyach: mae rhywun arall wedi cael cais.
-alternate-ended-not-sent = Nid ydych yn pleidleisio ar { $decision } yn lle { $seat } mwyach: mae’r aelod yn dweud na chawsoch eich anfon. Nid yw pleidlais a fwriwyd gennych yno yn cyfrif.
-alternate-ended-named-came = Nid ydych yn pleidleisio ar { $decision } yn lle { $seat } mwyach: mae’r person a enwodd yr aelod yma. Nid yw pleidlais a fwriwyd gennych yno yn cyfrif.
-alternate-ended-member-left = Nid ydych yn pleidleisio ar { $decision } yn lle { $seat } mwyach: mae’r aelod a’ch anfonodd wedi gadael. Mae pleidlais a fwriwyd gennych yn dal i gyfrif.
-alternate-ended-recused = Nid ydych yn pleidleisio ar { $decision } yn lle { $seat } mwyach, oherwydd gwrthdaro buddiannau.
-alternate-out = Ni all { $who } bleidleisio yn eich lle ar { $decision } mwyach, oherwydd gwrthdaro buddiannau. Nid oes neb yn pleidleisio dros eich sedd nawr.
-alternate-out-now = Gallwch bleidleisio eich hun cyn { $moment }, neu ofyn i rywun arall.
-alternate-out-meeting = Gall cadeirydd y cyfarfod nodi eich bod chi, neu rywun arall, yno dros eich sedd.
-proxy-yours = Eich procsi
-proxy-of = Procsi { $seat }
-proxy-void-voted = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }, gan fod pleidlais wedi’i bwrw dros y sedd honno.
-proxy-void-recused = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }, oherwydd gwrthdaro buddiannau.
-proxy-void-holder-recused = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }. Ni chaiff yr aelod a oedd i’w ddal bleidleisio yma, oherwydd gwrthdaro buddiannau.
-proxy-void-holder-left = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }. Mae’r aelod a oedd i’w ddal wedi gadael.
-proxy-void-voted-elsewhere = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }. Mae’r aelod wedi pleidleisio mewn sedd arall, ac nid oes neb yn pleidleisio ddwywaith.
-proxy-void-again = Gallwch bleidleisio eich hun cyn { $moment }, neu roi procsi i aelod arall.
-proxy-void-revoked = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }, gan ei fod wedi’i gymryd yn ôl.
-proxy-void-replaced = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }, gan fod un arall wedi’i roi.
-proxy-void-alternate-acts = { $proxy }: nid yw’n cyfrif mwyach ar { $decision }, gan fod rhywun arall yn pleidleisio dros y sedd honno ({ $alternate }).
+abstain-intro = Caiff yr aelod siarad ond nid pleidleisio. Mae hyn yn cyfrif fel dyfarniad.
+abstain-seat = Pwy ddylai ymatal?
+abstain-reason = Rheswm
+    .hint = Bydd yr aelod yn gweld hyn, a bydd yn aros ar gofnod.
+abstain-asked = Mae { $who } wedi gofyn i chi ymatal.
+abstain-effect = Cewch siarad ond nid pleidleisio.
+abstain-noted = Mae { $member } wedi cael eich cais i ymatal.
+abstain-over = Cewch bleidleisio wedi’r cyfan.
+abstain-over-noted = Mae { $member } yn cael pleidleisio wedi’r cyfan.
+button-abstain-no-more = Caniatáu pleidleisio
 
-## Explanation
-
-title-needed = Beth sydd ei angen?
-title-explanation = Esboniad
-needed-you = Beth gallwch chi ei wneud
-needed-still = Beth sydd ei angen o hyd
-needed-met = Y sefyllfa hyd yma
-needed-known = Hefyd
-needed-about = Ynghylch y penderfyniad hwn
-needed-owing = Heb ateb eto: { $who }.
-needed-silent = Heb ateb eto
-needed-owing-none = Mae pawb wedi ateb.
-needed-by-proxy = Aelod arall yn bwrw eu pleidlais
-needed-recused = Dim pleidlais, oherwydd gwrthdaro buddiannau
-needed-recused-sent = { $seat }: caiff { $alternate } heb wrthdaro buddiannau bleidleisio yn lle’r aelod
-needed-rule = Y rheolau
-needed-rulings = Yn aros am ddyfarniad
-explained-since = Ers hynny
-whole-text = Yr hyn sydd i’w benderfynu
-ratified-seats = Yn y cyfarfod hwnnw: { $seats }.
-
-## Matter questions
+## The same matter
 
 same-matter-replaces = Ie, ac mae’n disodli { $ref }
     .gloss = Os caiff hwn ei dderbyn, daw’r penderfyniad cynharach i ben.
@@ -378,7 +405,7 @@ same-matter-adds = Ie, ac mae { $ref } yn dal i sefyll
     .money = Mae’r { $amount } cynharach yn cyfrif hefyd, fel gyda thaliad misol.
 same-matter-ask-open = Ai’r un mater yw’r rhain? Os felly, mae’r buddiannau a’r dyfarniadau cynharach yn gymwys i’r ddau.
 same-matter-ask-denied = Mae { $who } yn dweud mai materion gwahanol yw’r rhain. Os mai’r un mater ydynt, mae’r buddiannau a’r dyfarniadau cynharach yn gymwys i’r ddau.
-same-matter-ask-held = Ai’r un mater yw’r rhain? Mae { $who } am gymryd cam gweithredu’r cadeirydd, ond mae ganddynt wrthdaro yn y mater cynharach. Mae’r cam yn aros am eich ateb.
+same-matter-ask-held = Ai’r un mater yw’r rhain? Mae { $who } am gymryd cam gweithredu’r cadeirydd, ond mae buddiant yn y mater cynharach. Mae’r cam yn aros am eich ateb.
 same-matter-label-earlier = Cynharach:
 same-matter-label-new = Newydd:
 button-same-matter = Yr un mater
@@ -388,210 +415,315 @@ same-matter-taken = Mae cam gweithredu’r cadeirydd wedi’i gymryd, ac mae’r
 same-matter-refused = Ni chymerwyd cam gweithredu’r cadeirydd.
 same-matter-held = Mae cam gweithredu’r cadeirydd nawr yn aros am ateb ynghylch mater arall.
 same-matter-failed = Ni chymerwyd cam gweithredu’r cadeirydd, am nad yw mewn trefn mwyach. Rhaid ei gyflwyno eto.
-joined = Rydych yn aelod o gorff sydd nawr yn penderfynu yma yn Slack: { $body }. Eich sedd: { $place }.
 
-## Presence denied
+## Signatures and vetoes
 
-counted-agreed = Gwiriwch hyn: mae { $who } wedi cofnodi eich bod yng nghyfarfod { $date }, ac yn cytuno â { $decision }:
-counted-ratified = Gwiriwch hyn: mae { $who } wedi cofnodi { $answer ->
-    [refused] eich bod yng nghyfarfod { $date }, a wrthododd gadarnhau { $decision }:
-    [against] eich bod yng nghyfarfod { $date }, ac wedi pleidleisio yn erbyn cadarnhau { $decision }. Cafodd ei gadarnhau:
-    [abstained] eich bod yng nghyfarfod { $date }, ac wedi ymatal pan gadarnhaodd { $decision }:
-    [agreed] eich bod yng nghyfarfod { $date }, ac wedi cytuno i gadarnhau { $decision }.
-   *[none] eich bod mewn cyfarfod a gafodd gais ynghylch { $decision }:
+signature-asked = Angen llofnod erbyn { $date }
+signature-urgent = Angen llofnod ar frys
+veto-asked = Gallwch roi feto cyn { $moment }
+signature-carried-by = Mae { $body } wedi’i dderbyn
+signature-chairs-action = Cam gweithredu’r cadeirydd: { $who }
+signature-why = { $money ->
+    [yes] Ni all neb wario nes i chi lofnodi.
+   *[no] Ni ddaw hyn i rym nes i chi lofnodi.
  }
-counted-silent = Gwiriwch hyn: mae { $who } wedi cofnodi eich bod yng nghyfarfod { $date } pan bleidleisiodd ar { $decision }. Ni wnaethoch bleidleisio:
-counted-proxied = Gwiriwch hyn: mae { $who } wedi cofnodi eich bod yng nghyfarfod { $date } pan bleidleisiodd ar { $decision }. Roeddech wedi rhoi procsi, ac ni wnaethoch bleidleisio eich hun:
-counted-gone = Gwiriwch hyn: mae { $who } wedi cofnodi eich bod wedi gadael cyfarfod { $date } cyn iddo benderfynu ar { $decision }:
-counted-how-agreed = Os nad oeddech yno, neu os nad oeddech yn cytuno, tapiwch “{ $button }”.
-counted-how-ratified = Os yw hynny’n anghywir, tapiwch “{ $button }”.
-counted-how-silent = Os nad oeddech yno, neu os oeddech yn erbyn ond heb gael cyfle i ddweud hynny, tapiwch “{ $button }”.
-counted-how-proxied = Mae’r canlyniad yn dibynnu ar hyn: mae eich procsi’n cyfrif dim ond os nad oeddech yno. Dywedwch pa un sy’n wir: tapiwch “{ $button }”.
-counted-how-settled = Nid yw’r canlyniad yn dibynnu ar eich ateb. Os oes rhywbeth yn anghywir, tapiwch “{ $button }”.
-counted-how-gone = Os oeddech yno o hyd ac nad oeddech yn cytuno, tapiwch “{ $button }”. Bydd hynny’n wir hefyd am yr hyn a benderfynwyd wedyn.
-counted-said-absent = Rydych wedi dweud nad oeddech yno. Mae’r sianel wedi cael gwybod.
+veto-why = Os na wnewch ddim, daw i rym bryd hynny. Os llofnodwch, daw i rym nawr.
+signature-urgent-why = Pam na all aros: “{ $reason }”
+signature-rejected-before = Mae’r aelodau wedi gwrthod yr un cynnig ({ $ref }).
+signature-said = Mae { $who } yn dweud bod gwariant yma: “{ $reason }”
+signature-unknown = Os oes angen y gost arnoch yn gyntaf, gwrthodwch a dywedwch hynny.
+button-sign = Llofnodi
+button-decline-signature = Gwrthod llofnodi
+button-veto = Rhoi feto
+sign-title = Llofnodi’r penderfyniad hwn?
+sign-title-amount = Llofnodi ar gyfer { $amount }?
+sign-sure = Bydd eich enw a’r amser yn cael eu cofnodi.
+signature-if-decline = Ni ddaw’r penderfyniad i rym heb lofnod.
+signature-if-veto = Bydd y penderfyniad yn methu. Ni allwch ddadwneud hyn.
+signature-reason = Rheswm
+    .hint = Bydd hyn i’w weld yn y sianel.
+    .confidential = Bydd yr aelodau’n cael hyn.
+signature-declined-done = Cofnodwyd: heb ei lofnodi. Mae’r aelodau wedi cael eich rheswm.
+signature-answered-by-you = Rydych wedi { $answer ->
+    [signed] llofnodi
+    [vetoed] rhoi feto
+   *[declined] gwrthod llofnodi
+ } ({ $date }).
+signature-answered = Mae { $who } wedi { $answer ->
+    [signed] llofnodi
+    [vetoed] rhoi feto
+   *[declined] gwrthod llofnodi
+ } ({ $date }).
+signature-still-open = Gallwch lofnodi o hyd.
+signature-not-now = Nid oes dim i chi ei lofnodi nawr.
+signatory-missing = Angen llofnodwr
+
+## The casting vote, and confirming a result
+
+casting-asked = Angen pleidlais fwrw
+casting-asked-how = Chi sydd â’r bleidlais fwrw. Os na fyddwch yn ei defnyddio, bydd y cynnig yn methu.
+button-casting-for = Pleidlais fwrw o blaid
+button-casting-against = Pleidlais fwrw yn erbyn
+button-casting-decline = Dim pleidlais fwrw
+casting-title = Rhoi’r bleidlais fwrw?
+casting-sure = { $decision }. Eich pleidlais fwrw: { $choice }. Ni allwch newid hyn wedyn.
+casting-decline-title = Peidio â rhoi’r bleidlais fwrw?
+casting-decline-sure = { $decision }: bydd y cynnig yn methu. Ni allwch newid hyn wedyn.
+casting-settled = Rydych wedi rhoi’r bleidlais fwrw: { $choice }.
+casting-recorded = Pleidlais fwrw wedi’i chofnodi.
+confirmation-asked = Cadarnhewch y canlyniad
+confirmation-how = Cadarnhewch fod y bleidlais yn unol â’r rheolau. Os oes rhywbeth o’i le, rhowch wybod i’r ysgrifennydd yn gyntaf.
+confirmation-settled = Mae’r canlyniad wedi’i gadarnhau.
+result-confirmed-done = Canlyniad wedi’i gadarnhau.
+
+## Ratification
+
+ratification-ahead = I’w gadarnhau { MEDDAL($date) }
+ratification-carried = Derbyniwyd { $date }
+ratification-signed = { $carried }, llofnodwyd { $date }
+ratification-item = Eitem { $number } ar yr agenda
+button-view-agenda = Gweld yr agenda
+ratification-starting = Mae cyfarfod { $body } ar fin dechrau
+ratification-due = { $count ->
+    [one] 1 penderfyniad i’w gadarnhau:
+   *[other] Penderfyniadau i’w cadarnhau: { $count }, gan gynnwys:
+ }
+ratification-asked-meeting = A gynhaliwyd y cyfarfod ({ $date })?
+ratification-asked-outcome = Beth oedd penderfyniad y cyfarfod ({ $date })?
+ratification-waiting = { $count ->
+    [one] Mae 1 penderfyniad heb ei gadarnhau eto:
+   *[other] Penderfyniadau heb eu cadarnhau eto: { $count }, gan gynnwys:
+ }
+ratification-short = Ar ôl y dyfarniad, nid yw’r canlyniad a gofnodwyd yn cyfrif. { $why }
+button-record-outcome = Cofnodi’r canlyniad
+button-not-go-ahead = Ni chafodd ei gynnal
+ratification-waits = Canlyniad wedi’i gofnodi. Mae’n dibynnu ar ddyfarniad ar fuddiant ({ $seats }).
+ratification-moved = Mae’r cadarnhau wedi symud i gyfarfod diweddarach.
+ratification-not-needed = Nid oes angen cadarnhau hyn mwyach.
+ratification-recorded-done = { $ratified ->
+    [yes] Cofnodwyd: cadarnhawyd.
+   *[other] Cofnodwyd: heb ei gadarnhau. Mae pawb wedi cael neges i stopio.
+ }
+ratification-waits-done = Cofnodwyd. Mae’r canlyniad yn dibynnu ar ddyfarniad, ac mae’r cais wedi’i anfon.
+not-ratified-stop = Stopiwch: heb ei gadarnhau
+not-ratified-by = Cyfarfod { $body }, { $date }
+not-ratified-what = Nid oes awdurdod i weithredu na gwario ymhellach.
+not-ratified-tell = Rhowch wybod i { $who } am unrhyw beth sydd eisoes wedi’i ymrwymo.
+
+## Record outcome
+
+title-record-outcome = Cofnodi’r canlyniad
+submit-record-outcome = Cadw
+outcome-present = Pwy oedd yn bresennol?
+    .hint = Dyma’r rhestr bresenoldeb ar gyfer y cofnodion. Ticiwch aelod os daeth { $alternate } yn lle’r aelod.
+outcome-present-more = Pwy arall oedd yn bresennol?
+outcome-answer-consensus = Cadarnhawyd drwy gonsensws
+outcome-answer-votes = Nodi’r pleidleisiau
+outcome-answer-refused = Heb ei gadarnhau
+outcome-answer-not-reached = Heb ei drafod
+outcome-stops = Mae’r penderfyniad yn methu, a bydd pawb yn cael neges i stopio
+outcome-moves-on = Yn symud i’r cyfarfod nesaf
+outcome-disputed = Nid oes modd cadarnhau hyn tra bod anghydfod am y canlyniad.
+outcome-against = Pwy bleidleisiodd yn erbyn?
+    .hint = Mae pawb arall oedd yn bresennol yn cyfrif o blaid, oni bai eu bod wedi ymatal.
+outcome-abstained = Pwy ymataliodd?
+outcome-proxy = Sut pleidleisiodd { $who } fel procsi ar ran { $member }?
+outcome-proxy-against = Dewiswch “Nodi’r pleidleisiau”. Mae procsi yn erbyn, felly nid oedd consensws.
+outcome-inquorate = Gwiriwch y rhestr bresenoldeb, neu dewiswch “Heb ei drafod”. { $why }
+outcome-too-few = Gwiriwch y pleidleisiau, neu dewiswch “Heb ei gadarnhau”. { $why }
+outcome-nothing = Nid oes dim o’r cyfarfod hwn yn aros i chi ei gofnodi.
+outcome-saved = Canlyniad wedi’i gofnodi.
+outcome-recorded = { $ref }: { $outcome ->
+    [ratified] cadarnhawyd
+    [refused] heb ei gadarnhau, ac mae pawb wedi cael neges i stopio
+    [waits] yn dibynnu ar ddyfarniad, ac mae’r cais wedi’i anfon
+   *[not-reached] yn symud i’r cyfarfod nesaf
+ }
+
+## Spending that was not ratified
+
+committed-request = Cofnodwch faint a ymrwymwyd eisoes
+committed-why = Ni chafodd y gwariant hwn ei gadarnhau. Mae angen y swm ar y cofnod ariannol.
+committed-why-amount = Ni chafodd hyn ei gadarnhau. Mae’r { $amount } cyfan yn cyfrif fel gwariant nes i chi ateb. Bydd y gweddill wedyn yn dychwelyd i’r gyllideb.
+committed-not-needed = Nid oes angen i chi gofnodi swm mwyach.
+committed-amount = Faint a ymrwymwyd eisoes, mewn punnoedd?
+    .hint = Rhowch 0 os nad ymrwymwyd dim. Cofiwch gynnwys unrhyw swm a ymrwymwyd o dan fersiwn gynharach o’r cynnig hwn.
+button-record-committed = Cofnodi’r swm
+button-change-committed = Newid y swm
+
+## Votes, proxies and deputies that no longer count
+
+void-lead = Nid yw eich pleidlais yn cyfrif mwyach.
+void-objected = Dywedoch fod y cofnod ohoni’n anghywir.
+void-recused = Cafodd ei diystyru gan ddyfarniad ar fuddiant.
+void-attends = Mae’r aelod yn dweud eich bod yno i wrando, nid i bleidleisio.
+void-kept = Mae’n aros ar gofnod.
+alternate-ended = Nid ydych yn dirprwyo ar ran { $seat } mwyach.
+alternate-unasked = Nid oes angen i chi ddirprwyo ar ran { $seat } mwyach.
+alternate-ended-replaced = Mae rhywun arall wedi cael cais.
+alternate-ended-not-sent = Mae’r aelod yn dweud na chawsoch eich anfon. Nid yw unrhyw bleidlais gennych yn cyfrif.
+alternate-ended-named-came = Mae’r person a enwodd yr aelod wedi cyrraedd. Nid yw unrhyw bleidlais gennych yn cyfrif.
+alternate-ended-member-left = Mae’r aelod wedi gadael. Mae unrhyw bleidlais gennych yn dal i gyfrif.
+alternate-ended-recused = Mae hyn yn dilyn dyfarniad ar fuddiant.
+alternate-out = Ni all { $who } bleidleisio yn eich lle mwyach.
+alternate-out-why = Mae hyn yn dilyn dyfarniad ar fuddiant. Nid oes neb yn cymryd eich lle.
+alternate-out-now = Gallwch bleidleisio neu ofyn i rywun arall cyn { $moment }.
+alternate-out-meeting = Gall { Y($chair) } gofnodi eich bod chi, neu { MEDDAL($alternate) } arall, yn bresennol.
+proxy-void-yours = Nid yw eich procsi’n cyfrif mwyach.
+proxy-void-of = Nid yw’r procsi ar ran { $seat } yn cyfrif mwyach.
+proxy-void-voted = Cafodd pleidlais ei bwrw’n bersonol.
+proxy-void-voted-elsewhere = Mae’r aelod wedi pleidleisio mewn rôl arall, ac nid oes neb yn pleidleisio ddwywaith.
+proxy-void-recused = Mae hyn yn dilyn dyfarniad ar fuddiant.
+proxy-void-holder-recused = Mae buddiant gan yr aelod oedd yn ei ddal, ac ni chaiff bleidleisio.
+proxy-void-holder-left = Mae’r aelod oedd yn ei ddal wedi gadael.
+proxy-void-revoked = Cafodd ei dynnu’n ôl.
+proxy-void-replaced = Mae procsi arall wedi cymryd ei le.
+proxy-void-alternate-acts = Mae { $alternate } yn pleidleisio yn lle’r aelod.
+proxy-void-again = Gallwch bleidleisio neu ddewis procsi arall cyn { $moment }.
+
+## Checking a meeting's record of a member
+
+counted-by = Gwiriwch sut mae { $who } wedi’ch cofnodi yn y cyfarfod ({ $date }).
+counted-agreed = Yn ôl y cofnod, roeddech yn bresennol ac yn cytuno.
+counted-ratified = Yn ôl y cofnod, { $answer ->
+    [refused] roeddech yn bresennol pan wrthodwyd cadarnhau
+    [against] gwnaethoch bleidleisio yn erbyn. Cafodd y penderfyniad ei gadarnhau
+    [abstained] gwnaethoch ymatal. Cafodd y penderfyniad ei gadarnhau
+    [agreed] roeddech yn bresennol ac yn cytuno i gadarnhau hyn
+   *[none] roeddech yn bresennol ar gyfer y cadarnhau
+ }.
+counted-silent = Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
+counted-proxied = Roeddech wedi rhoi procsi. Yn ôl y cofnod, roeddech yn bresennol ond heb bleidleisio.
+counted-gone = Yn ôl y cofnod, roeddech wedi gadael cyn y penderfyniad.
+counted-how-proxied = Mae’r canlyniad yn dibynnu ar eich ateb. Dim ond os oeddech yn absennol y mae eich procsi’n cyfrif.
+counted-how-settled = Nid yw’r canlyniad yn dibynnu ar eich ateb.
+counted-how-gone = Os arhosoch ac anghytuno, bydd eich cywiriad yn berthnasol i benderfyniadau diweddarach hefyd.
+counted-said-absent = Rydych wedi dweud eich bod yn absennol. Mae’r sianel wedi cael gwybod.
 counted-said-agreeing = Rydych wedi dweud nad oeddech yn cytuno. Mae’r sianel wedi cael gwybod.
-count-denied-absent = Mae { $who } yn dweud bod y cofnod o { $decision } yn anghywir: “Nid oeddwn yno.”
-count-denied-agreeing = Mae { $who } yn dweud bod y cofnod o { $decision } yn anghywir: “Nid oeddwn yn cytuno.”
-count-denied-nothing = Mae { $who } bellach yn dweud bod y cofnod o { $decision } yn gywir.
-button-were-you-there = Dweud a oeddwn yno
-button-not-so = Nid yw hynny’n gywir
-button-not-so-again = Newid yr hyn a ddywedais
-not-so-intro-agreed = Mae’r cofnod yn dweud eich bod yn y cyfarfod, ac yn cytuno â { $decision }.
-not-so-intro-ratified = Mae’r cofnod yn dweud eich bod yn y cyfarfod a gafodd gais i gadarnhau { $decision }.
-not-so-intro-silent = Mae’r cofnod yn dweud eich bod yn y cyfarfod pan bleidleisiodd ar { $decision }, ac na wnaethoch bleidleisio.
-not-so-intro-proxied = Mae’r cofnod yn dweud eich bod yn y cyfarfod pan bleidleisiodd ar { $decision }. Roeddech wedi rhoi procsi, sy’n cyfrif dim ond os nad oeddech yno.
-not-so-intro-gone = Mae’r cofnod yn dweud eich bod wedi gadael y cyfarfod cyn iddo benderfynu ar { $decision }.
-not-so-told = Os dywedwch fod hyn yn anghywir, bydd y sianel yn cael gwybod, gyda’ch enw.
-not-so-said = Beth sy’n gywir?
-not-so-absent-agreed = Nid oeddwn yno
-not-so-absent-ratified = Nid oeddwn yno
-not-so-absent-proxied = Nid oeddwn yno: mae fy mhrocsi’n cyfrif
-not-so-agreeing-proxied = Roeddwn yno ac yn erbyn, ond ni ofynnodd neb i mi
-not-so-nothing-proxied = Roeddwn yno, ac nid oeddwn am bleidleisio
-not-so-absent-silent = Nid oeddwn yno
-not-so-agreeing-agreed = Roeddwn yno, ac nid oeddwn yn cytuno
-not-so-agreeing-ratified = Roeddwn yno, ac nid oeddwn yn cytuno
-not-so-agreeing-silent = Roeddwn yno ac yn erbyn, ond ni ofynnodd neb i mi
-not-so-agreeing-gone = Roeddwn yno o hyd, ac nid oeddwn yn cytuno
-not-so-nothing-agreed = Roeddwn yno, ac yn cytuno
-not-so-nothing-ratified = Mae’r hyn sydd yn y cofnod amdanaf yn gywir
-not-so-nothing-silent = Roeddwn yno, ac nid oeddwn am bleidleisio
-not-so-nothing-gone = Roeddwn wedi gadael
+count-denied-absent = Mae { $who } yn dweud bod y cofnod yn anghywir: roedd yr aelod yn absennol.
+count-denied-agreeing = Mae { $who } yn dweud bod y cofnod yn anghywir: nid oedd yr aelod yn cytuno.
+count-denied-nothing = Mae { $who } bellach yn dweud bod y cofnod yn gywir.
+button-were-you-there = Cadarnhau presenoldeb
+button-not-so = Mae hyn yn anghywir
+button-not-so-again = Newid yr ateb
+not-so-said = Beth ddigwyddodd?
+    .hint = Os byddwch yn cywiro’r cofnod, bydd y sianel yn gweld eich enw a’ch ateb.
+not-so-absent = Roeddwn yn absennol
+not-so-absent-proxied = Roeddwn yn absennol, felly mae fy mhrocsi’n cyfrif
+not-so-agreeing = Roeddwn yn bresennol, ac nid oeddwn yn cytuno
+not-so-agreeing-silent = Roeddwn yn bresennol ac yn erbyn, ond ni ofynnodd neb i mi
+not-so-agreeing-proxied = { not-so-agreeing-silent }
+not-so-nothing = Mae’r cofnod yn gywir
+not-so-nothing-proxied = Roeddwn yn bresennol, a dewisais beidio â phleidleisio
 
-## Questions
+## Consensus, statements and changes of rule
 
-offer-proxy-what-free = Os derbyniwch, chi sy’n dewis sut i’w bwrw. Ni fydd neb arall yn gweld hynny nes i’r bleidlais gau. Bydd yn cyfrif bryd hynny, oni bai bod yr aelod yn pleidleisio. Nid yw’n cyfrif tuag at y cworwm.
-discussion-asked = Darllenwch { $decision }.
-discussion-over = { $decision }: mae’r drafodaeth ar ben, ac mae’r bleidlais wedi dechrau.
-vote-here = Pleidleisiwch ar { $decision }. Rydych yn y cyfarfod ar ran { $seat }.
+consensus-receipt-agree = Rydych wedi cytuno.
+    .note = Nid pleidlais yw hon. Os bydd un, byddwch yn cael cais.
+consensus-receipt-concern = Rydych wedi codi pryder.
+    .note = Gall pob aelod ei ddarllen.
+consensus-receipt-block = Rydych wedi rhwystro’r cynnig.
+    .note = Gall pob aelod ddarllen pam.
+consensus-receipt-change = Gallwch newid eich ymateb cyn { $moment }, oni bai bod { Y($chair) } yn symud i bleidlais.
+concern-raised-concern = Mae { $who } wedi codi pryder.
+concern-raised-block = Mae { $who } wedi rhwystro’r cynnig.
+concern-raised-next = Trafodwch hyn, neu symudwch i bleidlais nawr. Os na fydd wedi’i ddatrys mewn pryd, bydd angen pleidlais newydd.
+concern-raised-noted = Mae pryder yn cael ei nodi, ond dim ond rhwystr sy’n atal y cynnig.
+concern-over = Nid oes angen ymateb i’r pryder hwn mwyach.
+vote-opened = Pleidleisiwch erbyn { $moment }.
+vote-opened-by = Mae { $who } wedi symud i bleidlais.
+vote-asked-fresh = Nid yw ymatebion cynharach yn cyfrif fel pleidleisiau.
+vote-called-by = Mae { $who } wedi galw pleidlais ar y cynnig hwn o’r cynllun y cytunwyd arno.
+vote-called-why = Mae angen pleidlais nawr ar y cynnig hwn o’r cynllun y cytunwyd arno.
+money-told-rule = Y math nawr: { $class }.
+money-back-rule = Y math unwaith eto: { $class }. Gall aelod arall ddweud o hyd fod gwariant.
+money-told-votes = Mae pleidleisiau cynharach yn dal i gyfrif.
+money-told-over = Mae hyn wedi newid ers hynny. Gweler y neges ddiweddarach.
+money-told-moved = Bydd y bleidlais yn cau’n hwyrach: { $moment }.
+statement-receipt-lacks-authority = Rydych wedi dweud bod angen awdurdod arnoch yn gyntaf.
+statement-receipt-approval = Rydych wedi dweud bod rhaid i’ch sefydliad gymeradwyo hyn.
+statement-receipt-position = Rydych wedi rhoi safbwynt ysgrifenedig eich sefydliad ({ $organisation }).
+statement-receipt-view = Rydych wedi rhannu eich barn.
+statement-shared-lacks-authority = Mae { $who } angen awdurdod yn gyntaf.
+statement-shared-approval = Mae { $who } yn dweud bod rhaid i’w sefydliad gymeradwyo hyn.
+statement-shared-position = Mae { $who } wedi rhoi safbwynt ysgrifenedig sefydliad ({ $organisation }).
+statement-shared-view = Mae { $who } wedi rhannu barn.
+statement-position = Safbwynt: { $choice }
+statement-effect-lacks-authority = Heb awdurdod cyn i’r bleidlais gau, bydd hyn yn mynd i’r cyfarfod nesaf.
+statement-effect-approval = Nid oes modd rhoi’r penderfyniad ar waith nes nodi bod y gymeradwyaeth wedi’i rhoi.
+statement-effect-position = Gall pob aelod ddarllen hyn. Nid yw’n cyfrif fel pleidlais na thuag at y cworwm.
+statement-effect-view = Gall pob aelod ddarllen hyn. Nid yw’n cyfrif fel pleidlais.
+statement-effect-view-recused = Gall pob aelod ddarllen hyn, a gweld bod gennych fuddiant ac na chewch bleidleisio.
+statement-over = Mae hyn wedi’i dynnu’n ôl neu ei ddisodli.
+
+## Deputies and proxies
+
+offer-alternate = Mae { $who } yn gofyn i chi ddirprwyo: { $decision }. Bydd y bleidlais yn cau { MEDDAL($moment) }.
+offer-alternate-was = Gofynnodd { $who } i chi ddirprwyo: { $decision }.
+offer-alternate-what = Mae hyn ar gyfer y penderfyniad hwn yn unig. Un bleidlais sy’n cyfrif rhyngoch: ar ôl i un bleidleisio, ni all y llall.
+offer-alternate-conflict = Mae gan yr aelod fuddiant ac ni chaiff bleidleisio. Derbyniwch dim ond os nad yw’r un buddiant gennych.
+offer-proxy = Mae { $who } yn gofyn i chi ddal procsi: { $decision }. Bydd y bleidlais yn cau { MEDDAL($moment) }.
+offer-proxy-was = Gofynnodd { $who } i chi ddal procsi: { $decision }.
+offer-proxy-what = Mae’r aelod eisoes wedi dewis sut i bleidleisio. Os derbyniwch, bydd y bleidlais yn cyfrif pan ddaw’r pleidleisio i ben, oni bai bod yr aelod yn pleidleisio ei hun. Byddwch yn ei gweld bryd hynny.
+offer-proxy-what-free = Chi fyddai’n dewis sut i fwrw’r bleidlais.
+offer-answered-accepted = Rydych wedi derbyn.
+offer-answered-declined = Rydych wedi gwrthod.
 button-alternate-accept = Derbyn
 button-alternate-decline = Gwrthod
 button-proxy-accept = Derbyn
 button-proxy-decline = Gwrthod
-reminder-answered = { $decision }: rydych wedi ateb. Gallwch newid eich ateb cyn { $moment }, gyda’r botymau ar y cerdyn neu o dan eich derbynneb.
-reminder-corrected = { $decision }: mae hyn wedi’i gywiro. Mae’r cwestiwn am { $ref } isod.
-reminder-shared = { $decision }: mae eich sefydliad wedi pleidleisio. Nid oes angen i chi wneud dim mwy.
-reminder-closed = { $decision }: mae hyn ar ben. Nid oes dim mwy i chi ei wneud yma.
-ruling-asked = Mae { $who } wedi datgan gwrthdaro buddiannau ar { $decision }. Penderfynwch a yw’r aelod yn cael pleidleisio.
-ruling-was-asked = Mae { $who } wedi datgan gwrthdaro buddiannau ar { $decision }.
-ruling-asked-as = Chi sy’n dyfarnu yma yn lle { Y($chair) }: { $role }.
-ruling-kind = Math: { $kind }. Yng ngeiriau’r aelod:
-ruling-please = Dyfarnwch cyn { $moment }. Tan hynny mae’r aelod yn cael pleidleisio. Os dyfarnwch fel arall, ni fydd pleidlais sydd wedi’i bwrw yn cyfrif mwyach.
-ruling-too-late = Mae’r bleidlais wedi cau. Nid oedd y canlyniad yn dibynnu ar y dyfarniad hwn, felly nid oes angen i chi wneud dim.
-ruling-after-close = Mae’r bleidlais wedi cau, ac mae’r canlyniad yn dibynnu ar eich dyfarniad: a yw’r aelod yn cyfrif, neu’n cael ei adael allan oherwydd y gwrthdaro buddiannau? Nid oes dim wedi’i benderfynu cyn i chi ddyfarnu.
-ruling-for-ratification = Roedd y cyfarfod { MEDDAL($date) } i gadarnhau’r penderfyniad, ac mae ei ateb yn dibynnu ar eich dyfarniad: a yw’r aelod yn cyfrif, neu’n cael ei adael allan oherwydd y gwrthdaro buddiannau? Nid yw’r ateb yn cyfrif cyn i chi ddyfarnu.
-ruling-done = Mae dyfarniad ar y gwrthdaro buddiannau hwn: { $ruling }.
-ruling-few-left = Os oes rhy ychydig ar ôl i benderfynu’n deg, gallwch ei dynnu’n ôl a mynd ag ef i’r cyfarfod nesaf.
-ruling-again = Gallwch newid eich dyfarniad cyn { $moment }.
-kind-financial = ariannol
-kind-professional = proffesiynol
-kind-personal = personol
-kind-indirect = anuniongyrchol
-offer-alternate = Mae { $who } yn gofyn i chi bleidleisio yn lle’r aelod ar { $decision }, erbyn { $moment }.
-offer-alternate-was = Gofynnodd { $who } i chi bleidleisio yn lle’r aelod ar { $decision }.
-offer-alternate-what = Mae hyn ar gyfer y penderfyniad hwn yn unig. Un bleidlais sy’n cyfrif rhyngoch: ar ôl i un bleidleisio, ni all y llall.
-offer-alternate-conflict = Ni chaiff yr aelod bleidleisio oherwydd gwrthdaro buddiannau. Derbyniwch dim ond os nad oes gennych yr un gwrthdaro; os nad ydych yn siŵr, gofynnwch i’r aelod beth ydyw.
-offer-answered-accepted = Rydych wedi derbyn.
-offer-answered-declined = Rydych wedi gwrthod.
-offer-proxy = Mae { $who } yn gofyn i chi ddal procsi ar { $decision }. Bydd y bleidlais yn cau { MEDDAL($moment) }.
-offer-proxy-was = Gofynnodd { $who } i chi ddal procsi ar { $decision }.
-offer-proxy-what = Mae’r aelod eisoes wedi dewis sut i bleidleisio. Os derbyniwch, bydd y bleidlais yn cyfrif pan ddaw’r pleidleisio i ben, oni bai bod yr aelod yn pleidleisio ei hun. Byddwch yn ei gweld bryd hynny.
-reminder-answer = Dywedwch erbyn { $moment } a ydych yn cytuno. Ynghylch: { $decision }.
-reminder-everybody = Bydd y bleidlais yn cau { MEDDAL($moment) }. Os nad ydych wedi pleidleisio eto, pleidleisiwch yma. Ynghylch: { $decision }.
-reminder-again = Nid ydych wedi ateb eto.
-reminder-extended = Roedd rhy ychydig wedi pleidleisio i gael cworwm, felly mae rhagor o amser.
 reminder-over = Mae’r bleidlais wedi cau.
+alternate-noted = Mae { $by } wedi cofnodi bod { $who } yn y cyfarfod ar eich rhan ({ $moment }).
+alternate-confirmed = Mae { $by } wedi cadarnhau anfon { $who } i’r cyfarfod ({ $moment }).
+return-asked = Mae { $back } yn ôl yn y cyfarfod, ac am ailgymryd lle { $who }. Ydych chi’n cytuno?
+return-noted = Mae { $by } wedi cael y cais. Tan y daw cytundeb, mae { $who } yn dal i ddirprwyo ar eich rhan.
+proxy-ballot = Mae procsi { $who } gennych: { $decision }. Sut ydych am ei fwrw?
+proxy-receipt = Rydych wedi pleidleisio fel procsi ar ran { $seat }: { $choice }. { $decision }.
+proxy-reminder = Nid ydych wedi bwrw procsi { $who } eto: { $decision }.
 
-## Ratification
+## Opening lines of messages about meetings
 
-ratification-asked = Cafodd { $decision } ei benderfynu rhwng cyfarfodydd, felly rhaid i gyfarfod ei gadarnhau{ $cited }.
-ratification-asked-meeting = A wnaeth y cyfarfod { MEDDAL($date) } gadarnhau { $decision }?
-ratification-asked-now = A wnaeth y cyfarfod gadarnhau { $decision }?
-ratification-starting = Mae cyfarfod { $body } ar fin dechrau. Mae ganddo’r penderfyniad hwn i’w gadarnhau:
-not-ratified-stop = Stopiwch: ni chafodd { $decision } ei gadarnhau.
-not-ratified-by = Mae { $body } wedi’i wrthod yn y cyfarfod { MEDDAL($date) }.
-not-ratified-what = Nid oes awdurdod i weithredu na gwario ymhellach.
-not-ratified-tell = Rhowch wybod i { $who } am unrhyw beth sydd eisoes wedi’i ymrwymo.
-ratification-why = Cafodd ei benderfynu rhwng cyfarfodydd, felly rhaid i gyfarfod ei gadarnhau{ $cited }.
-ratification-settled-yes = Cofnodwyd: cadarnhawyd.
-ratification-settled-no = Cofnodwyd: heb ei gadarnhau.
-ratification-waits = Mae’r ateb wedi’i gofnodi. Mae’n dibynnu ar ddyfarniad ar wrthdaro buddiannau ({ $seats }). Os na fydd yn cyfrif, byddwch yn cael cais eto.
-ratification-short = A wnaeth y cyfarfod wrthod { $decision }, neu ei ohirio? Mae dyfarniad ar y gwrthdaro buddiannau, ac nid yw’r ateb a gofnodwyd yn cyfrif. { $why }
+invited-to-all = Mae { $who } wedi’ch gwahodd i gyfarfod { $body }, { $moment }.
+invitation-ended = Mae { $who } wedi tynnu’n ôl eich gwahoddiad i gyfarfod { $body }, { $moment }, ar gyfer yr eitem hon: { $item }
+meeting-moved = Mae { $who } wedi symud y cyfarfod. Dyddiad newydd: { $moment }, yn lle { $was }. Rheswm:
+declare-asked = A oes gennych fuddiannau i’w datgan ar gyfer cyfarfod { $body }, { $moment }?
+absent-asked = Rydych wedi anfon ymddiheuriadau ar gyfer cyfarfod { $body }, { $moment }.
+chair-absent = Nid oes neb wedi’i enwi i gadeirio cyfarfod { $body }, { $moment }. Ymddiheuriadau: { $seat }.
+stand-in-named = Mae { Y($chair) } wedi gofyn i chi gadeirio cyfarfod { $body }, { $moment }.
+view-given = Ni fydd { $who } yng nghyfarfod { $body }, { $moment }, ac mae wedi anfon barn ynghylch: { $item }
+stand-down-asked = Ydych chi’n cytuno i ganslo cyfarfod { $body }, { $moment }?
+item-left-out = Nid yw eich eitem ar agenda { $body }, { $moment }: “{ $item }”. Gallwch ei hychwanegu at agenda ddiweddarach.
+agenda-asked = Cytunwch ar agenda { $body }, { $moment }.
+meeting-over = Mae cyfarfod { $body } wedi cau ({ $date }). Crynodeb:
+minutes-ready = Mae cofnodion drafft { $body }, { $date }, yn barod.
+minutes-draft = Drafft yw’r cofnodion hyn nes i’r cyfarfod nesaf eu cymeradwyo.
+minutes-approved = Mae’r cofnodion hyn wedi’u cymeradwyo.
+minutes-released = Mae cofnodion cymeradwy { $body }, { $date }, wedi’u rhyddhau i’r aelodau.
+copies-refused = Nid oedd modd anfon cofnodion { $body }, { $date }, drwy e-bost at y canlynol:
+action-given = Mae gennych gam gweithredu o gyfarfod { $body }, { $date }:
 
-## Rulings
+## Opening lines of messages about a committee
 
-button-take-part = Cymryd rhan a phleidleisio
-button-speak = Siarad, ond nid pleidleisio
-button-withdraw-member = Gadael, heb bleidleisio
-button-send-alternate = Gadael, a chaiff { $alternate } bleidleisio
-conflict-declared-done = Cofnodwyd. { $who } fydd yn dyfarnu, a byddwch yn cael gwybod y dyfarniad. Tan hynny gallwch bleidleisio.
-conflict-declared-nobody = Cofnodwyd. Nid oes neb ar ôl a all ddyfarnu arno: rhowch wybod i’r ysgrifenyddiaeth. Gallwch bleidleisio o hyd.
-ruled-still-barred = Ni chewch bleidleisio ar { $decision } o hyd. Mae { $who } wedi clirio un o’ch buddiannau, ond mae’r dyfarniad ar un arall yn dal yn berthnasol.
-ruling-sure-count-in = Mae { $who } wedi datgan gwrthdaro buddiannau ar { $ref }. Bydd yr aelod yn cyfrif, gydag unrhyw bleidlais a fwriwyd. Mae’r bleidlais wedi cau, felly ni allwch newid y dyfarniad hwn.
-ruling-sure-count-out = Mae { $who } wedi datgan gwrthdaro buddiannau ar { $ref }. Ni fydd yr aelod yn cyfrif, nac unrhyw bleidlais a fwriwyd. Mae’r bleidlais wedi cau, felly ni allwch newid y dyfarniad hwn.
-ruling-title = Rhoi’r dyfarniad hwn?
-ruled-take-part = Gallwch bleidleisio ar { $decision }. { CAP($who) } sydd wedi dyfarnu ar eich gwrthdaro buddiannau{ $cited }.
-ruled-take-part-again = Os oedd pleidlais gennych nad yw’n cyfrif mwyach, pleidleisiwch eto cyn { $moment }.
-ruled-speak = Gallwch siarad am { $decision }, ond nid pleidleisio. { CAP($who) } sydd wedi dyfarnu ar eich gwrthdaro buddiannau{ $cited }.
-ruled-abstains-no-more = Gallwch bleidleisio ar { $decision } wedi’r cyfan: nid yw { $who } yn gofyn i chi ymatal mwyach{ $cited }.
-ruled-withdraw = Ni chewch bleidleisio ar { $decision }, na chymryd rhan. { CAP($who) } sydd wedi dyfarnu ar eich gwrthdaro buddiannau{ $cited }.
-ruled-send-alternate = Ni chewch bleidleisio ar { $decision }, ond caiff { $alternate } heb wrthdaro buddiannau bleidleisio yn eich lle. { CAP($who) } sydd wedi dyfarnu ar eich gwrthdaro buddiannau{ $cited }.
-ruled-unknown = Mae dyfarniad ar eich gwrthdaro buddiannau. Ynghylch: { $decision }.
-ruled-void = Nid yw eich pleidlais { $ballot } yn cyfrif mwyach. Mae’n aros ar gofnod.
-ruled-no-count = Nid ydych yn cyfrif tuag at y cworwm na’r mwyafrif yma.
-ruled-no-count-yet = Nid yw eich sedd yn cyfrif tuag at y cworwm na’r mwyafrif nes i rywun bleidleisio yn eich lle.
-ruled-after-close-in = Rydych yn cyfrif ar gyfer { $decision }, gyda’ch pleidlais os gwnaethoch fwrw un. { $who } sydd wedi dyfarnu ar eich gwrthdaro buddiannau, ar ôl i’r bleidlais gau{ $cited }.
-ruled-after-close-out = Nid ydych yn cyfrif ar gyfer { $decision }, nac unrhyw bleidlais a fwriwyd ar eich rhan. { $who } sydd wedi dyfarnu ar eich gwrthdaro buddiannau, ar ôl i’r bleidlais gau{ $cited }.
-ruling-given-in = Mae { $who } wedi dyfarnu ar wrthdaro buddiannau ynghylch { $decision }. Yn cyfrif: { $seat }{ $cited }.
-ruling-given-out = Mae { $who } wedi dyfarnu ar wrthdaro buddiannau ynghylch { $decision }. Ddim yn cyfrif: { $seat }{ $cited }.
-ruling-given-result = Y canlyniad nawr: { $result }.
+body-live = Mae { $body } nawr yn penderfynu yn y sianel hon. Teipiwch /quorate help i ddechrau.
+joined = Rydych yn aelod o bwyllgor sydd nawr yn penderfynu yn Slack: { $body }. Eich rôl: { $place }.
+body-moved = Mae { $by } wedi symud { $body } i’r sianel hon. Bydd pleidleisiau a chanlyniadau i’w gweld yma.
+terms-coming = Mae gan { $body } gylch gorchwyl newydd o { MEDDAL($day) }. Bydd pleidleisiau sy’n dechrau cyn hynny’n cadw’r hen reolau. Cytunwyd: { $agreed }
+terms-in-force = Mae cylch gorchwyl newydd { $body } mewn grym o hyn ymlaen. Bydd pleidleisiau agored yn cadw’r hen reolau. Cytunwyd: { $agreed }
+terms-offer = Mae cylch gorchwyl “{ $terms }” wedi’i ddiweddaru ers i’r pwyllgor ei fabwysiadu ({ $body }). Byddai’r rheolau hyn yn newid:
+seat-follows = { $who } sydd bellach yn arwain { $of }, ac felly’n cymryd y rôl hon o { MEDDAL($day) } ymlaen ({ $body }): { $place }.
+handover-asked = Mae { $by } yn gofyn i chi gytuno i newid ({ $body }):
+urgent-decided = Mae { $who } wedi cymryd cam gweithredu’r cadeirydd: { $decision }
+duty-said = Mae { $who } wedi nodi bod tasg wedi’i gwneud ({ $body }): { $duty } (erbyn { $day }).
+channel-back = Gall Quorate bostio yn sianel { $body } eto. Bydd y pleidleisiau agored i’w gweld yno.
+card-direct = Nid ydych wedi pleidleisio eto: { $decision }. Mae hyn yn dod yn uniongyrchol gan na all Quorate bostio yn sianel { $body }.
+person-alert = Nid oes modd cyrraedd { $who }, sydd â rôl yn y pwyllgor hwn: { $body }. Mae’r cyfrif wedi’i gau, neu nid yw’n derbyn negeseuon.
+message-alert = Ynghylch { $body }: nid yw neges wedi cyrraedd { $who }. Nid yw hyn yn effeithio ar y cofnod.
+    .mend = Rhowch wybod mewn ffordd arall, os yw’n bwysig. Os gofynnwch i weinyddwr Quorate, rhowch y rhif hwn: { $number }.
+record-restored = Mae { $body } wedi’i atal gan fod ei gofnod wedi’i adfer o gopi wrth gefn. Mae’r newidiadau ar ôl { $when } ar goll.
+files-barred = Nid yw Slack yn gadael i Quorate anfon ffeiliau. Bydd unrhyw un sy’n gofyn am un yn cael dolen breifat neu’r testun yn lle hynny.
 
-## Signing
+## Problems in a terms file
 
-veto-asked = Gallwch roi feto ar hyn: { $decision }. Dyddiad cau: { $moment }. Mae wedi’i dderbyn.
-veto-why = Os na wnewch ddim, bydd yn sefyll{ $cited }. Os llofnodwch, ni fydd angen aros.
-button-veto = Rhoi feto
-veto-yours = Rydych wedi rhoi feto ar hyn: { $decision }.
-button-sign = Llofnodi
-button-decline-signature = Gwrthod llofnodi
-signature-asked = Llofnodwch { $decision } erbyn { $date }. Mae wedi’i dderbyn.
-signature-urgent = Brys: llofnodwch { $decision } heddiw. { $who } sydd wedi penderfynu hyn, heb bleidlais.
-signature-rejected-before = Gwrthododd yr aelodau yr un mater yn { $ref }.
-signature-urgent-why = Pam na all aros: “{ $reason }”
-signature-was-asked = Mae { $decision } wedi’i dderbyn, ac mae angen llofnod llofnodwr awdurdodedig.
-signature-why = Dim ond gyda’ch llofnod y daw i rym{ $cited }. Os gwrthodwch, bydd yr aelodau’n gweld eich rheswm.
-signature-said = Mae { $who } yn dweud: “{ $reason }”
-signature-unknown = Os oes angen swm arnoch yn gyntaf, gwrthodwch a dywedwch hynny.
-signature-not-now = Nid oes dim i chi ei lofnodi nawr. Ynghylch: { $decision }.
-sign-title = Llofnodi’r penderfyniad hwn?
-sign-sure = { $decision }. { $kind }. Ni ellir tynnu llofnod yn ôl.
-signature-settled-signed = Mae { $who } wedi llofnodi.
-signature-settled-declined = Mae { $who } wedi gwrthod llofnodi. Gellir ei lofnodi o hyd.
-signature-you-signed = Rydych wedi llofnodi { $decision }.
-signature-you-declined = Rydych wedi gwrthod llofnodi { $decision }. Os bydd hynny’n newid, gallwch ei lofnodi yma o hyd.
-
-## Steps
-
-button-casting-for = Pleidlais fwrw o blaid
-button-casting-against = Pleidlais fwrw yn erbyn
-button-casting-decline = Gwrthod ei rhoi
-consensus-receipt-agree = Rydych yn cytuno â { $decision }. Nid pleidlais yw hon: os bydd un, byddwch yn cael cais i bleidleisio.
-consensus-receipt-concern = Mae gennych bryder ynghylch { $decision }. Gall pob aelod ei ddarllen:
-consensus-receipt-block = Rydych yn rhwystro { $decision }. Gall pob aelod ddarllen pam:
-consensus-receipt-change = Gallwch newid eich ateb cyn { $moment }, oni bai bod { Y($chair) } yn symud ymlaen i bleidlais yn gyntaf.
-concern-raised-concern = Mae gan { $who } bryder ynghylch { $decision }:
-concern-raised-block = Mae { $who } yn rhwystro { $decision }:
-concern-raised-next = Gallwch ei drafod, neu symud ymlaen i’r bleidlais nawr. Os na fydd hyn wedi’i ddatrys pan ddaw’r amser i ben, ni fydd cytundeb, a bydd angen penderfyniad newydd er mwyn pleidleisio.
-concern-raised-noted = Mae hyn yn cael ei nodi, ac nid yw’n atal y penderfyniad. Dim ond rhwystr fyddai’n gwneud hynny.
-concern-over = Nid oes angen i chi wneud dim mwy: nid oes cwestiwn i’r aelodau bellach ynghylch a ydynt yn cytuno.
-vote-opened-fresh = Defnyddiwch y cerdyn, neu’r neges a gewch gennyf. Nid yw atebion cynharach yn cyfrif fel pleidleisiau.
-vote-called = Pleidleisiwch cyn { $moment }: { $decision }
-vote-called-by = Mae { $who } wedi galw pleidlais ar y cynnig hwn o’r cynllun y cytunwyd arno.
-vote-called-why = Mae angen pleidlais nawr ar y cynnig hwn o’r cynllun y cytunwyd arno.
-vote-asked-fresh = Os gwnaethoch ateb yn gynharach, nid yw hynny’n cyfrif fel pleidlais.
-money-told-rule = Mae bellach yn cael ei benderfynu fel “{ $class }”{ $cited }.
-money-told-votes = Mae pleidleisiau cynharach yn dal i gyfrif.
-money-told-over = Mae hyn wedi newid ers hynny: gweler y neges fwy diweddar isod.
-money-back-rule = Mae’n cael ei benderfynu fel “{ $class }” eto{ $cited }. Gall unrhyw aelod arall ddweud o hyd ei fod yn gwario arian.
-money-told-moved = Bydd y bleidlais yn cau’n hwyrach, er mwyn i bawb gael yr amser sydd yn y cylch gorchwyl: { $moment }.
-statement-receipt-lacks-authority = Cofnodwyd: mae angen awdurdod arnoch cyn cytuno â { $decision }. Os na fydd wedi dod cyn i’r bleidlais gau, bydd hyn yn mynd i’r cyfarfod nesaf{ $cited }.
-statement-receipt-position = Gall pob aelod ddarllen safbwynt ysgrifenedig eich sefydliad ({ $organisation }) ar { $decision }: { $choice }. Nid yw’n cyfrif fel pleidlais na thuag at y cworwm{ $cited }.
-statement-receipt-view = Mae { $who } wedi cael eich barn ar { $decision }, a gall pob aelod ei darllen. Nid yw’n bleidlais: gallwch bleidleisio o hyd, anfon { $alternate } neu roi procsi.
-statement-receipt-view-recused = Gall pob aelod ddarllen eich barn ar { $decision }, a’r dyfarniad bod gennych wrthdaro buddiannau. Nid oes gennych bleidlais ar hyn.
-statement-receipt-view-alone = Gall pob aelod ddarllen eich barn ar { $decision }. Nid yw’n bleidlais.
-statement-over = Mae hyn wedi’i dynnu’n ôl, neu mae rhywbeth mwy diweddar wedi cymryd ei le.
-statement-shared-lacks-authority = Mae angen awdurdod ar { $who } cyn cytuno â { $decision }. Os na fydd wedi dod cyn i’r bleidlais gau, bydd hyn yn mynd i’r cyfarfod nesaf{ $cited }.
-statement-shared-position = Mae { $who } wedi rhoi safbwynt ysgrifenedig ei sefydliad ({ $organisation }) ar { $decision }: { $choice }. Nid yw’n cyfrif fel pleidlais na thuag at y cworwm{ $cited }.
-statement-shared-view = Mae { $who } wedi rhannu barn ar { $decision }. Nid yw’n bleidlais:
-casting-asked = A ydych am roi’r bleidlais fwrw ar { $decision }? Mae’r bleidlais yn gyfartal ({ $for } o blaid, { $against } yn erbyn), a chi sydd â’r bleidlais fwrw{ $cited }.
-casting-asked-how = Os byddwch yn gwrthod ei rhoi, ni chaiff y cynnig ei dderbyn. Ni allwch newid eich ateb.
-casting-result = { $result }: { $decision }.
-casting-settled = Rydych wedi rhoi’r bleidlais fwrw: { $choice }.
-confirmation-asked = Cadarnhewch fod y bleidlais ar { $decision } wedi’i chynnal yn unol â’r rheolau{ $cited }. Canlyniad: { $result }.
-confirmation-how = Mae “Esbonio” yn dangos pwy gafodd eu cyfrif, a pham. Nid yw cadarnhau yn newid y canlyniad. Os oes rhywbeth o’i le, rhowch wybod i’r ysgrifenyddiaeth yn gyntaf.
-confirmation-settled = Mae hyn wedi’i gadarnhau. Nid oes angen i chi wneud dim.
-nudge-vote = Nid yw teipio yn bwrw pleidlais, felly ni chofnodwyd dim. I bleidleisio ar { $decision }, tapiwch fotwm yma cyn { $moment }.
-nudge-consent = Nid yw teipio yn cyfrif fel ateb, felly ni chofnodwyd dim. I ateb ar { $decision }, tapiwch fotwm yma cyn { $moment }.
-statement-receipt-approval = Cofnodwyd: rhaid i’ch sefydliad gytuno â { $decision } o hyd. Ni ellir ei roi ar waith cyn hynny{ $cited }. Gofynnwch i’ch sefydliad. Byddwch yn cael nodyn atgoffa; pan fydd wedi cytuno, nodwch fod hyn wedi’i wneud.
-statement-shared-approval = Mae { $who } yn dweud bod rhaid i’w sefydliad gytuno â { $decision } o hyd. Ni ellir ei roi ar waith cyn hynny{ $cited }.
+problem-not-alone = ni ellir ei ddefnyddio ar gyfer cam gweithredu’r cadeirydd
+problem-other-class = nid yw’n ddosbarth arall o benderfyniad
+problem-longest-notice = mae’n llai na’r rhybudd sydd ei angen

@@ -470,7 +470,6 @@ recorded-objected-void = Nid yw’r bleidlais honno’n cyfrif bellach.
 recorded-objected-late = Roedd y bleidlais wedi cau, felly mae’r canlyniad a gyhoeddwyd yn aros ar gofnod.
 recorded-stands-again = Rydych wedi tynnu eich gwrthwynebiad yn ôl. Mae’r bleidlais a gofnodwyd yn cyfrif fel eich un chi.
 vote-objected = Mae { $who } yn dweud bod y bleidlais a gofnodwyd ar ran yr aelod yn anghywir.
-vote-objected-why = Rheswm: “{ $words }”
 button-withdraw-objection = Tynnu’r gwrthwynebiad yn ôl
 withdraw-objection-title = Tynnu’n ôl?
 withdraw-objection-sure = Bydd y bleidlais a gofnodwyd yn cyfrif fel eich un chi. Ni allwch ddadwneud hyn.
@@ -509,26 +508,12 @@ card-ratified = Cadarnhawyd { MEDDAL($date) }.
 card-not-ratified = Heb ei gadarnhau: { $date }.
 card-ratified-short = Cadarnhawyd.
 card-not-ratified-short = Heb ei gadarnhau.
-veto-open = Gall { $who } roi feto arno. Dyddiad cau: { $moment }. Ni ddaw i rym cyn hynny heb lofnod.
-veto-given = Mae { $who } wedi rhoi feto ar hyn: { $decision }.
-veto-lapsed = Ni roddodd neb feto mewn pryd: { $decision }.
-next-vetoed = Nid oes dim i’w roi ar waith. Gall y cynnig fynd i bleidlais newydd.
 above-has-it = Wedi’i gyfeirio at y rhiant-bwyllgor i’w benderfynu.
 above-to-send = Y rhiant-bwyllgor fydd yn penderfynu. Bydd yr ysgrifennydd yn ei gyfeirio gyda /quorate report.
-signature-given = Mae { $who } wedi llofnodi { $decision }.
-signature-declined = Mae { $who } wedi gwrthod llofnodi { $decision }.
-signature-declined-why = Rheswm:
-signature-declined-next = Peidiwch â gweithredu na gwario nes bydd hyn wedi’i lofnodi.
-signature-declined-still = Gall { $who } lofnodi o hyd.
 nobody-signs = Nid oes neb mewn swydd a all lofnodi hyn. { $count ->
     [0] Mae angen enwi llofnodwr ar gyfer { $body }.
    *[other] Gall { $who } enwi llofnodwr ar gyfer { $body }.
  } Peidiwch â gweithredu na gwario nes bydd wedi’i lofnodi.
-ratified-yes = Mae’r cyfarfod wedi cadarnhau { $decision }.
-ratified-no = Ni chadarnhaodd y cyfarfod { $decision }. Mae’r penderfyniad yn methu.
-ratified-note = Nodyn: { $note }
-ratified-by = Mae { $who } wedi cofnodi hyn. Dyddiad: { $date }.
-ratification-none = Rhaid cadarnhau { $decision } o hyd.
 item-vote-open = Mae pleidlais ar agor: { $decision }. { $voted ->
     [one] Un bleidlais hyd yma.
    *[other] Pleidleisiau hyd yma: { $voted }.

@@ -1,126 +1,250 @@
 ### Results, rulings, signatures and ratification.
 
-veto-intro = You are vetoing { $decision }. That ends the decision, and cannot be taken back.
-problem-not-alone = cannot stand where one person decides alone
-problem-other-class = is no other class of decisions
-problem-longest-notice = is less than the notice that is needed
-reminder-for = Please vote on { $decision } by { $moment }, in place of { $seat }.
-reminder-answer-for = Please say by { $moment } whether you agree to { $decision }, in place of { $seat }.
+## The result's headline
 
-## Casting
+outcome-is-final = Carried and final
+outcome-is-not-final = Carried, not yet final
+outcome-is-casting-vote = Carried on the { CAP($chair) }’s casting vote
+outcome-is-chairs-action = Decided by chair’s action
+outcome-is-chairs-action-not-final = Chair’s action, not yet final
+outcome-is-not-carried = Not carried
+outcome-is-inquorate = No decision: not quorate
+outcome-is-tied = Tied
+outcome-is-tie-falls = Tied, so not carried
+outcome-is-no-consensus = No consensus
+outcome-is-deferred = Deferred
+outcome-is-dispute-procedure = Not agreed: dispute procedure applies
+outcome-is-ruling = Result awaiting a ruling
+outcome-is-member = Result awaiting a member’s answer
+outcome-is-signature = Result awaiting a signature
+outcome-is-invalid = No valid decision
+outcome-is-declined = Signature declined
+outcome-is-vetoed = Vetoed
+outcome-is-not-ratified = Not ratified
+outcome-is-disputed = Result disputed
+outcome-is-replaced = Replaced by a later vote
+result-not-yet = There is no result.
+result-on-casting-vote = Decided on the { CAP($chair) }’s casting vote.
 
-result-confirmed-done = Recorded: the vote was in order.
+## Figures on a screen
 
-## Ratifying
-
-ratification-recorded-done = { $ratified ->
-    [yes] Recorded as ratified.
-   *[other] Recorded as not ratified.
- } The channel has been told.
-ratification-waits-done = Recorded. It depends on a ruling on a declared conflict, which has been asked for. You need not record it again unless you are asked.
-
-## Signing
-
-signature-declined-done = Recorded as not signed. The channel has been told, with your reason.
-
-## Plain
-
-result-budgets = Budget
-card-carries-label = What carries it:
-result-why = Why
-result-votes = Who voted how
-result-declared = Interests declared
-result-money = Said to commit money
-result-uncounted = Not counted
-result-silent = Did not answer
-result-not-there = Not at the meeting
-result-next = What happens next
-explained-clauses = The clauses, in their own words
-explained-readings = How unclear words of the terms were read
-
-## Register
-
-button-budgets = Budgets
-card-corrected = Withdrawn: corrected as { $ref }.
-status-before = Recorded before Quorate
-register-before-line = “{ $title }”: { $result }. { $day }
-register-before-plain = “{ $title }”. { $day }
-register-before-more = { $count ->
-    [one] One more stands in the register as a file.
-   *[other] { $count } more stand in the register as a file.
+figures-votes = { $for } for, { $against } against{ $abstain ->
+    [0] { "" }
+    [one] , 1 abstention
+   *[other] , { $abstain } abstentions
  }
-register-title = Register of decisions
-register-empty = No decision has been opened yet.
-register-found = Decisions with “{ $sought }”
-register-none-found = No decision has these words. Try fewer of them, or only the beginning of a word.
-register-line = { $ref }, “{ $title }”: { $class }. { $state }
-register-line-money = { $ref }, “{ $title }”: { $class }, { $amount }. { $state }
-register-open = Open for votes until { $moment }.
-register-open-undated = Open.
-register-withdrawn = Withdrawn.
-register-closed = Closed on { $date }.
-register-opened = Opened on { $date }.
-register-more = { $count ->
-    [one] One more is
-   *[other] { $count } more are
- } in the record: ask the secretariat.
+figures-needed = { $figures } ({ $needed } needed)
+figures-turnout = { $count ->
+    [one] 1 member
+   *[other] { $count } members
+ } { $how ->
+    [present] present
+    [responded] responded
+   *[voted] voted
+ }
+figures-consensus = Agreed by consensus, { $count } present
+figures-agreed = { $agree } agreed{ $concerns ->
+    [0] { "" }
+   *[other] , { $concerns } did not
+ }
 
-## Result
+## What happens next
 
-needed-said = What members have said
-as-recorded = As it was recorded: { $said }
-result-check = Check words: { $check }. Write them down, and nobody can alter this record without your noticing.
-result-alone = Decided urgently
-shown-never = Nobody’s choice is shown, then or later.
-result-heading = { $result }: { $title }, { $amount }
-result-not-yet = { $decision } has no result: it is still open, or was withdrawn.
+hold-signature = { $money ->
+    [yes] Do not spend until this is signed.
+   *[no] Do not act on this until it is signed.
+ }
+hold-veto = { $money ->
+    [yes] Do not spend while this can be vetoed.
+   *[no] Do not act on this while it can be vetoed.
+ }
+hold-yet = { $money ->
+    [yes] Do not spend yet.
+   *[no] Do not act on this yet.
+ }
+hold-stop = { $money ->
+    [yes] Do not spend.
+   *[no] Do not act on this.
+ }
+provisional-until = { $money ->
+    [yes] Spending
+   *[no] Work
+ } can start, subject to ratification on { $date }.
+provisional = { $money ->
+    [yes] Spending
+   *[no] Work
+ } can start, subject to ratification at the next meeting.
+step-sign = { $who } to sign by { $date }
+step-signatory = A signatory
+step-veto = { $who } can sign or veto until { $moment }
+step-ratify-on = { $body } to ratify on { $date }
+step-ratify = { $body } to ratify at its next meeting
+step-ratification-ruling = { $ruling }, before the meeting’s answer counts
+step-ratify-again = The next meeting to ratify, as no one can rule on the interest of { $seats }
+step-confirm = { CAP($who) } to confirm the result
+step-ruling = { $who } to rule on { $member }’s interest
+step-ruling-none = No one can rule on the interest, so this needs a new vote
+step-presence = { $seats } to say whether they were present, or their proxy counts
+step-deputy = { $seats } to say whether they sent { A($alternate) }
+step-approval = { $seats } to get their organisation’s approval
+step-authority = { $seats } to get authority from their organisation
+next-casting-vote = { CAP($who) } has the casting vote.
+casting-lapses-meeting = It lapses when the meeting closes.
+casting-lapses-on = It lapses at the end of { $date }.
+next-tie-falls = { $why ->
+    [none] There is no casting vote.
+    [unused] The { CAP($chair) } did not use the casting vote.
+    [over] The casting vote can no longer be used.
+   *[other] No one was able to use the casting vote.
+ }
+next-signature-declined = { $who } declined to sign on { $date }, but can still sign.
+next-earlier-stands = This does not change the earlier decision, { $ref }.
+next-incomplete = Information is missing from the record.
+next-if-inquorate = The proposal can go to the next meeting or to a new vote.
+next-if-inquorate-on = The proposal can go to the meeting on { $date } or to a new vote.
+next-if-no-consensus = The proposal can go to a vote.
+next-if-referred = Referred to the next meeting.
+next-if-referred-on = Referred to the meeting on { $date }.
+next-if-deferred = The proposal goes to the next meeting.
+next-if-deferred-on = The proposal goes to the meeting on { $date }.
+next-nothing-carried = The decision can be carried out.
+next-nothing-authorised = No action or spending is authorised.
+
+## The timeline
+
+event-opened = Opened { $date }
+event-closed = Closed { $date }
+event-closed-early = Closed early on { $date }, as { $why ->
+    [all-answered] everyone had voted
+   *[outcome-certain] the result was certain
+ }
+event-casting = Casting vote by { $who } on { $date }: { $choice }
+event-casting-declined = Casting vote declined by { $who } on { $date }
+event-confirmed = Confirmed by { $who } on { $date }
+event-signed = Signed by { $who } on { $date }
+event-declined = Signature declined by { $who } on { $date }
+event-vetoed = Vetoed by { $who } on { $date }
+event-unopposed = Not vetoed in the time allowed
+event-ratified = Ratified on { $date }
+event-not-ratified = Ratification refused on { $date }
+
+## How it was decided
+
+title-explanation = How it was decided
+decided-majority = Majority: { $met ->
+    [yes] met
+    [tied] tied
+   *[no] not met
+ }
+decided-quorum = Quorum: { $met ->
+    [yes] met
+   *[no] not met
+ }
+decided-consensus = Consensus: { $met ->
+    [yes] reached
+   *[no] not reached
+ }
+decided-other = Rules applied
+decided-share = { $for } of { $base } in favour. { CAP($share) } of { $base } is { $exact }, so { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed{ $cited }.
+decided-heads = { $present } took part. { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed{ $cited }.
+decided-heads-chair = { $present } took part, including the { CAP($chair) }. { $needed } { $needed ->
+    [one] was
+   *[other] were
+ } needed{ $cited }.
+decided-votes = Votes
+decided-secret = This was a secret ballot.
+decided-side = { $choice } ({ $count })
+voter-deputy = { $who } ({ $alternate } for { $seat })
+voter-unnamed-deputy = { $seat } (through { A($alternate) })
+voter-proxy = { $seat } (by proxy)
+voter-free-proxy = { $seat } (by proxy, decided by { $who })
+voter-joined-late = { $who } (joined after the vote opened)
+decided-interest = { $member }: { $kind }. { $ruling ->
+    [take-part] { $who } ruled that { $name } could vote.
+    [speak] { $who } ruled that { $name } could speak but not vote.
+    [withdraw] { $who } ruled that { $name } had to withdraw.
+    [send-alternate] { $who } ruled that { A($alternate) } could vote instead.
+    [late-in] After the close, { $who } ruled that { $name } counts.
+    [late-out] After the close, { $who } ruled that { $name } does not count.
+   *[none] No ruling has been given.
+ }
+decided-abstain = { $member }: asked to abstain by { $who }.
+decided-abstain-lifted = { $member }: asked to abstain by { $who }, then allowed to vote.
+decided-ratification = Ratification
+ratified-seats = Present: { $seats }
+decided-recorded-by = Recorded by { $who }
+decided-timeline = Timeline
+decided-signatory-reason = Signatory’s reason: “{ $reason }”
+decided-code = Verification code: { $check }
+whole-text = Proposal
+result-declared = Interests
+result-uncounted = Not counted
+result-silent = Did not vote
+result-not-there = Absent
+result-money = Spending
+needed-said = Members’ comments
+explained-readings = How the rules were interpreted
+reading-words = { $said }{ $cited }
 not-met = Not met: { $said }
-result-office-out = { $seats } had to take part (or send { A($alternate) }), and could not because of a conflict{ $cited }.
+as-recorded = As recorded: { $said }
+before-tie-break = Before the casting vote: { $said }
+casting-totals = With the casting vote, there were { $for } for and { $against } against.
+result-office-out = { $seats } (or { A($alternate) }) had to take part, but was barred by an interest{ $cited }.
+result-line-reason = { $said }: “{ $reason }”
+result-recused = { $seat }: barred by an interest
+result-vacant = { $seat }: vacant
+result-doubled = { $seat }: the member counts in another role
+result-uncounted-line = { $seat }: { $why }
+uncounted-recused = barred by an interest
+uncounted-not-entitled = not entitled to vote
+uncounted-no-seat = the role was vacant
+uncounted-lapsed = the right to vote had lapsed through absence
+uncounted-not-notified = no notice was given of the { $alternate }
+uncounted-not-sent = the member did not send this { $alternate }
+uncounted-alternate-acting = the { $alternate } votes instead
+uncounted-proxy-over-limit = the proxy already held the most proxies allowed
+uncounted-organisation-split = the organisation’s votes differ
+uncounted-not-the-lead = another member casts the organisation’s vote
+uncounted-without-reason = a vote against needs a reason, and none was given
+uncounted-attending = the member took part, so the proxy was not used
+uncounted-too-late = received after voting closed
+uncounted-other = the rules do not count this vote
+
+## Documents and the command line
+
+result-why = Reasons
+result-votes = Votes
+result-next = Next steps
+result-budgets = Budget
+explained-clauses = Clauses applied
+card-carries-label = Needed to carry:
 result-line = { $seat }: { $choice }
 result-line-alternate = { $seat }: { $choice } (through { A($alternate) })
 result-line-proxy = { $seat }: { $choice } (by proxy)
-result-line-since = (Took this seat after the vote was opened.)
-result-line-reason = { $said }: “{ $reason }”
 result-line-by = { $who } ({ $seat }): { $choice }
 result-line-alternate-by = { $who } ({ $seat }, { $alternate }): { $choice }
 result-line-proxy-by = { $who } ({ $seat }, by proxy): { $choice }
-result-recused = { $seat }: ruled to have a conflict
-result-vacant = { $seat }: vacant
-result-doubled = { $seat }: its holder counts in another seat
-result-uncounted-line = { $seat }: { $why }
-uncounted-recused = ruled to have a conflict
-uncounted-not-entitled = no right to vote here
-uncounted-no-seat = nobody held the seat
-uncounted-lapsed = the member had missed too much to vote
-uncounted-not-notified = the { $alternate } had not been notified
-uncounted-not-sent = the member says that they did not send this { $alternate }
-uncounted-alternate-acting = the { $alternate } votes in this seat
-uncounted-proxy-over-limit = the member who carried it already had as many proxies as allowed
-uncounted-organisation-split = the organisation’s votes disagree
-uncounted-not-the-lead = another member casts the organisation’s vote
-uncounted-without-reason = a vote against counts only with a reason, and none was given
-uncounted-attending = the member took part, so no proxy was needed
-uncounted-too-late = it came after voting had closed
-uncounted-other = the terms do not count it
-reading-words = { $said }{ $cited }
-
-## Tallies
-
+result-line-since = (Joined after the vote opened.)
 tally-consensus = { $agree ->
-    [one] One member agreed
-   *[other] { $agree } members agreed
- }, { $concerns ->
-    [0] nobody disagreed
-    [one] one member did not
-   *[other] { $concerns } members did not
+    [one] 1 member
+   *[other] { $agree } members
+ } agreed, and { $concerns ->
+    [0] no one disagreed
+   *[other] { $concerns } did not
  }.
 tally-agreed-there = Consensus: { $there ->
-    [one] one member took part, and did not object.
-   *[other] { $there } members took part, and nobody objected.
+    [one] 1 member took part, and did not object.
+   *[other] { $there } members took part, and no one objected.
  }
-tally-agreed-denied = { $said } That is what was recorded. Since then it has been denied by { $seats }.
+tally-agreed-denied = { $said } That record has since been disputed by { $seats }.
 tally-agreed = { $agree ->
-    [one] One member agreed.
+    [one] 1 member agreed.
    *[other] { $agree } members agreed.
  }
 card-votes = For { $for }, against { $against }, abstained { $abstain }.
@@ -128,182 +252,146 @@ card-votes-needed = { $tally } { $needed } of { $base } { $needed ->
     [one] was
    *[other] were
  } needed.
-ratified-vote = { $there } of { $members } members were there; { $against ->
-    [0] nobody voted against
-    [one] one voted against
-   *[other] { $against } voted against
- }{ $abstained ->
+ratified-vote = { $there } of { $members } members were present; { $against ->
+    [0] no one
+   *[other] { $against }
+ } voted against{ $abstained ->
     [0] { "" }
-    [one] , and one abstained
    *[other] , and { $abstained } abstained
  }.
-refused-vote = { $there } of { $members } members were there.
+refused-vote = { $there } of { $members } members were present.
 ratified-proxies = Counted by proxy: { $for } for, { $against } against, { $abstain } abstaining.
-
-## Ties
-
-casting-decline-title = Decline the casting vote?
-casting-decline-sure = { $decision } will not be carried. You can’t change this afterwards.
-casting-totals = With the casting vote, there were { $for } for and { $against } against.
-casting-title = Give the casting vote?
-casting-sure = Your casting vote on { $decision }: { $choice }. It cannot be changed.
-before-tie-break = On the ordinary votes alone: { $said }
-
-## Wording
-
-casting-lapses-meeting = The casting vote lapses when the meeting closes.
-casting-lapses-on = The casting vote lapses at the end of { $date }.
-next-approval = It may not be carried out yet. These members’ organisations must still agree: { $seats }{ $cited }.
-next-authority = It goes on the agenda of the next meeting. Until then, these members ask their organisations for authority: { $seats }{ $cited }.
-quorum-reached = There is a quorum.
-quorum-not-yet = There is no quorum yet.
-quorum-short = There is no quorum yet: it needs { $missing }.
+card-kind = { $class } decision, taken { $channel }
+card-kind-none = { $class } decision, taken { $channel }. { $who } says it involves no spending
+card-kind-money = { $class } decision, taken { $channel }: { $amount }
+card-closed = Voting closed on { $moment }.
+card-closed-early = Voting closed early, on { $moment }, as { $why ->
+    [all-answered] everyone had voted
+   *[outcome-certain] the result was certain
+ }{ $cited }.
+card-withdrawn = Withdrawn. No votes count.
+card-corrected = Withdrawn, and corrected as { $ref }.
+quorum-reached = Quorate.
+quorum-not-yet = Not yet quorate.
+quorum-short = Not yet quorate: needs { $missing }.
 quorum-short-heads = { $heads ->
-    [one] one more member
+    [one] 1 more member
    *[other] { $heads } more members
  }
 quorum-short-heads-there = { $heads ->
-    [one] one more member here
-   *[other] { $heads } more members here
+    [one] 1 more member present
+   *[other] { $heads } more members present
  }
-quorum-short-among = { $heads }, among them { $offices }
+quorum-short-among = { $heads }, including { $offices }
 quorum-short-office = { $offices } (or { A($alternate) })
-quorum-short-office-sent = { A($alternate) } in place of { $offices }
-quorum-short-office-out = This cannot be decided yet: { $offices } must take part, and may not vote because of a conflict. A new ruling can let { A($alternate) } vote instead.
-card-withdrawn = Withdrawn before it was decided. No vote counts.
-card-kind = { $class } decision, taken { $channel }
-card-kind-none = { $class } decision, taken { $channel }. It commits no money, says { $who }
-card-kind-money = { $class } decision, taken { $channel }: { $amount }
+quorum-short-office-sent = { A($alternate) } for { $offices }
+quorum-short-office-out = Not quorate without { $offices }, who is barred by an interest. A new ruling can let { A($alternate) } vote instead.
 vote-may-change = You can change your vote until then.
-shown-after-the-close = Nobody’s choice is shown before then.
-card-closed = Voting closed on { $moment }.
-card-closed-early = Voting closed early, on { $moment }: { $why ->
-    [all-answered] everybody who may vote had answered
-   *[outcome-certain] nothing could change the result any longer
- }{ $cited }.
-next-signature = An authorised signatory has to sign it. Until then it takes no effect, and no money may be committed.
-next-signature-of = { $who } has to sign it. Until then it takes no effect, and no money may be committed.
-next-earlier-stands = This does not change the earlier decision, { $ref }.
-next-signature-declined = { $who } has declined to sign. Until it is signed it takes no effect, and no money may be committed.
-next-ratification = The next meeting has to ratify it, or the decision ends.
-next-ratification-when = The meeting on { $date } has to ratify it, or the decision ends.
-next-ratification-asked = The meeting on { $date } has been asked to ratify it. If it refuses, the decision ends.
-next-ratification-ruling = The meeting on { $date } has answered. Its answer depends on a ruling on a declared conflict ({ $seats }), for which { $who } has been asked. Until then it is not ratified.
-next-ratification-ruling-nobody = The meeting on { $date } has answered. Its answer depends on a ruling on a declared conflict ({ $seats }), and nobody is left who may rule. The next meeting is asked again.
-next-provisional = Until then it takes effect provisionally.
-next-casting-vote = { CAP($who) } is asked for the casting vote.
-next-casting-vote-over = The casting vote can no longer be given, so the proposal is not carried.
-next-presence = A member had given a proxy, and was recorded as being there by somebody else. They have been asked: the proxy counts only if they were not there. Nothing may be carried out until they answer.
-next-member = Somebody acted for a member who had not named them. The member has been asked whether they sent them. Nothing may be carried out until they answer.
-next-ruling = The result depends on a declared conflict, and { $who } has been asked to rule on it. Nothing may be carried out until then.
-next-ruling-nobody = Nobody is left who may rule on the declared conflict, so nothing may be carried out. It can be opened again as a new decision.
-next-nothing-carried = Nothing else is needed. It may be carried out.
-next-lost = Nothing is to be carried out. It can be opened again as a new decision.
-next-inquorate = Nothing is to be carried out. It can go to the next meeting, or be opened again.
-next-tied = Nothing is to be carried out. It can be opened again as a new decision.
-next-no-consensus = It can now be put to the vote.
-next-referred = It goes on the agenda of the next meeting.
-next-disputed = It now follows the dispute procedure of the agreement.
-next-deferred = It goes on the agenda of the next meeting, once the missing authority has been given.
-next-not-ratified = Nothing more is to be carried out. What was already done stays on record.
-next-undetermined = Nothing is to be carried out until the missing fact is known.
+shown-after-the-close = Votes stay hidden until the close.
+shown-never = This is a secret ballot.
 meeting-deadline = the close of the vote at the meeting
 
-## After votes
+## The decision log
+
+register-title = Decision log
+register-empty = There are no decisions yet.
+register-found = Decisions matching “{ $sought }”
+register-none-found = No decisions match. Try fewer words, or the start of a word.
+register-line = { $ref }, “{ $title }”: { $class }. { $state }
+register-line-money = { $ref }, “{ $title }”: { $class }, { $amount }. { $state }
+register-open = Voting closes { $moment }.
+register-open-undated = Voting is open.
+register-withdrawn = Withdrawn.
+register-closed = Closed { $date }.
+register-opened = Opened { $date }.
+register-more = { $count } more in the download.
+status-before = Recorded before Quorate
+register-before-line = “{ $title }”: { $result }. { $day }
+register-before-plain = “{ $title }”. { $day }
+button-budgets = Budgets
+
+## Add to agenda
 
 button-call = Call a meeting
-to-meeting-done = It is on the agenda of the meeting on { $date }.
-to-meeting-done-before = It is already on the agenda of the meeting on { $date }.
-to-meeting-waits = The agenda of the meeting on { $date } is nearly ready. Those who set it have been asked whether this goes on.
-to-meeting-waits-before = Those who set the agenda of the meeting on { $date } have already been asked whether this goes on.
-to-meeting-none = No meeting is planned that could take this. Call one, then tap the button again.
-to-meeting-none-yet = No meeting is planned that could take this. Once one is called, tap the button again.
+to-meeting-done = Added to the agenda for { $date }.
+to-meeting-done-before = This is already on the agenda for { $date }.
+to-meeting-waits = Requested as a late item for { $date }. Those who agree the agenda will decide.
+to-meeting-none = Not added, as no meeting is planned. Call one, then try again.
+to-meeting-none-yet = Not added, as no meeting is planned. Try again once one is called.
 
-## Awaited rulings
+## Asking for a ruling
 
+ruling-needed = Ruling needed
+ruling-needed-by = Ruling needed by { $moment }
+ruling-declared = { $who } has declared { A($kind) } interest:
+ruling-was-asked = { $who } has declared an interest.
 run-ruling-awaited = { $who } has declared an interest. Ruling awaited.
+ruling-kind = Type of interest: { $kind }
+kind-financial = financial
+kind-professional = professional
+kind-personal = personal
+kind-indirect = indirect
+ruling-asked-as = You rule in place of the { CAP($chair) }, as { $role }.
+ruling-effect = If { $name } can’t vote, the proposal needs { $needed } of { $base } in favour instead of { $needed_now } of { $base_now }.
+ruling-effect-quorum = If { $name } can’t vote, the vote can’t be quorate{ $cover ->
+    [yes] { " " }unless { A($alternate) } votes instead
+   *[no] { "" }
+ }.
+ruling-closes = Voting closes { $moment }
+ruling-after-close = Voting has closed, and the result depends on your ruling.
+ruling-for-ratification = The ratification on { $date } depends on your ruling.
+button-take-part = Can vote
+button-speak = Can speak only
+button-withdraw-member = Must withdraw
+button-send-alternate = Let { $alternate } vote
+ruling-let-alternate = Let { A($alternate) } vote instead
+ruling-title = Give this ruling?
+ruling-sure-count-in = { $who } and any vote they cast will count in { $ref }. You can’t change this afterwards.
+ruling-sure-count-out = { $who } and any vote they cast will not count in { $ref }. You can’t change this afterwards.
+ruling-given-by-you = You ruled that { $ruling ->
+    [take-part] { $name } can vote
+    [speak] { $name } can speak but not vote
+    [send-alternate] { A($alternate) } can vote instead of { $name }
+    [late-in] { $name } counts
+    [late-out] { $name } does not count
+   *[withdraw] { $name } must withdraw
+ }.
+ruling-given-by = { $who } ruled that { $ruling ->
+    [take-part] { $name } can vote
+    [speak] { $name } can speak but not vote
+    [send-alternate] { A($alternate) } can vote instead of { $name }
+    [late-in] { $name } counts
+    [late-out] { $name } does not count
+   *[withdraw] { $name } must withdraw
+ }.
+ruling-too-late = No ruling is needed now.
+ruling-few-left = If too few are left to decide fairly, you can withdraw the proposal and take it to a meeting.
 
-## Messages
+## Telling people about a ruling
 
-alternate-noted = { $by } has noted that { $who } came in your place to the meeting of { $moment }.
-alternate-confirmed = { $by } ({ $seat }) has confirmed sending { $who } to the meeting of { $moment }.
-return-asked = { $back } ({ $seat }) is back at the meeting, and asks to take over again from { $who }{ $cited }. Do you agree?
-return-noted = { $by } has been asked. Until they agree, { $who } goes on acting for you.
-proxy-ballot = You carry the vote of { $who } on { $decision }. How should it be cast?
-proxy-receipt = You voted { $choice } on { $decision }, by proxy ({ $seat }). Your receipt is { $ballot }.
-proxy-reminder = You carry the vote of { $who } on { $decision }, and have not yet chosen how to cast it.
-invited-to-all = { $who } invites you to the whole meeting of { $body }: { $moment }.
-meeting-moved = Moved to { $moment }, from { $was }, by { $who }. The reason:
-invitation-ended = { $who } has taken back your invitation to the meeting of { $body } on { $moment }, for the item: { $item }
-declare-asked = Do you have a conflict of interest with anything on the agenda of { $body } for { $moment }{ $cited }?
-absent-asked = You will not be at the meeting of { $body } on { $moment }.
-chair-absent = Nobody is named yet to take the chair at the meeting of { $body } on { $moment }{ $cited }. Apologies came from: { $seat }.
-stand-in-named = Please take the chair at the meeting of { $body } on { $moment }. The { $chair } cannot be there, and has named you{ $cited }.
-view-given = { $who } ({ $seat }) will not be at the meeting of { $body } on { $moment }, and wants this to be said on: { $item }
-minutes-released = The approved minutes of { $body }, { $date }, are released to the members.
-body-live = { $body } now decides in this channel. Type /quorate members to see who is in it, and /quorate help to see what you can do.
-terms-coming = { $body } has new terms of reference. They apply from { $day }; decisions opened before that keep the old ones. Agreed: { $agreed }
-terms-in-force = The new terms of reference of { $body } apply from now on. Decisions that are open keep the old ones. Agreed: { $agreed }
-channel-back = The channel of { $body } can be reached again. Open decisions are being posted there.
-person-alert = { $who } cannot be reached any more, and has a place in { $body }. The account is closed, or takes no messages.
-message-alert = A message about { $body } did not reach { $who }. What was recorded still holds.
-    .mend = Please tell them another way, if it matters. Type /quorate decisions to see how things stand. If you ask whoever looks after Quorate, give this number: { $number }.
-body-moved = { $by } has moved { $body } to this channel. Its decisions and results are posted here from now on.
-card-direct = You have not voted yet on { $decision }. It comes to you directly because the channel of { $body } cannot be reached.
-record-restored = { $body } stands still: its record was put back to a backup. What was done after { $when } is missing.
-vote-opened = Please vote on { $decision } by { $moment }. { $who } has moved on to the vote.
-vote-asked = Please vote on { $decision } by { $moment }: members did not all agree.
-casting-given = { $result }: { $decision }. { $who } gave the casting vote: { $choice }.
-urgent-decided = { $who } has decided urgently: { $decision }
-duty-said = { $who } says that this is done in { $body }: { $duty } (due by { $day }).
-copies-refused = The minutes of { $body }, { $date }, could not be e-mailed to:
-stand-down-asked = Shall the meeting of { $body } on { $moment } be called off? It needs your agreement{ $cited }.
-item-left-out = “{ $item }” is not on the agenda of { $body } for { $moment }. You can bring it to a later meeting.
-agenda-asked = Please check the agenda of { $body } for { $moment }. It needs your agreement{ $cited }.
-minutes-draft = These minutes are a draft until the next meeting approves them.
-minutes-approved = These minutes have been approved.
-minutes-ready = The minutes of { $body }, { $date }, have been drafted from what was noted.
-committed-request = Record how much was already committed. This spending was not ratified:
-action-given = You have an action from the meeting of { $body } on { $date }:
-alternate-ended = You no longer vote on { $decision } in place of { $seat }.
-proxy-void = { $proxy } on { $decision } no longer counts.
-reminder = Please vote on { $decision } by { $moment }.
-signatory-missing = { $decision } was carried, and needs the signature of an authorised signatory{ $cited }.
-files-barred = Slack does not let me send files. Whoever asks for one gets a private address or the text instead.
-meeting-over = The meeting of { $body } on { $date } is over. In short:
-seat-follows = { $who } now leads { $of }, and so takes this place in { $body } from { $day }: { $place }.
-handover-asked = { $by } asks you to agree to a change in { $body }:
-terms-offer = The terms of reference that come with Quorate for “{ $terms }” have changed since { $body } took them over. With the new ones, this would be different:
+conflict-declared-done = Interest declared. { $who } will rule on whether you can vote.
+conflict-declared-nobody = Interest declared. No one is able to rule on it, so tell the secretary. You can still vote.
+ruled-take-part = You can vote.
+ruled-speak = You can speak but not vote.
+ruled-withdraw = You must withdraw, and can’t vote.
+ruled-send-alternate = You can’t vote, but { A($alternate) } without the interest can.
+ruled-by = { CAP($who) } has ruled on your interest.
+ruled-abstains-no-more = { CAP($who) } no longer asks you to abstain.
+ruled-still-barred = You still can’t vote.
+ruled-another = { CAP($who) } has cleared one of your interests, but the ruling on another still applies.
+ruled-unknown = There is a ruling on your interest.
+ruled-void = Your earlier vote no longer counts.
+ruled-take-part-again = If your vote was set aside, vote again by { $moment }.
+ruled-no-count = You don’t count towards the quorum or the majority.
+ruled-no-count-yet = Until someone votes for you, you don’t count towards the quorum or the majority.
+ruled-after-close-in = You count in the result, with any vote you cast.
+ruled-after-close-out = You do not count in the result, nor does any vote cast for you.
+ruling-given-in = { $who } has ruled that { $seat } counts.
+ruling-given-out = { $who } has ruled that { $seat } does not count.
+ruling-given-result = Result: { $result }.
 
-## Abstaining
+## Earlier rulings, and changing one
 
-abstain-intro = The member you choose may speak on “{ $title }”, but not vote. This counts as a ruling{ $cited }.
-abstain-seat = Who should abstain?
-abstain-reason = Why?
-    .hint = The member reads it, and it stays on record.
-abstain-why = The reason: { $reason }
-abstain-asked = { CAP($who) } asks you to abstain from “{ $title }”: you may speak, but not vote{ $cited }.
-abstain-noted = You have asked { $member } to abstain from “{ $title }”{ $cited }.
-abstain-over = You may vote on “{ $title }” after all.
-abstain-over-noted = { CAP($member) } may vote on “{ $title }” after all.
-button-abstain-no-more = They may vote after all
-
-## Committed
-
-committed-why = The financial log needs the amount.
-committed-why-amount = The whole { $amount } counts as spent until you answer. Only the rest returns to the budget.
-committed-not-needed = You no longer need to record an amount for this decision:
-committed-amount = How much was already committed, in pounds?
-    .hint = Enter 0 if nothing was. Include anything committed under an earlier version of this proposal.
-button-record-committed = Record amount
-button-change-committed = Change amount
-
-## Earlier rulings
-
-button-may-vote = May vote
-button-may-speak = May speak, not vote
-button-must-take-no-part = Must take no part
-button-let-alternate-vote = { CAP(A($alternate)) } may vote instead
 earlier-ruling-own = { CAP($who) } ruled on your interest on { $date }. That ruling still applies.
     .heading = You can’t vote on this
 earlier-ruling-member = { CAP($member) } has an interest and can’t vote. { CAP($who) } ruled this on { $date }.
@@ -317,73 +405,35 @@ change-ruling-which = New ruling
 change-ruling-reason = Why has it changed?
     .hint = This goes in the register of interests.
 change-ruling-none = You can’t change this ruling now. Only the person who rules on an open vote or agenda item can.
-ruling-take-part = take part and vote
-ruling-speak = speak, but not vote
-ruling-withdraw = take no part
-ruling-send-alternate = take no part; { A($alternate) } who is free of the conflict may vote instead
+ruling-take-part = can vote
+ruling-speak = can speak only
+ruling-withdraw = must withdraw
+ruling-send-alternate = must withdraw, but { A($alternate) } can vote instead
 
-## Ended
+## Asking a member to abstain
 
-alternate-ended-ended = You no longer act as { $alternate } on { $decision } ({ $seat }): it was ended.
-proxy-void-ended = The proxy on { $decision } ({ $seat }) no longer counts: it was ended.
-void-objected = Your vote { $ballot } on { $decision } no longer counts, because you objected to it.
-void-recused = Your vote { $ballot } on { $decision } no longer counts: it was ruled that there is a conflict.
-void-attends = Your vote { $ballot } on { $decision } no longer counts: the member for whom you are there says that you were sent to listen, not to vote.
-void-otherwise = Your vote { $ballot } on { $decision } no longer counts.
-void-kept = It stays on record. Quorum and majority are worked out again without it.
-alternate-unasked = You are no longer asked to vote on { $decision } in place of { $seat }. You need do nothing.
-alternate-ended-replaced = You no longer vote on { $decision } in place of { $seat }: somebody else has been asked.
-alternate-ended-not-sent = You no longer vote on { $decision } in place of { $seat }, who says that they did not send you. A vote that you cast there does not count.
-alternate-ended-named-came = You no longer vote on { $decision } in place of { $seat }: the person whom they had named is here. A vote that you cast there does not count.
-alternate-ended-member-left = You no longer vote on { $decision } in place of { $seat }: the member who sent you has left. A vote that you have cast still counts.
-alternate-ended-recused = You no longer vote on { $decision } in place of { $seat }, because of a conflict.
-alternate-out = { $who } can no longer vote in your place on { $decision }, because of a conflict. Nobody votes for your seat now.
-alternate-out-now = Until { $moment } you can vote yourself, or ask somebody else.
-alternate-out-meeting = Whoever runs the meeting can note that you, or somebody else, are there for your seat.
-proxy-yours = Your proxy
-proxy-of = The proxy of { $seat }
-proxy-void-voted = { $proxy } on { $decision } no longer counts: a vote was cast for that seat.
-proxy-void-recused = { $proxy } on { $decision } no longer counts, because of a conflict.
-proxy-void-holder-recused = { $proxy } on { $decision } no longer counts: the member who was to carry it may not vote here, because of a conflict.
-proxy-void-holder-left = { $proxy } on { $decision } no longer counts: the member who was to carry it has left.
-proxy-void-voted-elsewhere = { $proxy } on { $decision } no longer counts: whoever gave it has voted in another seat, and nobody votes twice.
-proxy-void-again = Until { $moment } you can vote yourself, or give a proxy to another member.
-proxy-void-revoked = { $proxy } on { $decision } no longer counts: it was taken back.
-proxy-void-replaced = { $proxy } on { $decision } no longer counts: another was given instead.
-proxy-void-alternate-acts = { $proxy } on { $decision } no longer counts: { A($alternate) } votes for that seat.
+abstain-intro = The member can speak but not vote. This counts as a ruling.
+abstain-seat = Who should abstain?
+abstain-reason = Reason
+    .hint = The member sees this, and it stays on record.
+abstain-asked = { CAP($who) } has asked you to abstain.
+abstain-effect = You can speak but not vote.
+abstain-noted = You asked { $member } to abstain.
+abstain-over = You can vote after all.
+abstain-over-noted = { CAP($member) } can vote after all.
+button-abstain-no-more = Allow to vote
 
-## Explanation
-
-title-needed = What is still needed?
-title-explanation = Explanation
-needed-you = What you can do
-needed-still = Still needed
-needed-met = How it stands
-needed-known = Also known
-needed-about = About this decision
-needed-owing = Not answered yet: { $who }.
-needed-silent = Not answered yet
-needed-owing-none = Everybody has answered.
-needed-by-proxy = Another member carries their vote
-needed-recused = May not vote, because of a conflict
-needed-recused-sent = { $seat }: { A($alternate) } who is free of the conflict may vote instead
-needed-rule = The rules
-needed-rulings = Waiting for a ruling
-explained-since = Since then
-whole-text = What is to be decided
-ratified-seats = At that meeting: { $seats }.
-
-## Matter questions
+## The same matter
 
 same-matter-replaces = Yes, and it replaces { $ref }
-    .gloss = If this is carried, the earlier decision ends.
+    .gloss = If this is carried, the earlier decision lapses.
     .money = If this is carried, the earlier { $amount } no longer counts.
 same-matter-adds = Yes, and { $ref } still stands
     .gloss = Both decisions apply.
     .money = The earlier { $amount } counts too, as with a monthly payment.
 same-matter-ask-open = Are these the same matter? If so, the earlier interests and rulings apply to both.
 same-matter-ask-denied = { $who } says these are different matters. If they’re the same, the earlier interests and rulings apply to both.
-same-matter-ask-held = Are these the same matter? { $who } wants to take chair’s action, but has a conflict in the earlier one. The action waits for your answer.
+same-matter-ask-held = Are these the same matter? { $who } wants to take chair’s action, but has an interest in the earlier one. The action waits for your answer.
 same-matter-label-earlier = Earlier:
 same-matter-label-new = New:
 button-same-matter = Same matter
@@ -393,210 +443,315 @@ same-matter-taken = The chair’s action has been taken, and members have been t
 same-matter-refused = The chair’s action was not taken.
 same-matter-held = The chair’s action now waits for an answer about another matter.
 same-matter-failed = The chair’s action was not taken, because it’s no longer in order. It must be entered again.
-joined = You are a member of { $body }, which now decides here in Slack. Your seat: { $place }.
 
-## Presence denied
+## Signatures and vetoes
 
-counted-agreed = Please check: { $who } has recorded that you were at the meeting of { $date }, and agreed to { $decision }:
-counted-ratified = Please check: { $who } has recorded { $answer ->
-    [refused] that you were at the meeting of { $date }, which refused to ratify { $decision }:
-    [against] that you were at the meeting of { $date }, and voted against ratifying { $decision }. It was ratified:
-    [abstained] that you were at the meeting of { $date }, and abstained when it ratified { $decision }:
-    [agreed] that you were at the meeting of { $date }, and agreed to ratify { $decision }.
-   *[none] that you were at a meeting which was asked about { $decision }:
+signature-asked = Signature needed by { $date }
+signature-urgent = Signature needed urgently
+veto-asked = You can veto this until { $moment }
+signature-carried-by = Carried by { $body }
+signature-chairs-action = Chair’s action by { $who }
+signature-why = { $money ->
+    [yes] Nothing can be spent until you sign.
+   *[no] This takes effect only when you sign.
  }
-counted-silent = Please check: { $who } has recorded that you were at the meeting of { $date } when it voted on { $decision }. You did not vote:
-counted-proxied = Please check: { $who } has recorded that you were at the meeting of { $date } when it voted on { $decision }. You had given a proxy, and did not vote yourself:
-counted-gone = Please check: { $who } has recorded that you left the meeting of { $date } before it decided { $decision }:
-counted-how-agreed = If you were not there, or did not agree, tap “{ $button }”.
-counted-how-ratified = If that is wrong, tap “{ $button }”.
-counted-how-silent = If you were not there, or were against it and were not asked, tap “{ $button }”.
-counted-how-proxied = The result depends on this: your proxy counts only if you were not there. Please say which it was: tap “{ $button }”.
-counted-how-settled = The result does not depend on your answer. If something is wrong, tap “{ $button }”.
-counted-how-gone = If you were still there and did not agree, tap “{ $button }”. That then holds for what was decided after it, too.
-counted-said-absent = You have said that you were not there. The channel has been told.
-counted-said-agreeing = You have said that you did not agree. The channel has been told.
-count-denied-absent = { $who } says that the record of { $decision } is wrong: “I was not there.”
-count-denied-agreeing = { $who } says that the record of { $decision } is wrong: “I did not agree.”
-count-denied-nothing = { $who } now says that the record of { $decision } is right.
-button-were-you-there = Say whether I was there
-button-not-so = That is not so
-button-not-so-again = Change what I said
-not-so-intro-agreed = The record says that you were at the meeting, and agreed to { $decision }.
-not-so-intro-ratified = The record says that you were at the meeting that was asked to ratify { $decision }.
-not-so-intro-silent = The record says that you were at the meeting when it voted on { $decision }, and did not vote.
-not-so-intro-proxied = The record says that you were at the meeting when it voted on { $decision }. You had given a proxy, which counts only if you were not there.
-not-so-intro-gone = The record says that you left the meeting before it decided { $decision }.
-not-so-told = If you say that this is wrong, the channel is told, with your name.
-not-so-said = What is right?
-not-so-absent-agreed = I was not there
-not-so-absent-ratified = I was not there
-not-so-absent-proxied = I was not there: my proxy counts
-not-so-agreeing-proxied = I was there and against it, and was not asked
-not-so-nothing-proxied = I was there, and did not want to vote
-not-so-absent-silent = I was not there
-not-so-agreeing-agreed = I was there, and did not agree
-not-so-agreeing-ratified = I was there, and did not agree
-not-so-agreeing-silent = I was there and against it, and was not asked
-not-so-agreeing-gone = I was still there, and did not agree
-not-so-nothing-agreed = I was there, and agreed
-not-so-nothing-ratified = What is recorded of me is right
-not-so-nothing-silent = I was there, and did not want to vote
-not-so-nothing-gone = I had left
+veto-why = If you do nothing, it takes effect then. If you sign, it takes effect now.
+signature-urgent-why = Why it can’t wait: “{ $reason }”
+signature-rejected-before = Members rejected the same proposal in { $ref }.
+signature-said = { $who } says this involves spending: “{ $reason }”
+signature-unknown = If you need the cost first, decline and say so.
+button-sign = Sign
+button-decline-signature = Decline to sign
+button-veto = Veto
+sign-title = Sign this decision?
+sign-title-amount = Sign for { $amount }?
+sign-sure = Your name and the time will be recorded.
+signature-if-decline = The decision has no effect until it is signed.
+signature-if-veto = The decision will fall. You can’t undo this.
+signature-reason = Reason
+    .hint = This is posted in the channel.
+    .confidential = This is sent to the members.
+signature-declined-done = Recorded as not signed. Members have been told your reason.
+signature-answered-by-you = You { $answer ->
+    [signed] signed
+    [vetoed] vetoed this
+   *[declined] declined to sign
+ } on { $date }.
+signature-answered = { $who } { $answer ->
+    [signed] signed
+    [vetoed] vetoed this
+   *[declined] declined to sign
+ } on { $date }.
+signature-still-open = You can still sign.
+signature-not-now = There is nothing for you to sign now.
+signatory-missing = Signatory needed
 
-## Questions
+## The casting vote, and confirming a result
 
-offer-proxy-what-free = If you accept, you decide how it is cast. Nobody else sees that until voting closes. It is counted then, unless they vote themselves. It does not count towards the quorum.
-discussion-asked = Please read { $decision }.
-discussion-over = { $decision }: the discussion has ended, and voting has begun.
-vote-here = Please vote on { $decision }. You are at the meeting for { $seat }.
+casting-asked = Casting vote needed
+casting-asked-how = You have the casting vote. If you don’t use it, the proposal falls.
+button-casting-for = Casting vote for
+button-casting-against = Casting vote against
+button-casting-decline = No casting vote
+casting-title = Give the casting vote?
+casting-sure = { $decision }: your casting vote is { $choice }. You can’t change this afterwards.
+casting-decline-title = Give no casting vote?
+casting-decline-sure = { $decision }: the proposal falls. You can’t change this afterwards.
+casting-settled = You gave the casting vote: { $choice }.
+casting-recorded = Casting vote recorded.
+confirmation-asked = Confirm the result
+confirmation-how = Confirm that the vote was in order. If anything is wrong, tell the secretary first.
+confirmation-settled = The result is confirmed.
+result-confirmed-done = Result confirmed.
+
+## Ratification
+
+ratification-ahead = For ratification on { $date }
+ratification-carried = Carried on { $date }
+ratification-signed = { $carried }, signed on { $date }
+ratification-item = Item { $number } on the agenda
+button-view-agenda = View agenda
+ratification-starting = { $body } is due to start
+ratification-due = { $count ->
+    [one] 1 decision to ratify:
+   *[other] { $count } decisions to ratify, including:
+ }
+ratification-asked-meeting = Did the meeting on { $date } go ahead?
+ratification-asked-outcome = What did the meeting on { $date } decide?
+ratification-waiting = { $count ->
+    [one] 1 decision is still waiting for ratification:
+   *[other] { $count } decisions are still waiting for ratification, including:
+ }
+ratification-short = After the ruling, the recorded outcome does not count. { $why }
+button-record-outcome = Record outcome
+button-not-go-ahead = It didn’t go ahead
+ratification-waits = Outcome recorded. It depends on a ruling on the interest of { $seats }.
+ratification-moved = Ratification has moved to a later meeting.
+ratification-not-needed = This no longer needs ratifying.
+ratification-recorded-done = { $ratified ->
+    [yes] Recorded as ratified.
+   *[other] Recorded as not ratified. Everyone has been told to stop.
+ }
+ratification-waits-done = Recorded. The outcome depends on a ruling, which has been requested.
+not-ratified-stop = Stop: not ratified
+not-ratified-by = { $body } meeting, { $date }
+not-ratified-what = No further action or spending is authorised.
+not-ratified-tell = Tell { $who } about anything already committed.
+
+## Record outcome
+
+title-record-outcome = Record outcome
+submit-record-outcome = Save
+outcome-present = Who was present?
+    .hint = This is the attendance list for the minutes. Tick a member whose { $alternate } attended.
+outcome-present-more = Who else was present?
+outcome-answer-consensus = Ratified by consensus
+outcome-answer-votes = Enter the votes
+outcome-answer-refused = Not ratified
+outcome-answer-not-reached = Not reached
+outcome-stops = The decision falls, and everyone is told to stop
+outcome-moves-on = Moves to the next meeting
+outcome-disputed = This can’t be ratified while the result is disputed.
+outcome-against = Who voted against?
+    .hint = Everyone else present counts as in favour, unless they abstained.
+outcome-abstained = Who abstained?
+outcome-proxy = How did { $who } vote as proxy for { $member }?
+outcome-proxy-against = Choose “Enter the votes”. A proxy is against, so there was no consensus.
+outcome-inquorate = Check the attendance, or choose “Not reached”. { $why }
+outcome-too-few = Check the votes, or choose “Not ratified”. { $why }
+outcome-nothing = Nothing from this meeting is waiting for you to record.
+outcome-saved = Outcome recorded.
+outcome-recorded = { $ref }: { $outcome ->
+    [ratified] ratified
+    [refused] not ratified, and everyone has been told to stop
+    [waits] depends on a ruling, which has been requested
+   *[not-reached] moves to the next meeting
+ }
+
+## Spending that was not ratified
+
+committed-request = Record what was already committed
+committed-why = This spending was not ratified. The financial log needs the amount.
+committed-why-amount = This was not ratified. All { $amount } counts as spent until you answer. The rest then returns to the budget.
+committed-not-needed = You no longer need to record an amount.
+committed-amount = How much was already committed, in pounds?
+    .hint = Enter 0 if nothing was. Include anything committed under an earlier version of this proposal.
+button-record-committed = Record amount
+button-change-committed = Change amount
+
+## Votes, proxies and deputies that no longer count
+
+void-lead = Your vote no longer counts.
+void-objected = You said it was recorded incorrectly.
+void-recused = It was set aside by a ruling on an interest.
+void-attends = The member says you were sent to listen, not to vote.
+void-kept = It stays on record.
+alternate-ended = You’re no longer deputising for { $seat }.
+alternate-unasked = You no longer need to deputise for { $seat }.
+alternate-ended-replaced = Someone else has been asked.
+alternate-ended-not-sent = The member says they did not send you. Any vote you cast does not count.
+alternate-ended-named-came = The person they named has arrived. Any vote you cast does not count.
+alternate-ended-member-left = The member has left. Any vote you cast still counts.
+alternate-ended-recused = This follows a ruling on an interest.
+alternate-out = { $who } can no longer vote for you.
+alternate-out-why = This follows a ruling on an interest. No one is covering for you.
+alternate-out-now = You can vote or ask someone else until { $moment }.
+alternate-out-meeting = Ask the { CAP($chair) } to record you, or another { $alternate }, as present.
+proxy-void-yours = Your proxy no longer counts.
+proxy-void-of = The proxy for { $seat } no longer counts.
+proxy-void-voted = A vote was cast in person.
+proxy-void-voted-elsewhere = The member has voted in another role, and no one votes twice.
+proxy-void-recused = This follows a ruling on an interest.
+proxy-void-holder-recused = The member who held it has an interest and can’t vote.
+proxy-void-holder-left = The member who held it has left.
+proxy-void-revoked = It was withdrawn.
+proxy-void-replaced = Another proxy has replaced it.
+proxy-void-alternate-acts = { CAP(A($alternate)) } is voting instead.
+proxy-void-again = You can vote or choose another proxy until { $moment }.
+
+## Checking a meeting's record of a member
+
+counted-by = Check how { $who } recorded you at the meeting on { $date }.
+counted-agreed = You’re recorded as present and agreeing.
+counted-ratified = You’re recorded as { $answer ->
+    [refused] present when ratification was refused
+    [against] voting against. The decision was ratified
+    [abstained] abstaining. The decision was ratified
+    [agreed] present and agreeing to ratify this
+   *[none] present for the ratification
+ }.
+counted-silent = You’re recorded as present but not voting.
+counted-proxied = You had given a proxy, and you’re recorded as present but not voting.
+counted-gone = You’re recorded as leaving before this was decided.
+counted-how-proxied = The result depends on your answer. Your proxy counts only if you were absent.
+counted-how-settled = The result does not depend on your answer.
+counted-how-gone = If you stayed and disagreed, your correction also covers later decisions.
+counted-said-absent = You said you were absent. The channel has been told.
+counted-said-agreeing = You said you did not agree. The channel has been told.
+count-denied-absent = { $who } says the record is incorrect: they were absent.
+count-denied-agreeing = { $who } says the record is incorrect: they did not agree.
+count-denied-nothing = { $who } now says the record is correct.
+button-were-you-there = Confirm attendance
+button-not-so = This is incorrect
+button-not-so-again = Change answer
+not-so-said = What happened?
+    .hint = If you correct the record, the channel sees your name and answer.
+not-so-absent = I was absent
+not-so-absent-proxied = I was absent, so my proxy counts
+not-so-agreeing = I was present and did not agree
+not-so-agreeing-silent = I was present and against, but was not asked
+not-so-agreeing-proxied = { not-so-agreeing-silent }
+not-so-nothing = The record is correct
+not-so-nothing-proxied = I was present and chose not to vote
+
+## Consensus, statements and changes of rule
+
+consensus-receipt-agree = You agreed.
+    .note = This is not a vote. If there is one, you’ll be asked.
+consensus-receipt-concern = You raised a concern.
+    .note = All members can read it.
+consensus-receipt-block = You blocked the proposal.
+    .note = All members can read why.
+consensus-receipt-change = You can change your response until { $moment }, unless the { CAP($chair) } moves to a vote.
+concern-raised-concern = { $who } has raised a concern.
+concern-raised-block = { $who } has blocked the proposal.
+concern-raised-next = Discuss it, or move to a vote now. If it is unresolved at the close, the proposal needs a new vote.
+concern-raised-noted = A concern is noted, but only a block stops the proposal.
+concern-over = This concern no longer needs a response.
+vote-opened = Vote by { $moment }.
+vote-opened-by = { $who } has moved to a vote.
+vote-asked-fresh = Earlier responses do not count as votes.
+vote-called-by = { $who } has called a vote on this proposal from the agreed plan.
+vote-called-why = This proposal from the agreed plan now needs a vote.
+money-told-rule = Its type is now { $class }.
+money-back-rule = Its type is { $class } again. Another member can still say it involves spending.
+money-told-votes = Votes already cast still count.
+money-told-over = This has since changed. See the newer message.
+money-told-moved = Voting now closes later, on { $moment }.
+statement-receipt-lacks-authority = You said you need authority first.
+statement-receipt-approval = You said your organisation must approve this.
+statement-receipt-position = You gave the written position of { $organisation }.
+statement-receipt-view = You shared your views.
+statement-shared-lacks-authority = { $who } needs authority first.
+statement-shared-approval = { $who } says their organisation must approve this.
+statement-shared-position = { $who } has given the written position of { $organisation }.
+statement-shared-view = { $who } has shared their views.
+statement-position = Position: { $choice }
+statement-effect-lacks-authority = Without authority by the close, this goes to the next meeting.
+statement-effect-approval = The decision can’t be carried out until that approval is marked as done.
+statement-effect-position = All members can read this. It does not count as a vote or towards the quorum.
+statement-effect-view = All members can read this. It does not count as a vote.
+statement-effect-view-recused = All members can read this, and see that you have an interest and can’t vote.
+statement-over = This was withdrawn or replaced.
+
+## Deputies and proxies
+
+offer-alternate = { $who } asks you to deputise on { $decision }. Voting closes { $moment }.
+offer-alternate-was = { $who } asked you to deputise on { $decision }.
+offer-alternate-what = This is for this decision only. One vote counts for the two of you: once one has voted, the other cannot.
+offer-alternate-conflict = The member has an interest and can’t vote. Accept only if you don’t share it.
+offer-proxy = { $who } asks you to be their proxy on { $decision }. Voting closes { $moment }.
+offer-proxy-was = { $who } asked you to be their proxy on { $decision }.
+offer-proxy-what = They have already decided how it is cast. If you accept, it is counted when voting closes, unless they vote themselves. You will see it then.
+offer-proxy-what-free = You would decide how to cast the vote.
+offer-answered-accepted = You accepted.
+offer-answered-declined = You declined.
 button-alternate-accept = Accept
 button-alternate-decline = Decline
 button-proxy-accept = Accept
 button-proxy-decline = Decline
-reminder-answered = { $decision }: you have answered. You can change your answer until { $moment }, with the buttons on the card or below your receipt.
-reminder-corrected = { $decision }: this was corrected. The question about { $ref } is below.
-reminder-shared = { $decision }: your organisation has voted. You need do nothing more.
-reminder-closed = { $decision }: this is over. There is nothing more for you to do here.
-ruling-asked = { $who } has declared a conflict on { $decision }. Please decide whether they may vote.
-ruling-was-asked = { $who } has declared a conflict on { $decision }.
-ruling-asked-as = You are asked because you act for the { $chair } here: { $role }.
-ruling-kind = Kind: { $kind }. In the member’s own words:
-ruling-please = Please rule before { $moment }. Until you do, they may vote. If you rule that they may not, a vote already cast no longer counts.
-ruling-too-late = Voting has closed. The result did not depend on this ruling, so you need do nothing.
-ruling-after-close = Voting has closed, and the result depends on your ruling: do they count, or are they left out because of the conflict? Until you rule, nothing is decided.
-ruling-for-ratification = The meeting on { $date } was asked to ratify the decision, and its answer depends on your ruling: does the member count, or are they left out because of the conflict? Until you rule, the answer does not count.
-ruling-done = This conflict has been ruled on: { $ruling }.
-ruling-few-left = If too few are left to decide it fairly, it can be withdrawn and taken to the next meeting.
-ruling-again = You can change your ruling until { $moment }.
-kind-financial = financial
-kind-professional = professional
-kind-personal = personal
-kind-indirect = indirect
-offer-alternate = { $who } asks you to vote in their place on { $decision }, by { $moment }.
-offer-alternate-was = { $who } asked you to vote in their place on { $decision }.
-offer-alternate-what = This is for this decision only. One vote counts for the two of you: once one has voted, the other cannot.
-offer-alternate-conflict = They may not vote because of a conflict. Accept only if you are free of it yourself; if in doubt, ask them what it is.
-offer-answered-accepted = You have accepted.
-offer-answered-declined = You have declined.
-offer-proxy = { $who } asks you to carry their vote on { $decision }. Voting closes on { $moment }.
-offer-proxy-was = { $who } asked you to carry their vote on { $decision }.
-offer-proxy-what = They have already decided how it is cast. If you accept, it is counted when voting closes, unless they vote themselves. You will see it then.
-reminder-answer = Please say by { $moment } whether you agree to { $decision }.
-reminder-everybody = Voting on { $decision } closes on { $moment }. If you have not voted yet, please vote here.
-reminder-again = You have not answered yet.
-reminder-extended = Too few had voted for a quorum, so there is more time.
 reminder-over = Voting has closed.
+alternate-noted = { $by } recorded { $who } as attending for you on { $moment }.
+alternate-confirmed = { $by } has confirmed sending { $who } to the meeting on { $moment }.
+return-asked = { $back } is back at the meeting, and asks to take over from { $who }. Do you agree?
+return-noted = { $by } has been asked. Until they agree, { $who } is still deputising for you.
+proxy-ballot = You hold { $who }’s proxy on { $decision }. How do you cast it?
+proxy-receipt = You voted { $choice } as proxy for { $seat } on { $decision }.
+proxy-reminder = You haven’t cast { $who }’s proxy vote on { $decision }.
 
-## Ratification
+## Opening lines of messages about meetings
 
-ratification-asked = { $decision } was decided between meetings, so a meeting has to ratify it{ $cited }.
-ratification-asked-meeting = Did the meeting on { $date } ratify { $decision }?
-ratification-asked-now = Did the meeting ratify { $decision }?
-ratification-starting = { $body } is due to start. It has this decision to ratify:
-not-ratified-stop = Stop: { $decision } was not ratified.
-not-ratified-by = { $body } refused it at its meeting on { $date }.
-not-ratified-what = No further action or spending is authorised.
-not-ratified-tell = Tell { $who } about anything already committed.
-ratification-why = It was decided between meetings, so a meeting has to ratify it{ $cited }.
-ratification-settled-yes = Recorded as ratified.
-ratification-settled-no = Recorded as not ratified.
-ratification-waits = The answer is recorded. It depends on a ruling on a declared conflict ({ $seats }). If it does not count, you are asked again.
-ratification-short = Did the meeting refuse { $decision }, or put it off? The declared conflict has been ruled on, and the answer that was recorded does not count. { $why }
+invited-to-all = { $who } has invited you to the { $body } meeting on { $moment }.
+invitation-ended = { $who } has withdrawn your invitation to the { $body } meeting on { $moment }, for this item: { $item }
+meeting-moved = { $who } has moved the meeting from { $was } to { $moment }. Reason:
+declare-asked = Do you have any interests to declare for the { $body } meeting on { $moment }?
+absent-asked = You sent apologies for the { $body } meeting on { $moment }.
+chair-absent = No one is named to chair the { $body } meeting on { $moment }. Apologies: { $seat }.
+stand-in-named = The { CAP($chair) } has asked you to chair the { $body } meeting on { $moment }.
+view-given = { $who } will miss the { $body } meeting on { $moment }, and sent views on: { $item }
+stand-down-asked = Do you agree to cancel the { $body } meeting on { $moment }?
+item-left-out = Your item is not on the { $body } agenda for { $moment }: “{ $item }”. You can add it to a later one.
+agenda-asked = Agree the { $body } agenda for { $moment }.
+meeting-over = The { $body } meeting on { $date } has closed. Summary:
+minutes-ready = Draft minutes are ready for the { $body } meeting on { $date }.
+minutes-draft = These minutes are a draft until the next meeting approves them.
+minutes-approved = These minutes have been approved.
+minutes-released = The approved { $body } minutes of { $date } have been released to members.
+copies-refused = The { $body } minutes of { $date } could not be emailed to:
+action-given = You have an action from the { $body } meeting on { $date }:
 
-## Rulings
+## Opening lines of messages about a committee
 
-button-take-part = Take part and vote
-button-speak = Speak, but not vote
-button-withdraw-member = Leave, and not vote
-button-send-alternate = Leave, and let { A($alternate) } vote
-conflict-declared-done = Recorded. { $who } has been asked to rule, and you will be told the ruling. Until then you may still vote.
-conflict-declared-nobody = Recorded. Nobody is left who may rule on it: please tell the secretariat. You may still vote.
-ruled-still-barred = You still can’t vote on { $decision }. { CAP($who) } has cleared one of your interests, but the ruling on another still applies.
-ruling-sure-count-in = { $who } declared a conflict on { $ref }. They are counted, with any vote that was cast. Voting has closed, so this ruling cannot be changed.
-ruling-sure-count-out = { $who } declared a conflict on { $ref }. They are left out, with any vote that was cast. Voting has closed, so this ruling cannot be changed.
-ruling-title = Give this ruling?
-ruled-take-part = You may vote on { $decision }. { CAP($who) } has ruled on the conflict that you declared{ $cited }.
-ruled-take-part-again = If a vote of yours was set aside, please vote again by { $moment }.
-ruled-speak = You may speak on { $decision }, but not vote. { CAP($who) } has ruled on the conflict that you declared{ $cited }.
-ruled-abstains-no-more = You may vote on { $decision } after all: { $who } no longer asks you to abstain{ $cited }.
-ruled-withdraw = You may not vote on { $decision }, or take part in it. { CAP($who) } has ruled on the conflict that you declared{ $cited }.
-ruled-send-alternate = You may not vote on { $decision }, but { A($alternate) } who is free of the conflict may vote in your place. { CAP($who) } has ruled on the conflict that you declared{ $cited }.
-ruled-unknown = There is a ruling on the conflict that you declared on { $decision }.
-ruled-void = Your vote { $ballot } no longer counts. It stays on record.
-ruled-no-count = You do not count towards the quorum or the majority here.
-ruled-no-count-yet = Until somebody votes in your place, your seat does not count towards the quorum or the majority.
-ruled-after-close-in = You count in { $decision }, with your vote if you cast one. { $who } ruled on the conflict that you declared, after voting had closed{ $cited }.
-ruled-after-close-out = You do not count in { $decision }, nor does any vote that was cast for you. { $who } ruled on the conflict that you declared, after voting had closed{ $cited }.
-ruling-given-in = { $who } has ruled on the conflict about { $decision }: { $seat } counts{ $cited }.
-ruling-given-out = { $who } has ruled on the conflict about { $decision }: { $seat } does not count{ $cited }.
-ruling-given-result = The result is now: { $result }.
+body-live = { $body } now takes its decisions in this channel. Type /quorate help to get started.
+joined = You’re a member of { $body }, which now takes its decisions in Slack. Your role: { $place }.
+body-moved = { $by } has moved { $body } to this channel. Votes and results will be posted here.
+terms-coming = { $body } has new terms of reference from { $day }. Votes started before then keep the old rules. Agreed: { $agreed }
+terms-in-force = { $body } has new terms of reference from now on. Open votes keep the old rules. Agreed: { $agreed }
+terms-offer = The “{ $terms }” terms of reference have been updated since { $body } adopted them. These rules would change:
+seat-follows = { $who } now leads { $of }, so takes this role in { $body } from { $day }: { $place }.
+handover-asked = { $by } asks you to agree a change in { $body }:
+urgent-decided = { $who } has taken chair’s action: { $decision }
+duty-said = { $who } marked a { $body } task as done: { $duty } (due { $day }).
+channel-back = Quorate can post in the { $body } channel again. Open votes are being posted there.
+card-direct = You haven’t voted on { $decision }. This comes directly because Quorate can’t post in the { $body } channel.
+person-alert = { $who } has a role in { $body } but can’t be reached. Their account is closed or doesn’t accept messages.
+message-alert = A message about { $body } did not reach { $who }. The record is not affected.
+    .mend = Tell them another way if it matters. If you ask Quorate’s administrator, quote { $number }.
+record-restored = { $body } is paused because its record was restored from a backup. Changes after { $when } are missing.
+files-barred = Slack doesn’t let Quorate send files. Anyone who asks for one gets a private link or the text instead.
 
-## Signing
+## Problems in a terms file
 
-veto-asked = You can veto { $decision } until { $moment }. It was carried.
-veto-why = If you do nothing, it stands{ $cited }. If you sign, it need not wait.
-button-veto = Veto it
-veto-yours = You have vetoed { $decision }.
-button-sign = Sign
-button-decline-signature = Decline to sign
-signature-asked = Please sign { $decision } by { $date }. It was carried.
-signature-urgent = Urgent: please sign { $decision } today. { $who } has decided it alone.
-signature-rejected-before = Members rejected the same matter in { $ref }.
-signature-urgent-why = Why it cannot wait: “{ $reason }”
-signature-was-asked = { $decision } was carried, and needs an authorised signatory’s signature.
-signature-why = It takes effect only with your signature{ $cited }. If you decline, the members see your reason.
-signature-said = { $who } says: “{ $reason }”
-signature-unknown = If you need a sum first, decline and say so.
-signature-not-now = There is nothing for you to sign now on { $decision }.
-sign-title = Sign this decision?
-sign-sure = { $decision }. { $kind }. A signature cannot be taken back.
-signature-settled-signed = { $who } has signed.
-signature-settled-declined = { $who } has declined to sign. It can still be signed.
-signature-you-signed = You have signed { $decision }.
-signature-you-declined = You have declined to sign { $decision }. If that changes, you can still sign it here.
-
-## Steps
-
-button-casting-for = Casting vote for
-button-casting-against = Casting vote against
-button-casting-decline = Decline casting vote
-consensus-receipt-agree = You agree with { $decision }. This is not a vote: if there is one, you will be asked.
-consensus-receipt-concern = You have a concern about { $decision }. All members can read it:
-consensus-receipt-block = You block { $decision }. All members can read why:
-consensus-receipt-change = You can change your answer until { $moment }, unless the { $chair } moves on to a vote first.
-concern-raised-concern = { $who } has a concern about { $decision }:
-concern-raised-block = { $who } blocks { $decision }:
-concern-raised-next = You can talk it over, or move on to the vote now. If this still stands when the time is up, there is no agreement, and a vote needs a new decision.
-concern-raised-noted = This is noted and does not stop the decision. Only a block would.
-concern-over = You need do nothing more about this: members are no longer asked whether they agree.
-vote-opened-fresh = Use the card, or the message that you get from me. Earlier answers do not count as votes.
-vote-called = Vote by { $moment }: { $decision }
-vote-called-by = { $who } has called a vote on this proposal from the agreed plan.
-vote-called-why = This proposal from the agreed plan now needs a vote.
-vote-asked-fresh = If you answered earlier, that does not count as a vote.
-money-told-rule = It is now decided as “{ $class }”{ $cited }.
-money-told-votes = Votes already cast still count.
-money-told-over = This has changed since: please see the newer message below.
-money-back-rule = It is decided as “{ $class }” again{ $cited }. Any other member can still say that it commits money.
-money-told-moved = Voting now closes later, so that everybody has the time that the terms give: { $moment }.
-statement-receipt-lacks-authority = Recorded: you need authority before you can agree to { $decision }. If it has not come when voting closes, this goes to the next meeting{ $cited }.
-statement-receipt-position = All members can read the written position of { $organisation } on { $decision }: { $choice }. It counts neither as a vote nor towards the quorum{ $cited }.
-statement-receipt-view = { $who } has your views on { $decision }, and all members can read them. They are not a vote: you can still vote, send { A($alternate) } or give a proxy.
-statement-receipt-view-recused = All members can read your views on { $decision }, and that you were ruled to have a conflict. You have no vote on this.
-statement-receipt-view-alone = All members can read your views on { $decision }. They are not a vote.
-statement-over = This was taken back, or something newer has replaced it.
-statement-shared-lacks-authority = { $who } needs authority before agreeing to { $decision }. If it has not come when voting closes, this goes to the next meeting{ $cited }.
-statement-shared-position = { $who } has given the written position of { $organisation } on { $decision }: { $choice }. It counts neither as a vote nor towards the quorum{ $cited }.
-statement-shared-view = { $who } has shared views on { $decision }. They are not a vote:
-casting-asked = Do you want to give the casting vote on { $decision }? It is tied, { $for } for and { $against } against, and it falls to you{ $cited }.
-casting-asked-how = If you decline it, the proposal is not carried. You can’t change your answer.
-casting-result = { $result }: { $decision }.
-casting-settled = You gave the casting vote: { $choice }.
-confirmation-asked = Please confirm that the vote on { $decision } was in order{ $cited }. Result: { $result }.
-confirmation-how = “Explain” shows who was counted, and why. Confirming does not change the result. If something is wrong, please tell the secretariat first.
-confirmation-settled = It has been confirmed. You need do nothing.
-nudge-vote = Typing does not cast a vote, so nothing was recorded. To vote on { $decision }, tap a button here by { $moment }.
-nudge-consent = Typing does not count as an answer, so nothing was recorded. To answer on { $decision }, tap a button here by { $moment }.
-statement-receipt-approval = Recorded: your organisation must still agree to { $decision }. It may not be carried out before that{ $cited }. Please ask them. You will be reminded; once they agree, mark it as done.
-statement-shared-approval = { $who } says that their organisation must still agree to { $decision }. It may not be carried out before that{ $cited }.
+problem-not-alone = cannot be used for a chair’s action
+problem-other-class = is not another class of decision
+problem-longest-notice = is less than the notice needed

@@ -501,7 +501,6 @@ recorded-objected-void = That vote no longer counts.
 recorded-objected-late = Voting had closed, so the announced result stays on record.
 recorded-stands-again = You withdrew your objection. The recorded vote counts as yours.
 vote-objected = { $who } says the vote recorded for them is incorrect.
-vote-objected-why = Reason: “{ $words }”
 button-withdraw-objection = Withdraw objection
 withdraw-objection-title = Withdraw objection?
 withdraw-objection-sure = The recorded vote will count as yours. This can’t be undone.
@@ -540,26 +539,12 @@ card-ratified = Ratified on { $date }.
 card-not-ratified = Not ratified on { $date }.
 card-ratified-short = Ratified.
 card-not-ratified-short = Not ratified.
-veto-open = { $who } can veto this until { $moment }. It takes effect earlier only if signed.
-veto-given = { $who } has vetoed { $decision }.
-veto-lapsed = No one vetoed { $decision } in time.
-next-vetoed = No action is authorised. The proposal can go to a new vote.
 above-has-it = Referred to the parent committee to decide.
 above-to-send = The parent committee decides instead. The secretary refers it with /quorate report.
-signature-given = { $who } has signed { $decision }.
-signature-declined = { $who } has declined to sign { $decision }.
-signature-declined-why = Reason:
-signature-declined-next = Do not act or spend until this is signed.
-signature-declined-still = { $who } can still sign.
 nobody-signs = No one in post can sign this. { $count ->
     [0] { $body } needs to name a signatory.
    *[other] { $who } can name a signatory for { $body }.
  } Do not act or spend until it is signed.
-ratified-yes = The meeting has ratified { $decision }.
-ratified-no = The meeting did not ratify { $decision }. The decision falls.
-ratified-note = Note: { $note }
-ratified-by = Recorded by { $who } on { $date }.
-ratification-none = { $decision } still needs ratifying.
 item-vote-open = A vote is open on { $decision }: { $voted ->
     [one] one vote so far.
    *[other] { $voted } votes so far.

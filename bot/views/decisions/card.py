@@ -11,16 +11,16 @@ from bot.views.decisions.conflicts import many_recused
 from bot.views.decisions.consensus import IN_THE_WAY, knows_block, steps_taken, to_answer
 from bot.views.decisions.details import by_when, closing_time, in_place_of, kept
 from bot.views.decisions.funding import paid_from
-from bot.views.decisions.hindrances import short_ending
+from bot.views.decisions.layout import join_facts
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import has_everyone_voted, list_outstanding, so_far
 from bot.views.decisions.rule import must
+from bot.views.decisions.status import get_headline
 from bot.views.decisions.tallies import ratified_how
 from bot.views.decisions.titles import by_names, some
 from bot.views.decisions.turnout import list_quorum_risks, render_dots
 from bot.views.decisions.vote_blocks import (
     format_title,
-    join_facts,
     list_status_facts,
     name_proposer,
     render_proposal,
@@ -45,7 +45,7 @@ def card(brief: DecisionBrief, words: Words) -> Message:
     if brief.outcome is None:
         return _render_open(brief, words)
     closed = words.say("card-closed-on", date=words.past(brief.closed_at or brief.opened_at, brief.zone))
-    return _render_ended(brief, words, closed, short_ending(brief, brief.outcome, words))
+    return _render_ended(brief, words, closed, get_headline(brief, brief.outcome, words).text)
 
 
 def _render_open(brief: DecisionBrief, words: Words) -> Message:

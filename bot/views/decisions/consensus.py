@@ -199,13 +199,14 @@ def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:
 
 
 def to_next_agenda(brief: DecisionBrief, words: Words) -> list[Block]:
-    """Where the result of a vote between meetings says that it can go to the next one: the way there.
+    """Return the button that adds a proposal to the next agenda, if it was not carried or had no quorum.
 
     In the channel for everybody; to one person only if they may bring an agenda item.
     """
     outcome, reader = brief.outcome, brief.reader
-    inquorate = outcome is not None and outcome.result is Result.INQUORATE and not outcome.waiting_for
-    if not inquorate or brief.periods.sent_above or brief.channel != "remote" or brief.approvals or in_dispute(brief):
+    results = (Result.LOST, Result.TIED, *((Result.INQUORATE,) if brief.channel == "remote" else ()))
+    is_over = outcome is not None and outcome.result in results and not outcome.waiting_for
+    if not is_over or brief.periods.sent_above or brief.approvals or in_dispute(brief):
         return []
     offices = reader is not None and (reader.is_chair or reader.is_secretariat or reader.attendee is not None)
     if reader is not None and not (offices or reader.seats or reader.acting_for):

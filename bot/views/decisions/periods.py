@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.outcome import is_referred_to_parent
-from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
@@ -22,15 +21,6 @@ def discussed(brief: DecisionBrief, words: Words) -> str:
 def is_veto(brief: DecisionBrief) -> bool:
     """Whether a signatory who declines ends the decision."""
     return brief.terms.signature is not None and brief.terms.signature.veto
-
-
-def veto_open(brief: DecisionBrief, words: Words) -> str:
-    """Who can still veto it, and until when; empty where no such time runs."""
-    until = brief.periods.veto_until
-    if until is None or not brief.signatories:
-        return ""
-    who = by_names(brief, brief.signatories, words, of_choices=True)
-    return words.say("veto-open", who=who, moment=words.deadline(until, brief.zone))
 
 
 def left_to_above(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:

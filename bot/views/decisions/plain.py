@@ -33,11 +33,12 @@ def explanation_lines(explanation: Explanation, words: Words) -> list[str]:
 def _open(brief: DecisionBrief, words: Words) -> list[str]:
     if brief.state == "withdrawn":
         return [withdrawn(brief, words)]
+    deadline = words.moment(brief.closes_at, brief.zone) if brief.closes_at else until(brief, words)
     return [
         f"{words.say('card-carries-label')} {carries(brief, words)}",
         quorum_so_far(brief, words),
         *filter(None, [money_line(brief, words), declared_line(brief, words)]),
-        words.say("card-call-vote-by" if brief.needs_no_vote else "card-vote-by-text", moment=until(brief, words)),
+        words.say("card-call-vote-by" if brief.needs_no_vote else "card-vote-by-text", moment=deadline),
     ]
 
 

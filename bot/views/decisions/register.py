@@ -1,26 +1,26 @@
-"""The register of decisions: one entry each, newest first, with what it waits for."""
+"""The decision log: one row for each decision, newest first."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from bot.text import HOME_ZONE, Words, own, stress
+from bot.text import HOME_ZONE, Words, own, stress, strong
 from bot.views.components.blocks import (
     Block,
     Message,
     actions,
-    bullets,
     button,
+    context,
     header,
     message,
-    paragraph,
-    rich,
+    section,
     top_text,
 )
 from bot.views.components.files import as_a_file
 from bot.views.decisions.funding import left_of
 from bot.views.decisions.hindrances import ended_as, way_out
+from bot.views.decisions.layout import join_facts
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -46,38 +46,43 @@ def register(
     title = words.say("register-found", sought=own(sought, 60)) if sought else words.say("register-title")
     if not lines and not earlier:
         nothing = words.say("register-none-found" if sought else "register-empty")
-        return message([title, nothing], [header(title), rich(bullets([nothing]))])
+        return message([title, nothing], [header(title), section(nothing)])
     shown = list(lines[:MAX_DECISIONS])
     blocks = [header(title)]
-    for at, line in enumerate(shown):
-        blocks += [rich(bullets([entry(line, words)])), explain(line, words, f"explain.{at}")]
+    blocks += [_render_row(line, words) for line in shown]
     said = [entry(line, words) for line in shown]
     if len(lines) > MAX_DECISIONS:
         said.append(words.say("register-more", count=len(lines) - MAX_DECISIONS))
-        blocks.append(rich(bullets([said[-1]])))
+        blocks.append(context(said[-1]))
     if earlier:
         before = _before(earlier, words)
         label = words.say("status-before")
         said += [label, *before]
-        blocks += [rich(paragraph(label, bold=True), bullets(before))]
+        blocks += [section(strong(label), *before)]
     if left := left_of(budgets, words):
         said += left
         read = button("budgets.show", words.say("button-budgets"), "all")
-        blocks += [rich(paragraph(words.say("result-budgets"), bold=True), bullets(left)), actions("budgets", read)]
+        blocks += [section(strong(words.say("result-budgets")), *left, accessory=read)]
     bodies = {line.body.id for line in lines}
     blocks.append(as_a_file("decisions", next(iter(bodies)) if len(bodies) == 1 else "", words))
     return Message(top_text([title, *said]), blocks)
+
+
+def _render_row(line: RegisterLine, words: Words) -> Block:
+    facts = join_facts(words.money(line.amount_pence) if line.amount_pence else "", line.ref)
+    (details,) = explain(line, words, "explain")["elements"]
+    return section(strong(words.called(own(line.title, 150))), state(line, words), facts, accessory=details)
 
 
 def _before(earlier: Sequence[EarlierDecision], words: Words) -> list[str]:
     """The newest, as they were written down."""
     said = []
     for one in earlier[:MAX_BEFORE]:
-        facts = {"title": own(f"{one.ref} {one.title}".strip(), 150), "day": words.day(one.decided_on)}
+        facts = {"title": own(f"{one.ref} {one.title}".strip(), 150), "day": words.past(one.decided_on)}
         result = own(one.result, 100)
         said.append(words.say("register-before-line" if result else "register-before-plain", result=result, **facts))
     more = len(earlier) - MAX_BEFORE
-    return [*said, words.say("register-before-more", count=more)] if more > 0 else said
+    return [*said, words.say("register-more", count=more)] if more > 0 else said
 
 
 def entry(line: RegisterLine, words: Words) -> str:
@@ -104,17 +109,17 @@ def state(line: RegisterLine, words: Words) -> str:
         return f"{words.say('register-withdrawn')} {_on('register-opened', line.opened_at, words)}"
     if line.closes_at is None:
         return words.say("register-open-undated")
-    return words.say("register-open", moment=words.moment(line.closes_at, HOME_ZONE))
+    return words.say("register-open", moment=words.deadline(line.closes_at, HOME_ZONE))
 
 
 def _on(key: str, moment: datetime, words: Words) -> str:
-    return words.say(key, date=words.date(moment, HOME_ZONE))
+    return words.say(key, date=words.past(moment, HOME_ZONE))
 
 
 def explain(line: RegisterLine, words: Words, block_id: str) -> Block:
     """The button that explains a closed decision, or says what an open one still needs."""
     open_still = line.state == "open" and line.outcome is None
     action = "decision.needed" if open_still else "decision.explain"
-    label = words.say("button-needed" if open_still else "button-explain")
+    label = words.say("button-details" if open_still else "button-how-decided")
     about = words.say("button-about", label=label, ref=line.ref)
     return actions(block_id, button(action, label, line.id, about))

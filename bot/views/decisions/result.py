@@ -1,4 +1,4 @@
-"""The result in the channel: how it ended, why, clause by clause, how each seat voted, and what happens next."""
+"""A vote's result message, and the reasons and votes behind it as lines for screens and documents."""
 
 from __future__ import annotations
 
@@ -8,28 +8,18 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.text import Words, body_words, holder_of, own, own_lines
 from bot.views.components.blocks import (
-    Block,
     Message,
-    bullets,
-    context,
-    header,
-    message,
-    paragraph,
-    quote,
-    rich,
-    spaced,
+    actions,
 )
 from bot.views.decisions import buttons
-from bot.views.decisions.conflicts import declared
-from bot.views.decisions.consensus import all_said, to_next_agenda
-from bot.views.decisions.funding import left_after
-from bot.views.decisions.hindrances import in_dispute, short_ending
-from bot.views.decisions.money import money_said
-from bot.views.decisions.presence import did_not_answer, not_there, on_word
-from bot.views.decisions.tallies import tally
+from bot.views.decisions.consensus import to_next_agenda, to_open_again
+from bot.views.decisions.details import kept
+from bot.views.decisions.layout import Quote, compose_about, get_cost
+from bot.views.decisions.next_steps import NextSteps
+from bot.views.decisions.status import find_status, get_headline, has_casting_vote, is_declined
+from bot.views.decisions.tallies import describe_figures
 from bot.views.decisions.ties import explain_tie, is_unmet_reason, word_tie_reason
-from bot.views.decisions.titles import listed
-from bot.views.decisions.wording import following, named
+from bot.views.decisions.timeline import list_completed_steps
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -37,7 +27,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding, Outcome
     from bot.services.read_models.decision import DecisionBrief, SeatBrief
 
-TEXT, MAX_TITLE_LENGTH = 2900, 90
+TEXT = 1900
 CHOICES = ("for", "against", "abstain")
 SAYS_SO = frozenset({"inquorate", "no-vote-for", "ratification", "signature-declined", "veto", "channel-not-allowed"})
 """Findings whose own sentence says that it failed: "not met" before them would say it twice."""
@@ -46,72 +36,61 @@ HEADS = "quorum-heads"
 
 
 def result(brief: DecisionBrief, words: Words) -> Message:
-    """What is posted at the close, and brought up to date by what is signed and ratified since.
-
-    How it ended and what comes next; who voted how, and every rule, is behind the button.
-    """
+    """Render the result for the channel or one person. It is posted once, and updated as each step is completed."""
     outcome = brief.outcome
     if outcome is None:
-        said = words.say("result-not-yet", decision=named(brief, words))
-        return message([said], [rich(paragraph(said))])
-    agreed = brief.room is not None and brief.room.agreed
-    decided = own_lines(brief.text, TEXT, words.say("cut-here-closed")) if agreed else ""
-    lines = [line for line in (*following(brief, outcome, words), tally(brief, outcome, words)) if line]
-    first = first_line(brief, outcome, words)
-    told = [paragraph(line) for line in spaced([*lines, brief.ref])]
-    shown = rich(quote(decided) if decided else None, *told)
-    check = [context(words.say("result-check", check=brief.check))] if brief.check else []
-    rows = [buttons.explain(brief, words), *to_next_agenda(brief, words)]
-    return message([f"{first}.", decided, *lines, brief.ref], [header(first), shown, *check, *rows])
-
-
-def first_line(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
-    """Carried: Wound-care clinic, £12,500."""
-    alone = brief.terms.channels[brief.channel].alone and outcome.result is Result.CARRIED and not in_dispute(brief)
-    short = words.say("result-alone") if alone else short_ending(brief, outcome, words)
-    facts = {"result": short, "title": own(brief.title, MAX_TITLE_LENGTH)}
-    if not brief.amount_pence:
-        return words.say("colon", label=facts["result"], said=facts["title"])
-    return words.say("result-heading", amount=words.money(brief.amount_pence), **facts)
-
-
-def parts(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[Block]:
-    """What is said wherever a result is explained: why, the votes, who was not counted, what comes next."""
-    found = reasons(brief, outcome, words)
-    hidden = [words.say("shown-never")] if brief.terms.ballots.shown == "never" and outcome.present is not None else []
-    told = (
-        ("result-next", list(following(brief, outcome, words))),
-        ("result-why", [*filter(None, [tally(brief, outcome, words), on_word(brief, words)]), *found]),
-        ("result-money", [money_said(brief, words)]),
-        ("result-budgets", [left_after(brief, words)]),
-        ("result-votes", choices(brief, words) or hidden),
-        ("result-declared", declared(brief, words)),
-        ("needed-said", all_said(brief, words)),
-        ("result-uncounted", uncounted(brief, outcome, words)),
-        ("result-silent", did_not_answer(brief, words)),
-        ("result-not-there", not_there(brief, words)),
+        return compose_about(brief, words, words.say("result-not-yet"))
+    words, headline = words.naming(brief.held), get_headline(brief, outcome, words)
+    row = [buttons.about(brief, "decision.explain", words.say("button-how-decided"), words)]
+    if brief.withheld:
+        return compose_about(brief, words, headline, kept(brief, words), actions("explain", *row))
+    further = (*to_next_agenda(brief, words), *to_open_again(brief, words))
+    row += [button for block in further for button in block["elements"]]
+    has_no_card = brief.room is not None and brief.room.agreed
+    return compose_about(
+        brief,
+        words,
+        headline,
+        Quote(own_lines(brief.text, TEXT, words.say("cut-here-closed")) if has_no_card else ""),
+        *_list_notes(brief, outcome, words),
+        *NextSteps(brief, outcome, words).list_lines(),
+        *([] if is_declined(brief, outcome) else list_completed_steps(brief, words)),
+        actions("explain", *row),
+        facts=[get_cost(brief, words), describe_figures(brief, outcome, words)],
     )
-    return [
-        rich(paragraph(words.say(key), bold=True), bullets(listed(lines, words))) for key, lines in told if any(lines)
-    ]
+
+
+def _list_notes(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
+    """Give the reason for a result that the headline and figures do not account for."""
+    if has_casting_vote(outcome) and find_status(brief, outcome) != "casting-vote":
+        return [words.say("result-on-casting-vote", **body_words(brief.terms))]
+    is_short = outcome.present is not None and outcome.quorum is not None and outcome.present < outcome.quorum
+    has_enough = outcome.needed is not None and outcome.votes_for >= outcome.needed
+    if (outcome.result is Result.INQUORATE and not is_short) or (outcome.result is Result.LOST and has_enough):
+        unmet = (finding for finding in list_reasons(brief, outcome) if is_unmet_reason(finding))
+        return [_ruled_out(finding, brief, words) or words.finding(finding, brief.terms) for finding in unmet][:1]
+    return []
 
 
 def reasons(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
-    """What each rule found, in the order in which the rules were applied; a rule that is not met says so first.
+    """Word what each rule found."""
+    return [describe_reason(finding, brief, words) for finding in list_reasons(brief, outcome)]
 
-    Where it was not carried, what was not met is the reason, and comes before the rest.
-    """
-    said: list[str] = []
-    found = told_once([part for one in explain_tie(brief.terms, outcome) for part in _by_reason(one, brief)])
+
+def list_reasons(brief: DecisionBrief, outcome: Outcome) -> list[Finding]:
+    """List the findings in the order they were applied. If it was not carried, those that failed come first."""
+    findings = told_once([part for finding in explain_tie(brief.terms, outcome) for part in _by_reason(finding, brief)])
     if outcome.result is not Result.CARRIED:
-        found.sort(key=lambda finding: not is_unmet_reason(finding))
-    for finding in found:
-        line = _ruled_out(finding, brief, words) or words.finding(finding, brief.terms, marked=True)
-        if finding.code == "consensus" and brief.dispute is not None and brief.dispute.denials:
-            line = words.say("as-recorded", said=line)
-        unmet = finding.met is False and finding.code not in SAYS_SO
-        said.append(word_tie_reason(finding, line, words) or (words.say("not-met", said=line) if unmet else line))
-    return said
+        findings.sort(key=lambda finding: not is_unmet_reason(finding))
+    return findings
+
+
+def describe_reason(finding: Finding, brief: DecisionBrief, words: Words) -> str:
+    line = _ruled_out(finding, brief, words) or words.finding(finding, brief.terms, marked=True)
+    if finding.code == "consensus" and brief.dispute is not None and brief.dispute.denials:
+        line = words.say("as-recorded", said=line)
+    is_unmet = finding.met is False and finding.code not in SAYS_SO
+    return word_tie_reason(finding, line, words) or (words.say("not-met", said=line) if is_unmet else line)
 
 
 def _by_reason(finding: Finding, brief: DecisionBrief) -> list[Finding]:

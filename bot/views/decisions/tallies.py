@@ -8,6 +8,8 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.text import holder_of
+from bot.views.decisions.status import find_status
+from bot.views.decisions.ties import TIES
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
@@ -17,6 +19,47 @@ if TYPE_CHECKING:
     from bot.services.record.disputes import Dispute
     from bot.text import Words
     from storage.facts import Ratification
+
+
+def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, needed: bool = True) -> str:
+    """Return the figures for a screen: 9 for, 2 against (9 needed). Empty if no vote settled anything."""
+    if outcome.present is None or outcome.result is Result.UNDETERMINED:
+        return ""
+    if outcome.result is Result.INQUORATE:
+        how = "present" if brief.room is not None else "responded" if brief.consenting else "voted"
+        turnout = words.say("figures-turnout", count=outcome.present, how=how)
+        if outcome.quorum is not None and outcome.present < outcome.quorum:
+            return words.say("figures-needed", figures=turnout, needed=outcome.quorum)
+        return turnout
+    if brief.room is not None and brief.room.agreed:
+        return words.say("figures-consensus", count=outcome.present)
+    consensus = next((finding for finding in outcome.findings if finding.code == "consensus"), None)
+    if consensus is not None or brief.consenting:
+        concerns = consensus.facts["count"] if consensus else 0
+        return words.say("figures-agreed", agree=outcome.votes_for, concerns=concerns)
+    counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
+    figures = words.say("figures-votes", **counts)
+    if needed and _explains_result(outcome) and find_status(brief, outcome) != "tie-falls":
+        return words.say("figures-needed", figures=figures, needed=outcome.needed)
+    return figures
+
+
+def _explains_result(outcome: Outcome) -> bool:
+    """Return whether the number needed accounts for the result. It does not if a tie or another rule settled it."""
+    if outcome.needed is None or not _has_plain_threshold(outcome) or any(f.code in TIES for f in outcome.findings):
+        return False
+    was_carried = outcome.result in (Result.CARRIED, Result.NOT_RATIFIED, Result.VETOED)
+    return was_carried == (outcome.votes_for >= outcome.needed)
+
+
+def _has_plain_threshold(outcome: Outcome) -> bool:
+    """Return whether the rule comes down to one number of votes in favour."""
+    if outcome.needed is None or outcome.base is None or outcome.needed > outcome.base:
+        return False
+    return not any(
+        finding.code == "votes-in-each" or (finding.facts.get("of") == "against" and "for" in finding.facts)
+        for finding in outcome.findings
+    )
 
 
 def tally(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
@@ -61,14 +104,9 @@ def votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
 
 
 def with_needed(said: str, outcome: Outcome, words: Words) -> str:
-    """How it was voted on, and how many votes for were needed."""
-    if not said or outcome.needed is None or outcome.base is None or outcome.needed > outcome.base:
+    """Add to a document's figures how many votes in favour were needed."""
+    if not said or not _has_plain_threshold(outcome):
         return said
-    if any(
-        one.code == "votes-in-each" or (one.facts.get("of") == "against" and "for" in one.facts)
-        for one in outcome.findings
-    ):
-        return said  # so many of so many would say something else
     return words.say("card-votes-needed", tally=said, needed=outcome.needed, base=outcome.base)
 
 

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 CASTING_ANSWERS = ("for", "against", "decline")
 TIES = frozenset({"tie", "tie-of-some"})
-_VOTE_RULES = frozenset(
+VOTE_RULES = frozenset(
     {"majority", "share", "unanimity", "votes", "votes-of-some", "votes-weighed", "votes-in-each", "floor", "ceiling"}
 )
 _SHORT_OF_A_TIE_BREAK = "short_of_tie_break"
@@ -45,7 +45,7 @@ def explain_tie(terms: Terms, outcome: Outcome) -> tuple[Finding, ...]:
     tie = findings[position]
     for index in reversed(range(position)):
         finding = findings[index]
-        if finding.code not in _VOTE_RULES:
+        if finding.code not in VOTE_RULES:
             break
         if finding.met is False:
             findings[index] = replace(finding, facts={**finding.facts, _SHORT_OF_A_TIE_BREAK: True})

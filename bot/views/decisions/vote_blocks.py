@@ -8,6 +8,7 @@ from bot.text import Words, own, own_lines, strong
 from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.details import by_when, kept, to_read
+from bot.views.decisions.layout import join_facts
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -95,7 +96,3 @@ def name_proposer(brief: DecisionBrief, words: Words) -> str:
         return ""
     is_free = brief.amount_pence == 0 and not brief.terms.classes[brief.decision_class].financial
     return words.say("card-proposed-free" if is_free else "card-proposed", who=name)
-
-
-def join_facts(*facts: str) -> str:
-    return " · ".join(fact for fact in facts if fact)

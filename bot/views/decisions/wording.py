@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Outcome, Waiting
+from bot.rules.facts.findings import Outcome, Result
 from bot.text import Words, body_words, holder_of, own, stress, title_of
-from bot.views.decisions.hindrances import in_dispute, nobody_signs, objections
-from bot.views.decisions.periods import left_to_above, veto_open
-from bot.views.decisions.titles import by_names, presiding
+from bot.views.decisions.hindrances import in_dispute
+from bot.views.decisions.next_steps import NextSteps
+from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
     from bot.rules.facts.record import Choice
     from bot.services.read_models.decision import DecisionBrief, SeatBrief
-    from bot.services.record.awaited_rulings import Answered
 
 TITLE = 150
 FIRST_WORDS = 280
@@ -46,10 +44,10 @@ def reason_kept(reason: str) -> str:
 
 
 def until(brief: DecisionBrief, words: Words) -> str:
-    """Its deadline: Tuesday 1 December 2026 at 17:00 GMT."""
+    """Return its deadline for a screen: Tue 1 Dec, 5pm."""
     if brief.closes_at is None:
         return words.say("meeting-deadline" if brief.channel == "meeting" else "no-deadline")
-    return words.moment(brief.closes_at, brief.zone)
+    return words.deadline(brief.closes_at, brief.zone)
 
 
 def when_closed(brief: DecisionBrief, words: Words) -> str:
@@ -133,96 +131,14 @@ def _seats_of(brief: DecisionBrief, office: str) -> tuple[str, ...]:
 
 
 def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str, ...]:
-    """What happens next, in the order in which it does."""
-    objected = objections(brief, words)
-    if in_dispute(brief):
-        return (objected,)
-    said = [objected] if objected else []
-    said += [words.finding(finding, brief.terms) for finding in outcome.findings if finding.code == "casting-not-given"]
-    if not outcome.waiting_for:
-        key = f"next-{outcome.result}" if words.has(f"next-{outcome.result}") else "next-nothing-carried"
-        earlier = brief.in_place_of
-        kept = [words.say("next-earlier-stands", ref=earlier.ref)] if earlier is not None and earlier.in_force else []
-        return (*said, to_agree(brief, words) or left_to_above(brief, outcome, words) or words.say(key), *kept)
-    if Waiting.MEMBER in outcome.waiting_for:
-        codes = {one.code for one in outcome.findings}
-        if "presence-needed" in codes:
-            said.append(words.say("next-presence"))
-        if "presence-needed" not in codes or "confirmation-needed" in codes:
-            said.append(words.say("next-member"))
-    if Waiting.RULING in outcome.waiting_for:
-        rule = [one.asked for one in brief.conflicts if one.asked]
-        who = by_names(brief, rule, words)
-        said.append(words.say("next-ruling", who=who) if rule else words.say("next-ruling-nobody"))
-    if Waiting.CASTING_VOTE in outcome.waiting_for:
-        said.append(_await_casting_vote(brief, words))
-    if Waiting.SIGNATURE in outcome.waiting_for:
-        said.append(nobody_signs(brief, words) or veto_open(brief, words) or _signature(brief, words))
-    if Waiting.RATIFICATION in outcome.waiting_for:
-        alone = len(outcome.waiting_for) == 1
-        said.append(_ratification(brief, words) + (f" {words.say('next-provisional')}" if alone else ""))
-    return tuple(said)
-
-
-def _await_casting_vote(brief: DecisionBrief, words: Words) -> str:
-    if brief.casting_by == "":
-        return words.say("next-casting-vote-over")
-    who = by_names(brief, [brief.casting_by], words) if brief.casting_by else presiding(brief, words)
-    asked = words.say("next-casting-vote", who=who)
-    return f"{asked} {casting_deadline(brief, words)}".strip()
-
-
-def casting_deadline(brief: DecisionBrief, words: Words) -> str:
-    """Say when the casting vote lapses. A tie from before casting votes lapsed has no deadline."""
-    if brief.casting_until is None:
-        return ""
-    if brief.room is not None:
-        return words.say("casting-lapses-meeting")
-    return words.say("casting-lapses-on", date=words.date(brief.casting_until - timedelta.resolution, brief.zone))
-
-
-def _signature(brief: DecisionBrief, words: Words) -> str:
-    """Whose signature it needs; of one that was declined, by whom."""
-    if brief.signature is not None and not brief.signature.signed:
-        return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words))
-    if not brief.signatories:
-        return words.say("next-signature")
-    return words.say("next-signature-of", who=by_names(brief, brief.signatories, words, of_choices=True))
-
-
-def to_agree(brief: DecisionBrief, words: Words) -> str:
-    """Which organisations must still agree before anything of it is carried out, or put again."""
-    if not brief.approvals:
-        return ""
-    seats = words.listing(holder_of(brief.terms, one.seat, words) for one in brief.approvals)
-    if brief.terms.deferral is not None:
-        return words.say("next-authority", seats=seats, cited=words.cited(clause_of(brief, "deferral")))
-    return words.say("next-approval", seats=seats, cited=words.cited(clause_of(brief, "approval")))
-
-
-def _ratification(brief: DecisionBrief, words: Words) -> str:
-    if brief.answered is not None and brief.answered.waits:
-        return _hanging(brief, brief.answered, words)
-    if (asked := brief.asked_meeting) is not None:
-        return words.say("next-ratification-asked", date=words.date(asked.held_at, asked.zone))
-    meeting = brief.next_meeting
-    if meeting is None:
-        return words.say("next-ratification")
-    return words.say("next-ratification-when", date=words.date(meeting.held_at, meeting.zone))
-
-
-def _hanging(brief: DecisionBrief, answered: Answered, words: Words) -> str:
-    """That what the meeting answered waits for a ruling, and whose."""
-    meeting, who = answered.meeting, [one.asked for one in brief.conflicts if one.asked]
-    facts = {"date": words.date(meeting.held_at, meeting.zone), "seats": on_whom(brief, answered, words)}
-    if not who:
-        return words.say("next-ratification-ruling-nobody", **facts)
-    return words.say("next-ratification-ruling", who=by_names(brief, who, words), **facts)
-
-
-def on_whom(brief: DecisionBrief, answered: Answered, words: Words) -> str:
-    """The seats on whose conflict nobody has ruled, and on which a meeting's answer hangs."""
-    return words.listing(holder_of(brief.terms, seat, words) for seat in answered.vote.in_doubt)
+    """List what happens next, for a document or the command line."""
+    sentences = NextSteps(brief, outcome, words, in_document=True).list_sentences()
+    if outcome.waiting_for or brief.approvals or in_dispute(brief):
+        return tuple(sentences)
+    if outcome.result is Result.CARRIED:
+        return (*sentences, words.say("next-nothing-carried"))
+    is_stopped = outcome.result in (Result.NOT_RATIFIED, Result.VETOED)
+    return tuple(sentences) if is_stopped else (words.say("next-nothing-authorised"), *sentences)
 
 
 def headings(brief: DecisionBrief, words: Words) -> str:
@@ -253,10 +169,8 @@ def running(brief: DecisionBrief) -> bool:
 
 
 def what_follows(brief: DecisionBrief, words: Words) -> str:
-    """What happens next, now that one more step has been taken."""
-    if brief.outcome is None:
-        return ""
-    return " ".join(following(brief, brief.outcome, words))
+    """Say what happens next, as one paragraph for a screen."""
+    return "" if brief.outcome is None else " ".join(NextSteps(brief, brief.outcome, words).list_sentences())
 
 
 def clause_of(brief: DecisionBrief, rule: str) -> str:

@@ -1,7 +1,8 @@
-"""What becomes of a vote without a quorum that somebody takes to the next meeting."""
+"""The response to "Add to agenda" on a result."""
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.views.components.blocks import Block, actions, button
@@ -19,5 +20,5 @@ def brought(answer: Brought, calls: str, words: Words) -> tuple[str, list[Block]
     if not answer.held_at:
         row = [actions("call", button("meeting.call", words.say("button-call"), calls))] if calls else []
         return words.say("to-meeting-none" if calls else "to-meeting-none-yet"), row
-    key = f"to-meeting-{'waits' if answer.waits else 'done'}{'-before' if answer.before else ''}"
-    return words.say(key, date=words.iso_date(answer.held_at, answer.zone)), []
+    key = "to-meeting-waits" if answer.waits else "to-meeting-done-before" if answer.before else "to-meeting-done"
+    return words.say(key, date=words.due(datetime.fromisoformat(answer.held_at), answer.zone)), []

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import own, own_lines, person, title_of
+from bot.text import own, own_lines, person, strong, title_of
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, button, note, paragraph, rich
+from bot.views.components.blocks import Block, Message, actions, button, section
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import Data, text_of
+from bot.views.decisions.layout import Quote, compose
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -23,30 +24,28 @@ REASON, TITLE = 500, 150
 def asking(about: str, title: str, seats: Iterable[str], terms: Terms, words: Words) -> Block:
     """Who is to abstain, and why. `about`: a decision or agenda item, called `title`; `seats`: who votes on it."""
     choices = [(seat, carrier(words.held.get(seat, ""), title_of(terms, seat), words)) for seat in seats]
-    intro = words.say("abstain-intro", title=own(title, TITLE), cited=words.cited(terms.conflicts.clause))
+    intro = section(strong(own(title, TITLE)), words.say("abstain-intro"))
     fields = [
         form.chosen(Field(name="seat", label=words.say("abstain-seat")), choices),
         form.typed(question("reason", "abstain-reason", words), lines=True, most=REASON),
     ]
-    return form.sheet("abstain.ask", "abstain", [rich(paragraph(intro)), *fields], words, about=about)
+    return form.sheet("abstain.ask", "abstain", [intro, *fields], words, about=about)
 
 
 def asked(_brief: object, data: Data, words: Words) -> Message | None:
-    """To the member: who asks them to abstain, on what and why. To whoever asked: it can be taken back."""
-    conflict = text_of(data, "conflict")
+    """Tell a member that the Chair asks them to abstain. The Chair's copy has a button to withdraw the request."""
+    conflict, is_chair = text_of(data, "conflict"), data.get("mine") is True
     if not conflict:
         return None
+    title, reason = own(text_of(data, "title"), TITLE), Quote(own_lines(text_of(data, "reason"), REASON))
     facts = {
-        "title": own(text_of(data, "title"), TITLE),
         "who": person(text_of(data, "by"), words.say("somebody")),
         "member": person(text_of(data, "person"), words.say("somebody")),
-        "cited": words.cited(text_of(data, "clause")),
     }
-    why = words.say("abstain-why", reason=own_lines(text_of(data, "reason"), REASON))
     if data.get("over") is True:
-        return note([words.say("abstain-over-noted" if data.get("mine") is True else "abstain-over", **facts)])
-    if data.get("mine") is not True:
-        return note([words.say("abstain-asked", **facts), why])
-    rule = "item.rule.take-part" if data.get("on_item") is True else "conflict.rule.take-part"
-    back = button(rule, words.say("button-abstain-no-more"), conflict)
-    return note([words.say("abstain-noted", **facts), why], actions("abstain", back))
+        return compose(words.say("abstain-over-noted" if is_chair else "abstain-over", **facts), title)
+    if not is_chair:
+        return compose(words.say("abstain-asked", **facts), title, reason, words.say("abstain-effect"))
+    action = "item.rule.take-part" if data.get("on_item") is True else "conflict.rule.take-part"
+    withdraw = button(action, words.say("button-abstain-no-more"), conflict)
+    return compose(words.say("abstain-noted", **facts), title, reason, actions("abstain", withdraw))

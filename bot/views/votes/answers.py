@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, own_lines, person, spoken
+from bot.text import Words, own, own_lines, person, spoken, strong
 from bot.views.components.blocks import (
     Message,
     actions,
@@ -14,23 +14,21 @@ from bot.views.components.blocks import (
     header,
     message,
     note,
-    paragraph,
     quote,
     rich,
-    spaced,
 )
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import member_barred
-from bot.views.decisions.consensus import to_next_agenda, to_open_again
 from bot.views.decisions.details import closing_time, proposing, to_read
+from bot.views.decisions.layout import Quote, compose_about, get_cost
+from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.readers import proxy_quorum, signing
-from bot.views.decisions.result import first_line, result
-from bot.views.decisions.tallies import ratified_how, tally
+from bot.views.decisions.result import result
 from bot.views.decisions.titles import by_names, in_short, sitting
 from bot.views.decisions.vote_blocks import render_notice
-from bot.views.decisions.wording import instruction, named, running, until, what_follows
+from bot.views.decisions.wording import instruction, named, running, until
 from bot.views.votes.refused import decision_of, instead, knowing, name_act
 
 if TYPE_CHECKING:
@@ -111,57 +109,27 @@ def proxy_answered(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 
 def result_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:
-    """To one person: how it ended and what comes next; the rest is behind the button, and in the channel."""
-    outcome = brief.outcome
-    if outcome is None:
-        return result(brief, words)
-    told = (first_line(brief, outcome, words), what_follows(brief, words), tally(brief, outcome, words))
-    lines = [line for line in told if line]
-    first, *rest = spaced(lines)
-    shown = rich(paragraph(first, bold=True), *map(paragraph, rest))
-    rows = (buttons.explain(brief, words), *to_next_agenda(brief, words), *to_open_again(brief, words))
-    return message(lines, [shown, *rows])
+    """Send one person the same result as the channel gets."""
+    return result(brief, words)
 
 
 def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the channel and the chair: signed, or declined with the reason, as it was when the parcel was posted."""
-    if data.get("unopposed"):
-        return note([words.say("veto-lapsed", decision=in_short(brief, words)), what_follows(brief, words)])
+    """Tell the Chair about a signature, or the Chair and the channel that it was declined or the decision vetoed."""
     signature = brief.signature
-    told = data.get("signed")
-    signed = told if isinstance(told, bool) else signature is not None and signature.signed
-    who = by_names(brief, [text_of(data, "person") or (signature.person if signature else "")], words)
-    if signed:
-        lines = [words.say("signature-given", who=who, decision=in_short(brief, words))]
-        return note([*lines, what_follows(brief, words)])
-    line = words.say("veto-given" if is_veto(brief) else "signature-declined", who=who, decision=in_short(brief, words))
-    after = words.say("next-vetoed" if is_veto(brief) else "signature-declined-next")
-    if not is_veto(brief) and (signature is None or not signature.signed):
-        after = words.say("pair", first=after, second=words.say("signature-declined-still", who=who))
-    reason = own_lines(text_of(data, "reason"), 1000)
-    if not reason:
-        return note([line, after])
-    label = words.say("signature-declined-why")
-    shown = rich(paragraph(f"{line} {label}\n"), quote(reason), paragraph(after))
-    return message([line, f"{label} {reason}", after], [shown])
+    if signature is None:
+        return result(brief, words)
+    is_signed = data.get("signed", signature.signed)
+    answer = "signed" if is_signed else "vetoed" if is_veto(brief) else "declined"
+    who = by_names(brief, [text_of(data, "person") or signature.person], words)
+    lead = words.say("signature-answered", who=who, answer=answer, date=words.past(signature.at, brief.zone))
+    steps = NextSteps(brief, brief.outcome, words) if brief.outcome else None
+    lines = [] if steps is None else steps.list_lines() if is_signed else [strong(steps.get_instruction())]
+    return compose_about(brief, words, lead, Quote(text_of(data, "reason")), *lines, facts=[get_cost(brief, words)])
 
 
-def ratified(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the channel: what the meeting said of it."""
-    done = brief.ratification
-    if done is None:
-        return note([words.say("ratification-none", decision=named(brief, words))])
-    answer = "ratified-yes" if done.ratified else "ratified-no"
-    lines = [words.say(answer, decision=in_short(brief, words))]
-    if done.vote is not None:
-        lines.append(ratified_how(done, brief.terms, words))
-    said = own(text_of(data, "note") or done.note, 1000)
-    if said:
-        lines.append(words.say("ratified-note", note=said))
-    lines.append(
-        words.say("ratified-by", who=by_names(brief, [done.recorded_by], words), date=words.date(done.at, brief.zone))
-    )
-    return note([*lines, what_follows(brief, words)])
+def ratified(brief: DecisionBrief, data: Data, words: Words) -> Message:  # noqa: ARG001 - a released name
+    """Render the announcement of a ratification that an earlier release queued. The result now says it all."""
+    return result(brief, words)
 
 
 def withdrawn(brief: DecisionBrief, data: Data, words: Words) -> Message:

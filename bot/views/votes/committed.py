@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.text import strong
 from bot.views.components import form
-from bot.views.components.blocks import actions, note
+from bot.views.components.blocks import actions, section
 from bot.views.components.form import question
 from bot.views.decisions import buttons
 from bot.views.decisions.funding import describe_status
-from bot.views.decisions.wording import named
-from bot.views.votes.decision_forms import about_decision
+from bot.views.decisions.layout import Heading, compose_about, get_title
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -24,20 +24,22 @@ MAX_AMOUNT_LENGTH = 40
 
 def render_request(brief: DecisionBrief, _data: Mapping[str, object], words: Words) -> Message:
     """Ask for the amount, or show the answer with a way to correct it."""
-    status, decision = brief.spending, named(brief, words)
+    status = brief.spending
     if not brief.withheld and (status is None or not status.refused):
-        return note([words.say("committed-not-needed"), decision])
-    if status is not None and status.committed is not None:
-        lines, label = [describe_status(status, words), decision], "button-change-committed"
-    else:
-        lines = [words.say("committed-request"), decision, _explain(brief, words)]
-        label = "button-record-committed"
-    return note(lines, actions("committed", buttons.about(brief, "money.committed", words.say(label), words)))
+        return compose_about(brief, words, words.say("committed-not-needed"))
+    is_known = status is not None and status.committed is not None
+    label = words.say("button-change-committed" if is_known else "button-record-committed")
+    row = actions("committed", buttons.about(brief, "money.committed", label, words))
+    if is_known:
+        return compose_about(brief, words, describe_status(status, words), row)
+    return compose_about(brief, words, Heading(words.say("committed-request")), _explain(brief, words), row)
 
 
 def render_form(brief: DecisionBrief, words: Words) -> Block:
     field = form.typed(question("amount", "committed-amount", words), most=MAX_AMOUNT_LENGTH)
-    return about_decision(brief, words, ("money.committed", "committed"), named(brief, words), [field])
+    return form.sheet(
+        "money.committed", "committed", [section(strong(get_title(brief, words))), field], words, about=brief.id
+    )
 
 
 def _explain(brief: DecisionBrief, words: Words) -> str:

@@ -8,11 +8,12 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.record.ratification_votes import EVERYBODY
-from bot.text import Words, body_words, holder_of, own, plainly, title_of
+from bot.text import Words, body_words, holder_of, own, plainly, strong, title_of
 from bot.views.components import fields, form, pages
-from bot.views.components.blocks import Block, context, paragraph, rich
+from bot.views.components.blocks import Block, context, paragraph, rich, section
 from bot.views.components.fields import asked_how
 from bot.views.components.form import Field, question
+from bot.views.decisions.layout import get_cost, get_title
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.tallies import heads
 from bot.views.decisions.titles import in_short
@@ -35,11 +36,14 @@ PROXY_FIELD = "proxy."
 
 
 def decline_signature(brief: DecisionBrief, words: Words) -> Block:
-    """Why the signatory does not sign; the members will read it."""
-    called = "veto" if is_veto(brief) else "decline"
-    intro = words.say(f"{called}-intro", decision=in_short(brief, words))
-    fields = [form.typed(question("reason", "decline-reason", words), lines=True, most=REASON)]
-    return about_decision(brief, words, ("signature.decline", called), intro, fields)
+    """Ask a signatory why they decline to sign, or veto."""
+    name = "veto" if is_veto(brief) else "decline"
+    hint = words.say("signature-reason.hint" if brief.confidential is None else "signature-reason.confidential")
+    blocks = [
+        section(strong(get_title(brief, words)), get_cost(brief, words), words.say(f"signature-if-{name}")),
+        form.typed(Field(name="reason", label=words.say("signature-reason"), hint=hint), lines=True, most=REASON),
+    ]
+    return form.sheet("signature.decline", name, blocks, words, about=brief.id)
 
 
 def ratify(

@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Ruling
 from bot.text import HOME_ZONE, body_words, own, own_lines, person
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, actions, button, message, paragraph, quote, rich
+from bot.views.components.blocks import Block, Message, actions, button, paragraph, quote, rich
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import Data, text_of
+from bot.views.decisions.layout import Heading, compose
 
 if TYPE_CHECKING:
     from bot.services.conflicts.changed_rulings import RulingToChange
@@ -18,10 +19,10 @@ if TYPE_CHECKING:
 
 TITLE_LIMIT, TEXT_LIMIT = 150, 500
 _LABELS = {
-    Ruling.TAKE_PART: "button-may-vote",
-    Ruling.SPEAK: "button-may-speak",
-    Ruling.WITHDRAW: "button-must-take-no-part",
-    Ruling.SEND_ALTERNATE: "button-let-alternate-vote",
+    Ruling.TAKE_PART: "button-take-part",
+    Ruling.SPEAK: "button-speak",
+    Ruling.WITHDRAW: "button-withdraw-member",
+    Ruling.SEND_ALTERNATE: "ruling-let-alternate",
 }
 
 
@@ -36,17 +37,15 @@ def render_notice(_brief: object, data: Data, words: Words) -> Message | None:
         "member": person(text_of(data, "person"), words.say("somebody")),
         "who": person(text_of(data, "by"), words.say("somebody")),
         "successor": person(successor, words.say("somebody")),
-        "date": words.date(datetime.fromisoformat(ruled_at), text_of(data, "zone") or HOME_ZONE),
+        "date": words.past(datetime.fromisoformat(ruled_at), text_of(data, "zone") or HOME_ZONE),
     }
     reader = "own" if data.get("own") is True else "successor" if successor else "member"
     heading, title = words.say(f"earlier-ruling-{reader}.heading", **facts), own(text_of(data, "title"), TITLE_LIMIT)
     lines = [words.say(f"earlier-ruling-{reader}", **facts)]
     if text_of(data, "ruling") == Ruling.SEND_ALTERNATE and not successor:
         lines.append(words.say("earlier-ruling-alternate", **facts))
-    blocks = [rich(paragraph(heading, bold=True), paragraph("\n".join((title, " ".join(lines)))))]
-    if reader == "member":
-        blocks.append(change_button(text_of(data, "conflict") or "-", words))
-    return message([f"{heading}: {title}", *lines], blocks)
+    row = [change_button(text_of(data, "conflict") or "-", words)] if reader == "member" else []
+    return compose(Heading(heading), title, *lines, *row)
 
 
 def change_button(conflict: str, words: Words) -> Block:

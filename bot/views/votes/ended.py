@@ -1,15 +1,16 @@
-"""Messages that something counts no more: a vote, a proxy, the right to act; and what its member can do instead."""
+"""Notices that a vote, a proxy or a deputy's appointment no longer counts, with what the member can do instead."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, body_words, person
-from bot.views.components.blocks import Message, note
+from bot.text import Words, body_words
+from bot.views.components.blocks import Message
 from bot.views.components.message_data import text_of
 from bot.views.decisions.consensus import to_answer
-from bot.views.decisions.titles import in_short, sitting
+from bot.views.decisions.layout import Part, compose_about
+from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.wording import running, until
 
 if TYPE_CHECKING:
@@ -20,47 +21,49 @@ Data = Mapping[str, object]
 
 
 def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To whoever cast it: the vote counts no more, and why."""
-    why = text_of(data, "why")
-    key = f"void-{why}" if words.has(f"void-{why}") else "void-otherwise"
-    facts = {"decision": in_short(brief, words), "ballot": text_of(data, "ballot"), **body_words(brief.terms)}
-    return note([words.say(key, **facts), words.say("void-kept")])
+    return compose_about(
+        brief,
+        words,
+        words.say("void-lead"),
+        _explain(f"void-{text_of(data, 'why')}", brief, words),
+        words.say("void-kept"),
+    )
 
 
 def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the alternate: the right to act has ended. To the member whose seat it is: that nobody votes for it now."""
-    offer = next((n for n in brief.nominations if n.id == text_of(data, "nomination")), None)
+    """Tell a deputy that they no longer act for the member, or the member that no one is covering for them."""
+    offer = next((offer for offer in brief.nominations if offer.id == text_of(data, "nomination")), None)
     if offer and brief.reader and brief.reader.person.id != offer.person:
-        return _alone_again(brief, offer, words)
-    seat = offer.seat if offer else text_of(data, "seat")
-    facts = {"seat": sitting(brief, seat, words), "decision": in_short(brief, words), **body_words(brief.terms)}
-    why = text_of(data, "why")
-    key = f"alternate-ended-{why}"
+        return _render_uncovered(brief, offer, words)
+    member = sitting(brief, offer.seat if offer else text_of(data, "seat"), words)
     if text_of(data, "was") == "offered":
-        return note([words.say("alternate-unasked", **facts)])
-    return note([words.say(key if why and words.has(key) else "alternate-ended", **facts)])
+        return compose_about(brief, words, words.say("alternate-unasked", seat=member))
+    lead = words.say("alternate-ended", seat=member)
+    return compose_about(brief, words, lead, _explain(f"alternate-ended-{text_of(data, 'why')}", brief, words))
 
 
-def _alone_again(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
-    facts = {"who": person(offer.person), "decision": in_short(brief, words)}
-    said = words.say("alternate-out", **facts, **body_words(brief.terms))
-    if not running(brief):
-        return note([said])
-    if brief.channel == "meeting":
-        return note([said, words.say("alternate-out-meeting")])
-    return note([said, words.say("alternate-out-now", moment=until(brief, words))], *to_answer(brief, words))
+def _render_uncovered(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
+    lead = words.say("alternate-out", who=by_names(brief, [offer.person], words))
+    parts: list[Part] = [words.say("alternate-out-why")]
+    if running(brief) and brief.channel == "meeting":
+        parts.append(words.say("alternate-out-meeting", **body_words(brief.terms)))
+    elif running(brief):
+        parts += [words.say("alternate-out-now", moment=until(brief, words)), *to_answer(brief, words)]
+    return compose_about(brief, words, lead, *parts)
 
 
 def proxy_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To those concerned: a proxy counts no more, and why."""
-    proxy = next((p for p in brief.proxies if p.id == text_of(data, "proxy")), None)
+    """Tell the member who gave a proxy, or the one who held it, that it no longer counts."""
+    proxy = next((proxy for proxy in brief.proxies if proxy.id == text_of(data, "proxy")), None)
     seat = proxy.grantor if proxy else (text_of(data, "grantor") or text_of(data, "seat"))
-    why = text_of(data, "why")
-    key = f"proxy-void-{why}" if why and words.has(f"proxy-void-{why}") else "proxy-void"
-    gave = proxy is not None and brief.reader is not None and brief.reader.person.id == proxy.lodged_by
-    whose = words.say("proxy-yours") if gave else words.say("proxy-of", seat=sitting(brief, seat, words))
-    facts = {"proxy": whose, "decision": in_short(brief, words), **body_words(brief.terms)}
-    if why in {"holder-recused", "holder-left"} and gave and running(brief):
-        again = words.say("proxy-void-again", moment=until(brief, words))
-        return note([words.say(key, **facts), again], *to_answer(brief, words))
-    return note([words.say(key, **facts)])
+    is_own = proxy is not None and brief.reader is not None and brief.reader.person.id == proxy.lodged_by
+    lead = words.say("proxy-void-yours") if is_own else words.say("proxy-void-of", seat=sitting(brief, seat, words))
+    parts: list[Part] = [_explain(f"proxy-void-{text_of(data, 'why')}", brief, words)]
+    if text_of(data, "why") in {"holder-recused", "holder-left"} and is_own and running(brief):
+        parts += [words.say("proxy-void-again", moment=until(brief, words)), *to_answer(brief, words)]
+    return compose_about(brief, words, lead, *parts)
+
+
+def _explain(key: str, brief: DecisionBrief, words: Words) -> str:
+    """Word a reason. Some need no sentence, and have none."""
+    return words.say(key, **body_words(brief.terms)) if words.has(key) else ""

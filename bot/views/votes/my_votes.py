@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person, strong
 from bot.views.components.blocks import Block, Message, header, message, section
-from bot.views.decisions.vote_blocks import join_facts
+from bot.views.decisions.layout import join_facts
 
 if TYPE_CHECKING:
     from bot.services.votes.my_votes import MyVote

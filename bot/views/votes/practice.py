@@ -20,8 +20,8 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.message_data import text_of
 from bot.views.decisions.buttons import CHOICES
+from bot.views.decisions.layout import join_facts
 from bot.views.decisions.titles import some
-from bot.views.decisions.vote_blocks import join_facts
 
 if TYPE_CHECKING:
     from bot.text import Words

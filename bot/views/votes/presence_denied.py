@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.text import own, own_lines, person
+from bot.text import own, own_lines, strong
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, message, note, paragraph, quote, rich, spaced
-from bot.views.components.form import Field, question
+from bot.views.components.blocks import Block, Message, actions, section
+from bot.views.components.form import question
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import to_open_again
 from bot.views.decisions.hindrances import objections
-from bot.views.decisions.wording import named
+from bot.views.decisions.layout import Quote, compose_about, get_title
 from bot.views.votes import statement_forms
 from bot.views.votes.naming import by_name, speaker
 
@@ -24,38 +25,29 @@ if TYPE_CHECKING:
 
 Data = Mapping[str, object]
 
-MAX_REASON_LENGTH, TEXT = 500, 2000
+MAX_REASON_LENGTH, TEXT = 500, 1900
 SAID = {"gone": ("agreeing", "nothing")}
 """What can be said by whoever is counted in some way; all three things by everybody else."""
 
 
 def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To whoever is counted: by whom, on what, and how to say that it is not so; or what they have said."""
+    """Tell a member how someone else recorded their part in a meeting, with a way to correct it."""
     meeting, reader = text_of(data, "meeting"), brief.reader.person.id if brief.reader else ""
-    how = text_of(data, "how") or _how_before(brief, meeting)
-    facts = {
-        "who": person(text_of(data, "by")),
-        "decision": named(brief, words),
-        "date": words.iso_date(text_of(data, "held_at"), brief.zone),
-        "answer": text_of(data, "answer") or "none",
-    }
-    lead = words.say(f"counted-{how}", **facts)
-    mine = next((one for one in _denials(brief) if (one.meeting, one.person) == (meeting, reader)), None)
-    waits = brief.outcome is not None and "member" in brief.outcome.waiting_for
-    key = "button-were-you-there" if how == "proxied" and waits else "button-not-so"
-    label = words.say("button-not-so-again" if mine else key)
-    asked = "counted-how-settled" if how == "proxied" and not waits else f"counted-how-{how}"
-    said = words.say(f"counted-said-{mine.said}") if mine else words.say(asked, button=label)
-    if facts["answer"] == "agreed":  # it stands in the channel, with its words
-        return note([lead, said if mine else ""], actions("object", buttons.about(brief, "vote.object", label, words)))
-    decided = own_lines(brief.text, TEXT, words.say("cut-here-closed"))
-    return message(
-        [lead, decided, said],
-        [
-            rich(paragraph(f"{lead}\n"), quote(decided)),
-            rich(paragraph(said)),
-            actions("object", buttons.about(brief, "vote.object", label, words)),
-        ],
+    how, answer = text_of(data, "how") or _how_before(brief, meeting), text_of(data, "answer") or "none"
+    held_at = datetime.fromisoformat(written) if (written := text_of(data, "held_at")) else brief.opened_at
+    lead = words.say("counted-by", who=by_name(brief, text_of(data, "by")), date=words.past(held_at, brief.zone))
+    denial = next((denial for denial in _denials(brief) if (denial.meeting, denial.person) == (meeting, reader)), None)
+    is_decisive = how == "proxied" and brief.outcome is not None and "member" in brief.outcome.waiting_for
+    label = words.say("button-not-so-again" if denial else "button-were-you-there" if is_decisive else "button-not-so")
+    advice = {"proxied": "counted-how-proxied" if is_decisive else "counted-how-settled", "gone": "counted-how-gone"}
+    return compose_about(
+        brief,
+        words,
+        lead,
+        Quote("" if answer == "agreed" else own_lines(brief.text, TEXT, words.say("cut-here-closed"))),
+        words.say(f"counted-{how}", answer=answer),
+        words.say(f"counted-said-{denial.said}") if denial else words.say(advice[how]) if how in advice else "",
+        actions("object", buttons.about(brief, "vote.object", label, words)),
     )
 
 
@@ -69,17 +61,14 @@ def _denials(brief: DecisionBrief) -> tuple[Denial, ...]:
 
 
 def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the channel, the secretariat and whoever had recorded it: who says what now, and what that makes of it."""
+    """Tell the channel, the secretary and the recorder that a member disputes the record, and what follows."""
     who, seat = text_of(data, "person"), text_of(data, "seat")
-    mine = next((one for one in _denials(brief) if (one.person, one.seat) == (who, seat)), None)
-    facts = {"who": speaker(brief, by_name(brief, who), seat, words), "decision": named(brief, words)}
-    why = own(mine.words, MAX_REASON_LENGTH) if mine else ""
-    lines = [
-        words.say(f"count-denied-{mine.said if mine else 'nothing'}", **facts),
-        words.say("vote-objected-why", words=why) if why else "",
-        objections(brief, words),
-    ]
-    return note(lines, *to_open_again(brief, words))
+    denial = next((denial for denial in _denials(brief) if (denial.person, denial.seat) == (who, seat)), None)
+    lead = words.say(
+        f"count-denied-{denial.said if denial else 'nothing'}", who=speaker(brief, by_name(brief, who), seat, words)
+    )
+    reason = Quote(own(denial.words, MAX_REASON_LENGTH) if denial else "")
+    return compose_about(brief, words, lead, reason, objections(brief, words), *to_open_again(brief, words))
 
 
 def objection(brief: DecisionBrief, words: Words) -> Block:
@@ -88,17 +77,16 @@ def objection(brief: DecisionBrief, words: Words) -> Block:
     if reader is None or reader.counted is None or any(vote.person == reader.person.id for vote in brief.recorded):
         return statement_forms.objection(brief, words)
     how = reader.counted.how.value
-    choices = [
-        (name, words.say(f"not-so-{name}-{how}"), "") for name in SAID.get(how, ("absent", "agreeing", "nothing"))
-    ]
+    keys = {name: f"not-so-{name}-{how}" for name in SAID.get(how, ("absent", "agreeing", "nothing"))}
+    choices = [(name, words.say(key if words.has(key) else f"not-so-{name}"), "") for name, key in keys.items()]
     why = question("words", "object-words", words, optional=True)
-    intro = [words.say(f"not-so-intro-{how}", decision=named(brief, words)), words.say("not-so-told")]
+    intro = section(strong(get_title(brief, words)), words.say(f"counted-{how}", answer="none"))
     return form.sheet(
         "vote.object",
         "not-so",
         [
-            rich(*(paragraph(line) for line in spaced(intro))),
-            form.picked(Field(name="said", label=words.say("not-so-said")), choices),
+            intro,
+            form.picked(question("said", "not-so-said", words), choices),
             form.typed(why, lines=True, most=MAX_REASON_LENGTH),
         ],
         words,

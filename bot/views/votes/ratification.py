@@ -1,79 +1,105 @@
-"""Messages about a ratification: the prompts to run the meeting and record its answer, and the notice to stop."""
+"""Messages about a ratification: before, at the start of and after the meeting, and the notice to stop."""
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, person
-from bot.views.components.blocks import Message, note, paragraph, rich
+from bot.text import Words, own, strong
+from bot.views.components.blocks import Block, Message, actions, button, primary, section
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.conflicts import declared_line
-from bot.views.decisions.hindrances import in_dispute, objections
-from bot.views.decisions.titles import in_short
-from bot.views.decisions.wording import clause_of, on_whom
+from bot.views.decisions.details import kept
+from bot.views.decisions.hindrances import objections
+from bot.views.decisions.layout import MAX_NAME, Heading, compose_about, get_committee_word, get_cost, get_title
+from bot.views.decisions.next_steps import on_whom
+from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
 
-def ratification_prompt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """Offer to run the meeting at its start time, and afterwards ask whether it ratified."""
-    cited = words.cited(clause_of(brief, "ratification"))
-    asked = words.say("ratification-asked", decision=in_short(brief, words), cited=cited)
-    if brief.ratification is not None:
-        done = "ratification-settled-yes" if brief.ratification.ratified else "ratification-settled-no"
-        return note([asked, words.say(done)])
-    if brief.dispute is not None and brief.dispute.fallen and brief.dispute.fallen == text_of(data, "meeting"):
-        return note([asked, objections(brief, words)])
-    if in_dispute(brief):
-        refuse = (("ratification.refused", "button-not-ratified"), ("decision.explain", "button-explain"))
-        return note([asked, objections(brief, words)], buttons.answer(words, "ratification", brief.id, *refuse))
-    answered = brief.answered
-    if answered is not None and answered.waits and answered.meeting.id == text_of(data, "meeting"):
-        return note([asked, words.say("ratification-waits", seats=on_whom(brief, answered, words))])
-    if data.get("starting"):
-        lines = [words.say("ratification-starting", body=own(brief.body.name, 100)), in_short(brief, words)]
-        run = buttons.answer(words, "ratification", text_of(data, "meeting"), ("meeting.run", "button-run"))
-        return note([*lines, declared_line(brief, words), objections(brief, words)], run)
-    row = buttons.answer(
+def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell the Chair, a few days ahead, that a decision is on the agenda for ratification."""
+    held_at, meeting = _read_meeting_time(brief, data), text_of(data, "meeting")
+    history = words.say("ratification-carried", date=words.past(brief.closed_at or brief.opened_at, brief.zone))
+    if brief.signature is not None and brief.signature.signed:
+        history = words.say("ratification-signed", carried=history, date=words.past(brief.signature.at, brief.zone))
+    agenda = button("agenda.show", words.say("button-view-agenda"), meeting or "-")
+    return compose_about(
+        brief,
         words,
-        "ratification",
-        brief.id,
-        ("ratification.ratified", "button-ratified"),
-        ("ratification.refused", "button-not-ratified"),
-        ("decision.explain", "button-explain"),
+        Heading(words.say("ratification-ahead", date=words.due(held_at, brief.zone))),
+        words.say("ratification-item", number=data["item"]) if data.get("item") else "",
+        objections(brief, words),
+        actions("ratification", agenda, _render_how_decided(brief, words)),
+        facts=[get_cost(brief, words), history],
     )
-    why = words.say("ratification-why", cited=cited)
-    return note([_question(brief, data, words), why, declared_line(brief, words), objections(brief, words)], row)
+
+
+def ratification_prompt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
+    """Offer to run the meeting at its start time. If that leaves the decision unratified, ask what happened."""
+    meeting = text_of(data, "meeting")
+    if answer := _describe_answer(brief, meeting, words):
+        return compose_about(brief, words, answer, objections(brief, words), facts=[get_cost(brief, words)])
+    count, day = data.get("count") or 1, words.past(_read_meeting_time(brief, data), brief.zone)
+    if data.get("starting"):
+        lead = words.say("ratification-starting", body=own(brief.body.name, MAX_NAME))
+        run = primary(button("meeting.run", words.say("button-run"), meeting))
+        return _render_prompt(brief, words, lead, words.say("ratification-due", count=count), run)
+    record = primary(buttons.about(brief, "ratification.record", words.say("button-record-outcome"), words))
+    if (answered := brief.answered) is not None and answered.meeting.id == meeting:
+        why = words.say("ratification-short", why=words.finding(answered.finding, brief.terms, marked=True))
+        return _render_prompt(brief, words, words.say("ratification-asked-outcome", date=day), why, record)
+    waiting = words.say("ratification-waiting", count=count)
+    if data.get("held") or not meeting:
+        return _render_prompt(brief, words, words.say("ratification-asked-outcome", date=day), waiting, record)
+    cancel = button("meeting.stand-down", words.say("button-not-go-ahead"), meeting)
+    return _render_prompt(brief, words, words.say("ratification-asked-meeting", date=day), waiting, record, cancel)
+
+
+def _render_prompt(brief: DecisionBrief, words: Words, lead: str, intro: str, *row: Block) -> Message:
+    """Render a prompt, in which `intro` comes above the title."""
+    doubts = objections(brief, words)
+    shown = compose_about(brief, words, Heading(lead), doubts, actions("ratification", *row))
+    heading, _, *rest = shown.blocks
+    return Message(shown.text, [heading, section(intro, strong(get_title(brief, words))), *rest])
+
+
+def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
+    """Say why this meeting is no longer asked, or return "" if it still is."""
+    if (answer := brief.ratification) is not None:
+        day = words.past(brief.ratified_at or answer.at, brief.zone)
+        event = words.say("event-ratified" if answer.ratified else "event-not-ratified", date=day)
+        return words.say("full-stop", sentence=event)
+    if (answered := brief.answered) is not None and answered.waits and answered.meeting.id == meeting:
+        return words.say("ratification-waits", seats=on_whom(brief, answered, words))
+    if brief.dispute is not None and brief.dispute.overtaken:
+        return words.say("ratification-not-needed")
+    has_fallen = brief.dispute is not None and brief.dispute.fallen == meeting
+    is_asked = brief.asked_meeting is not None and brief.asked_meeting.id == meeting
+    return words.say("ratification-moved") if meeting and (has_fallen or not is_asked) else ""
 
 
 def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Tell one person that a decision was not ratified. The notification names a confidential one by its reference."""
-    is_open = brief.confidential is None
-    lead = words.say("not-ratified-stop", decision=in_short(brief, words) if is_open else brief.ref)
-    when = words.iso_date(text_of(data, "held_at"), brief.zone)
-    lines = [
-        lead,
-        words.say("not-ratified-by", body=own(brief.body.name, 100), date=when),
-        words.say("not-ratified-what"),
-    ]
-    chair = text_of(data, "chair")
-    if chair and (brief.reader is None or brief.reader.person.id != chair):
-        lines.append(words.say("not-ratified-tell", who=person(chair)))
-    title = [] if is_open or brief.withheld else [rich(paragraph(in_short(brief, words)))]
-    return note(lines, *title, buttons.explain(brief, words))
+    """Tell the channel or one person that a decision was not ratified."""
+    lead, row = Heading(words.say("not-ratified-stop"), "🛑"), actions("explain", _render_how_decided(brief, words))
+    if brief.withheld:
+        return compose_about(brief, words, lead, kept(brief, words), row)
+    day, chair = words.past(_read_meeting_time(brief, data), brief.zone), text_of(data, "chair")
+    is_chair = brief.reader is not None and brief.reader.person.id == chair
+    tell = words.say("not-ratified-tell", who=by_names(brief, [chair], words)) if chair and not is_chair else ""
+    facts = [get_cost(brief, words), words.say("not-ratified-by", body=get_committee_word(brief, words), date=day)]
+    return compose_about(brief, words, lead, strong(words.say("not-ratified-what")), tell, row, facts=facts)
 
 
-def _question(brief: DecisionBrief, data: Data, words: Words) -> str:
-    """What the meeting decided; or what follows, where the answer that was recorded does not stand."""
-    if (answered := brief.answered) is not None and answered.meeting.id == text_of(data, "meeting"):
-        return words.say(
-            "ratification-short",
-            decision=in_short(brief, words),
-            why=words.finding(answered.finding, brief.terms, marked=True),
-        )
-    held, decision = text_of(data, "held_at") or text_of(data, "meeting_at"), in_short(brief, words)
-    if not held:
-        return words.say("ratification-asked-now", decision=decision)
-    return words.say("ratification-asked-meeting", date=words.iso_date(held, brief.zone), decision=decision)
+def _read_meeting_time(brief: DecisionBrief, data: Data) -> datetime:
+    """Return when the meeting is held. Messages from earlier releases call it `meeting_at`, or lack it."""
+    if written := text_of(data, "held_at") or text_of(data, "meeting_at"):
+        return datetime.fromisoformat(written)
+    meeting = brief.asked_meeting or brief.next_meeting
+    return meeting.held_at if meeting else brief.closed_at or brief.opened_at
+
+
+def _render_how_decided(brief: DecisionBrief, words: Words) -> Block:
+    return buttons.about(brief, "decision.explain", words.say("button-how-decided"), words)

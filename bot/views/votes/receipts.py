@@ -10,6 +10,7 @@ from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import own_lines_for, render_choices
 from bot.views.decisions.details import closing_time
+from bot.views.decisions.layout import join_facts
 from bot.views.decisions.readers import (
     can_change_vote,
     can_vote,
@@ -18,7 +19,7 @@ from bot.views.decisions.readers import (
     since_cast,
     what_you_can_do,
 )
-from bot.views.decisions.vote_blocks import join_facts, render_notice, render_title, summarise
+from bot.views.decisions.vote_blocks import render_notice, render_title, summarise
 from bot.views.decisions.wording import running
 from bot.views.votes.recorded_votes import recorded_receipt
 

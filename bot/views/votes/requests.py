@@ -10,10 +10,10 @@ from bot.views.components.blocks import Message, actions, header, message
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when
+from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import spoken_for
 from bot.views.decisions.titles import sitting
 from bot.views.decisions.vote_blocks import (
-    join_facts,
     name_proposer,
     render_notice,
     render_vote,

@@ -6,12 +6,14 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.text import Words, body_words, holder_of, own, person
-from bot.views.components.blocks import Block, Message, actions, asking_first, button, note
+from bot.views.components.blocks import Block, Message, actions, asking_first, button
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.hindrances import disputed, short_ending
-from bot.views.decisions.titles import by_names, in_short, presiding
-from bot.views.decisions.wording import clause_of, named, running, until, what_follows
+from bot.views.decisions.hindrances import disputed
+from bot.views.decisions.layout import Part, compose_about
+from bot.views.decisions.status import get_headline
+from bot.views.decisions.titles import by_names, presiding
+from bot.views.decisions.wording import running, until, what_follows
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -20,25 +22,19 @@ if TYPE_CHECKING:
 Choices = tuple[tuple[str, str], ...]
 
 REMOTE: Choices = (
-    ("conflict.rule.take-part", "button-may-vote"),
-    ("conflict.rule.speak", "button-may-speak"),
-    ("conflict.rule.withdraw", "button-must-take-no-part"),
-)
-AT_MEETING: Choices = (
     ("conflict.rule.take-part", "button-take-part"),
     ("conflict.rule.speak", "button-speak"),
     ("conflict.rule.withdraw", "button-withdraw-member"),
 )
+AT_MEETING = REMOTE
+SEND_ALTERNATE = "conflict.rule.send-alternate"
 AFTER_CLOSE = (("conflict.rule.take-part", "count-in"), ("conflict.rule.speak", "count-out"))
 
 
 def rulings(channel: Channel, *, instead: bool) -> Choices:
-    """While the vote is open. `instead`: somebody who is free of the conflict may be let vote in the seat."""
-    here = AT_MEETING if channel is Channel.MEETING else REMOTE
-    if not instead:
-        return here
-    key = "button-send-alternate" if channel is Channel.MEETING else "button-let-alternate-vote"
-    return (*here, ("conflict.rule.send-alternate", key))
+    """List the rulings on an open vote, as (action ID, label key). `instead`: a deputy could vote for the member."""
+    choices = AT_MEETING if channel is Channel.MEETING else REMOTE
+    return (*choices, (SEND_ALTERNATE, "button-send-alternate")) if instead else choices
 
 
 def declared(asked: str | None, as_what: str, terms: Terms | None, words: Words) -> str:
@@ -68,31 +64,28 @@ def final_rulings(conflict: str, ref: str, who: str, words: Words) -> list[Block
 
 
 def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the member who declared: what the ruling is, and what it means for the vote."""
-    ruling = text_of(data, "ruling") or _ruling_of(brief, text_of(data, "conflict"))
+    """Tell the member who declared an interest what the ruling means for their vote."""
+    conflict_id = text_of(data, "conflict")
+    ruling = text_of(data, "ruling") or _ruling_of(brief, conflict_id)
     if not ruling:
-        return note([words.say("ruled-unknown", decision=named(brief, words))])
-    facts = {
-        "decision": in_short(brief, words),
-        "who": _who_ruled(brief, data, words),
-        "cited": words.cited(clause_of(brief, "conflicts")),
-        **body_words(brief.terms),
-    }
-    if ruling == "take-part" and _is_barred_by_another(brief, text_of(data, "conflict")):
-        return note([words.say("ruled-still-barred", **facts)])
-    raised = any(one.id == text_of(data, "conflict") and one.raised_by for one in brief.conflicts)
-    lines = [words.say("ruled-abstains-no-more" if raised and ruling == "take-part" else f"ruled-{ruling}", **facts)]
-    if ballot := text_of(data, "ballot"):
-        lines.append(words.say("ruled-void", ballot=ballot))
+        return compose_about(brief, words, words.say("ruled-unknown"))
+    facts = {"who": _who_ruled(brief, data, words), **body_words(brief.terms)}
+    if ruling == "take-part" and _is_barred_by_another(brief, conflict_id):
+        return compose_about(brief, words, words.say("ruled-still-barred"), words.say("ruled-another", **facts))
+    was_asked = any(conflict.id == conflict_id and conflict.raised_by for conflict in brief.conflicts)
+    parts: list[Part] = [
+        words.say("ruled-abstains-no-more" if was_asked and ruling == "take-part" else "ruled-by", **facts)
+    ]
+    if text_of(data, "ballot"):
+        parts.append(words.say("ruled-void"))
     if ruling == "send-alternate":
         send = buttons.about(brief, "alternate.send", words.say("button-alternate", **body_words(brief.terms)), words)
-        return note([*lines, words.say("ruled-no-count-yet")], *([actions("send", send)] if running(brief) else []))
-    if ruling != "take-part":
-        return note([*lines, words.say("ruled-no-count")])
-    if not running(brief):
-        return note(lines)
-    lines.append(words.say("ruled-take-part-again", moment=until(brief, words)))
-    return note(lines, buttons.voting(brief, words))
+        parts += [words.say("ruled-no-count-yet"), *([actions("send", send)] if running(brief) else [])]
+    elif ruling != "take-part":
+        parts.append(words.say("ruled-no-count"))
+    elif running(brief):
+        parts += [words.say("ruled-take-part-again", moment=until(brief, words)), buttons.voting(brief, words)]
+    return compose_about(brief, words, words.say(f"ruled-{ruling}", **facts), *parts)
 
 
 def _is_barred_by_another(brief: DecisionBrief, conflict_id: str) -> bool:
@@ -103,37 +96,35 @@ def _is_barred_by_another(brief: DecisionBrief, conflict_id: str) -> bool:
 
 
 def ruling_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the channel: who ruled what, the result that follows, and what comes next."""
-    said = words.say(f"ruling-given-{_way(data)}", **_facts(brief, data, words))
-    return note([said, _result(brief, words), what_follows(brief, words)])
+    """Tell the channel about a ruling after the close, and the result that it leads to."""
+    facts = {
+        "who": by_names(brief, [text_of(data, "by")], words),
+        "seat": holder_of(brief.terms, text_of(data, "of_seat"), words),
+    }
+    lead = words.say(f"ruling-given-{_way(data)}", **facts)
+    return compose_about(brief, words, lead, _result(brief, words), what_follows(brief, words))
 
 
 def ruled_after_close(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the member who declared: whether they are counted, and the result that follows."""
-    said = words.say(f"ruled-after-close-{_way(data)}", **_facts(brief, data, words))
-    return note([said, _result(brief, words), disputed(brief, words)], buttons.explain(brief, words))
+    """Tell the member who declared an interest whether they count, and the result."""
+    ruled_by = words.say("ruled-by", who=by_names(brief, [text_of(data, "by")], words))
+    parts = (ruled_by, _result(brief, words), disputed(brief, words), buttons.explain(brief, words))
+    return compose_about(brief, words, words.say(f"ruled-after-close-{_way(data)}"), *parts)
 
 
 def _way(data: Data) -> str:
     return "in" if text_of(data, "ruling") == "take-part" else "out"
 
 
-def _facts(brief: DecisionBrief, data: Data, words: Words) -> dict[str, str]:
-    return {
-        "who": by_names(brief, [text_of(data, "by")], words),
-        "decision": in_short(brief, words),
-        "seat": holder_of(brief.terms, text_of(data, "of_seat"), words),
-        "cited": words.cited(clause_of(brief, "conflicts")),
-    }
-
-
 def _result(brief: DecisionBrief, words: Words) -> str:
-    return words.say("ruling-given-result", result=short_ending(brief, brief.outcome, words)) if brief.outcome else ""
+    if brief.outcome is None:
+        return ""
+    return words.say("ruling-given-result", result=get_headline(brief, brief.outcome, words).text)
 
 
 def _who_ruled(brief: DecisionBrief, data: Data, words: Words) -> str:
     found = next((c for c in brief.conflicts if c.id == text_of(data, "conflict")), None)
-    return person(found.ruled_by) if found and found.ruled_by else presiding(brief, words)
+    return by_names(brief, [found.ruled_by], words) if found and found.ruled_by else presiding(brief, words)
 
 
 def _ruling_of(brief: DecisionBrief, conflict: str) -> str:

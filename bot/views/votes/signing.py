@@ -3,120 +3,118 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.text import Words, own, own_lines, person
-from bot.views.components.blocks import (
-    Block,
-    Message,
-    actions,
-    asking_first,
-    button,
-    message,
-    note,
-    paragraph,
-    quote,
-    rich,
-)
+from bot.text import Words, own, own_lines
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.conflicts import declared_line
 from bot.views.decisions.hindrances import in_dispute, nobody_signs, objections
+from bot.views.decisions.layout import MAX_NAME, Heading, Quote, compose_about, get_cost
 from bot.views.decisions.money import how_much, said_by
+from bot.views.decisions.next_steps import compute_signature_due
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.presence import on_word
 from bot.views.decisions.same_matter import describe_denied_links
-from bot.views.decisions.tallies import tally
-from bot.views.decisions.titles import in_short
-from bot.views.decisions.wording import clause_of, kind, named
+from bot.views.decisions.status import involves_spending
+from bot.views.decisions.tallies import describe_figures
+from bot.views.decisions.titles import by_names
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Signature
 
 Data = Mapping[str, object]
-NATURE = 2000
+NATURE = 1900
+"""The most of a proposal that the request quotes."""
+MAX_REASON = 500
 
 
 def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """To each signatory: what was carried, by which votes, for how much, and sign or decline; not while disputed."""
-    if in_dispute(brief) and (brief.signature is None or not brief.signature.signed):
-        said = words.say("signature-not-now", decision=named(brief, words))
-        return note([said, objections(brief, words)], buttons.explain(brief, words))
-    if brief.signature is not None and not brief.signature.signed and is_veto(brief):
-        mine = brief.reader is not None and brief.reader.person.id == brief.signature.person
-        facts = {"who": person(brief.signature.person), "decision": in_short(brief, words)}
-        return note([words.say("veto-yours" if mine else "veto-given", **facts)])
-    waits = brief.outcome is None or Waiting.SIGNATURE in brief.outcome.waiting_for
-    if brief.signature is not None and (brief.signature.signed or waits):
-        return _signature_settled(brief, brief.signature, words)
-    if not waits or (brief.reader is not None and not brief.reader.is_signatory):
-        return note([words.say("signature-not-now", decision=named(brief, words))])
-    asked = _please_sign(brief, text_of(_data, "asked_at"), words)
-    counts = tally(brief, brief.outcome, words) if brief.outcome else ""
-    counts = f"{counts} {objections(brief, words)}".strip()
-    if (member := said_by(brief)) is not None:
-        reason = words.say("signature-said", who=person(member.person), reason=own(member.words, 500))
-        unknown = words.say("signature-unknown") if member.amount_pence is None else ""
-        counts = f"{counts}\n{how_much(brief, words)} {reason} {unknown}".strip()
-    why = words.say(
-        "veto-why" if brief.periods.veto_until else "signature-why", cited=words.cited(clause_of(brief, "signature"))
-    )
-    text = own_lines(brief.text, NATURE, words.say("cut-here-closed"))
-    rejected = words.say("signature-rejected-before", ref=brief.rejected_as) if brief.rejected_as else ""
-    interests = (rejected, declared_line(brief, words), *describe_denied_links(brief, words))
-    after = [line for line in (counts, on_word(brief, words), *interests, why) if line]
-    shown = rich(paragraph(f"{asked}\n"), quote(text), paragraph("\n".join(after)))
-    row = actions(
-        "signature",
-        _sign(brief, words),
-        button(
-            "signature.decline", words.say("button-veto" if is_veto(brief) else "button-decline-signature"), brief.id
+    """Ask a signatory to sign. Once that is answered or no longer needed, say so instead."""
+    signature, facts = brief.signature, [get_cost(brief, words)]
+    if in_dispute(brief) and (signature is None or not signature.signed):
+        parts = (objections(brief, words), buttons.explain(brief, words))
+        return compose_about(brief, words, words.say("signature-not-now"), *parts, facts=facts)
+    is_awaited = brief.outcome is None or Waiting.SIGNATURE in brief.outcome.waiting_for
+    if signature is not None and (signature.signed or is_awaited or is_veto(brief)):
+        return _render_answer(brief, signature, words)
+    if not is_awaited or (brief.reader is not None and not brief.reader.is_signatory):
+        return compose_about(brief, words, words.say("signature-not-now"), facts=facts)
+    decline = words.say("button-veto" if is_veto(brief) else "button-decline-signature")
+    money = "yes" if involves_spending(brief) else "no"
+    return compose_about(
+        brief,
+        words,
+        Heading(_describe_deadline(brief, text_of(_data, "asked_at"), words)),
+        Quote(own_lines(brief.text, NATURE, words.say("cut-here-closed"))),
+        *_list_warnings(brief, words),
+        words.say("veto-why" if brief.periods.veto_until else "signature-why", money=money),
+        actions(
+            "signature",
+            primary(_render_sign_button(brief, words)),
+            buttons.about(brief, "signature.decline", decline, words),
+            buttons.about(brief, "decision.explain", words.say("button-how-decided"), words),
         ),
-        button("decision.explain", words.say("button-explain"), brief.id),
+        facts=[*facts, _describe_origin(brief, words)],
     )
-    return message([asked, text, *after], [shown, row])
 
 
-def _please_sign(brief: DecisionBrief, asked_at: str, words: Words) -> str:
-    """What is to be signed, for how much and by when; of an urgent decision, that it cannot wait, and why."""
-    facts = {"decision": in_short(brief, words), "who": person(brief.opened_by)}
+def _describe_deadline(brief: DecisionBrief, asked_at: str, words: Words) -> str:
     if brief.periods.veto_until is not None:
-        return words.say("veto-asked", moment=words.moment(brief.periods.veto_until, brief.zone), **facts)
+        return words.say("veto-asked", moment=words.deadline(brief.periods.veto_until, brief.zone))
     if brief.terms.channels[brief.channel].alone:
-        reason = words.say("signature-urgent-why", reason=own(brief.reason, 500)) if brief.reason else ""
-        return f"{words.say('signature-urgent', **facts)} {reason}".strip()
-    since = datetime.fromisoformat(asked_at) if asked_at else brief.closed_at or brief.opened_at
-    due = since + timedelta(days=brief.terms.ladder.within)
-    return words.say("signature-asked", date=words.date(due, brief.zone), **facts)
+        return words.say("signature-urgent")
+    due = compute_signature_due(brief, datetime.fromisoformat(asked_at) if asked_at else None)
+    return words.say("signature-asked", date=words.due(due, brief.zone))
+
+
+def _describe_origin(brief: DecisionBrief, words: Words) -> str:
+    if brief.terms.channels[brief.channel].alone:
+        return words.say("signature-chairs-action", who=by_names(brief, [brief.opened_by], words))
+    carried = words.say("signature-carried-by", body=own(brief.body.name, MAX_NAME))
+    figures = describe_figures(brief, brief.outcome, words, needed=False) if brief.outcome else ""
+    return f"{carried}, {figures}" if figures else carried
+
+
+def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
+    """List anything unusual that a signatory should know before signing."""
+    warnings = [objections(brief, words), on_word(brief, words), *describe_denied_links(brief, words)]
+    if brief.terms.channels[brief.channel].alone and brief.reason:
+        warnings.insert(0, words.say("signature-urgent-why", reason=own(brief.reason, MAX_REASON)))
+    if brief.rejected_as:
+        warnings.append(words.say("signature-rejected-before", ref=brief.rejected_as))
+    if (claim := said_by(brief)) is not None:
+        who = by_names(brief, [claim.person], words)
+        warnings += [words.say("signature-said", who=who, reason=own(claim.words, MAX_REASON)), how_much(brief, words)]
+        warnings += [words.say("signature-unknown")] if claim.amount_pence is None else []
+    return warnings
+
+
+def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> Message:
+    """A signature or veto is final. After a signature is declined, any signatory can still sign."""
+    answer = "signed" if signature.signed else "vetoed" if is_veto(brief) else "declined"
+    is_mine = brief.reader is not None and brief.reader.person.id == signature.person
+    facts = {"who": by_names(brief, [signature.person], words), "date": words.past(signature.at, brief.zone)}
+    lead = words.say("signature-answered-by-you" if is_mine else "signature-answered", answer=answer, **facts)
+    again = (words.say("signature-still-open"), actions("signature", _render_sign_button(brief, words)))
+    return compose_about(brief, words, lead, *(again if answer == "declined" else ()), facts=[get_cost(brief, words)])
+
+
+def _render_sign_button(brief: DecisionBrief, words: Words) -> Block:
+    label, cost = words.say("button-sign"), get_cost(brief, words)
+    title = words.say("sign-title-amount", amount=cost) if cost else words.say("sign-title")
+    sign = buttons.about(brief, "signature.sign", label, words)
+    return asking_first(sign, title, words.say("sign-sure"), label, words.say("close-form"))
 
 
 def signatory_missing(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """To whoever presides and those who name signatories: nobody in post may sign; nothing once somebody may."""
+    """Tell the Chair, and those who appoint signatories, that no one can sign. None once someone can."""
     if brief.unsigned is None or in_dispute(brief):
         return None
-    cited = words.cited(clause_of(brief, "signature"))
-    said = words.say("signatory-missing", decision=in_short(brief, words), cited=cited)
-    names_one = brief.reader is not None and brief.reader.person.id in brief.unsigned.people
+    can_appoint = brief.reader is not None and brief.reader.person.id in brief.unsigned.people
     row = [actions("appoint", button("members.appoint", words.say("button-appoint"), brief.body.id))]
-    return note([said, nobody_signs(brief, words)], *(row if names_one else []))
-
-
-def _signature_settled(brief: DecisionBrief, signature: Signature, words: Words) -> Message:
-    """A signature stands; after one was declined, any signatory may still sign."""
-    state, rows = ("signed", []) if signature.signed else ("declined", [actions("signature", _sign(brief, words))])
-    if brief.reader is not None and brief.reader.person.id == signature.person:
-        return note([words.say(f"signature-you-{state}", decision=in_short(brief, words))], *rows)
-    about = words.say("signature-was-asked", decision=in_short(brief, words))
-    return note([about, words.say(f"signature-settled-{state}", who=person(signature.person))], *rows)
-
-
-def _sign(brief: DecisionBrief, words: Words) -> Block:
-    """A signature stands for good, so a tap on it is asked about first."""
-    sign = words.say("button-sign")
-    asked = words.say("sign-sure", decision=named(brief, words), kind=kind(brief, words))
-    return asking_first(
-        button("signature.sign", sign, brief.id), words.say("sign-title"), asked, sign, words.say("close-form")
-    )
+    parts = (nobody_signs(brief, words), *(row if can_appoint else ()))
+    return compose_about(brief, words, Heading(words.say("signatory-missing")), *parts, facts=[get_cost(brief, words)])

@@ -8,28 +8,35 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.stages import is_consensus_first
 from bot.rules.facts.findings import Waiting
 from bot.text import Words, body_words, own_lines, person, title_of
-from bot.views.components.blocks import Block, Message, actions, asking_first, message, note, paragraph, quote, rich
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    asking_first,
+    menu,
+    primary,
+)
 from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import answering, knows_block, move_on, recused, to_answer
-from bot.views.decisions.hindrances import disputed, in_dispute, objections, short_ending
+from bot.views.decisions.hindrances import disputed, in_dispute
+from bot.views.decisions.layout import Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import classes, how_much, money_told, overtaken, passed, said_by
+from bot.views.decisions.next_steps import describe_casting_deadline
 from bot.views.decisions.readers import your_vote
+from bot.views.decisions.result import result
 from bot.views.decisions.rule import carries
+from bot.views.decisions.status import get_headline
+from bot.views.decisions.tallies import describe_figures
 from bot.views.decisions.ties import CASTING_ANSWERS, confirm_casting, is_casting_not_given
 from bot.views.decisions.wording import (
-    casting_deadline,
-    clause_of,
     named,
     running,
-    seat_title,
     until,
-    what_follows,
 )
 from bot.views.votes.naming import by_name, speaker
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Outcome
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Statement
 
@@ -38,64 +45,51 @@ Data = Mapping[str, object]
 MAX_TEXT_LENGTH = 1000
 
 
-def quoting(before: str, text: str, after: str, *rows: Block) -> Message:
-    """A message with somebody's own words set apart from ours."""
-    quoted = own_lines(text, MAX_TEXT_LENGTH)
-    shown = rich(paragraph(f"{before}\n"), quote(quoted), paragraph(after)) if after else None
-    return message([before, quoted, after], [shown or rich(paragraph(f"{before}\n"), quote(quoted)), *rows])
-
-
 def _statement(brief: DecisionBrief, data: Data) -> Statement | None:
     return next((one for one in brief.statements if one.id == text_of(data, "statement")), None)
 
 
 def consensus_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To whoever answered: what is recorded, and how to answer anew."""
-    one = _statement(brief, data)
-    if one is None:
-        return note([words.say("statement-over")])
-    lead = words.say(f"consensus-receipt-{one.kind}", decision=named(brief, words))
-    open_still = running(brief) and brief.consenting
-    after = words.say("consensus-receipt-change", moment=until(brief, words), **body_words(brief.terms))
-    rows = [answering(brief, words)] if open_still else []
-    if one.words:
-        return quoting(lead, one.words, after if open_still else "", *rows)
-    return note([lead, after if open_still else ""], *rows)
+    """Confirm a member's response at the consensus stage, with the buttons to change it."""
+    statement = _statement(brief, data)
+    if statement is None:
+        return compose_about(brief, words, words.say("statement-over"))
+    key = f"consensus-receipt-{statement.kind}"
+    parts: list[Part] = [Quote(statement.words), words.say(f"{key}.note")]
+    if running(brief) and brief.consenting:
+        change = words.say("consensus-receipt-change", moment=until(brief, words), **body_words(brief.terms))
+        parts += [change, answering(brief, words)]
+    return compose_about(brief, words, words.say(key), *parts)
 
 
 def concern_raised(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To whoever presides: who does not agree and why, with the step to the vote."""
-    one = _statement(brief, data)
-    if one is None or not brief.consenting:
-        return note([words.say("concern-over")])
-    who = speaker(brief, person(one.person), one.seat, words)
-    lead = words.say(f"concern-raised-{one.kind}", who=who, decision=named(brief, words))
-    noted = knows_block(brief) and one.kind == "concern"
-    after = words.say("concern-raised-noted" if noted else "concern-raised-next")
-    row = [actions("move-on", move_on(brief, words))] if running(brief) else []
-    return quoting(lead, one.words, after if row else "", *row)
+    """Tell the Chair who does not agree and why, with the button that moves to a vote."""
+    statement = _statement(brief, data)
+    if statement is None or not brief.consenting:
+        return compose_about(brief, words, words.say("concern-over"))
+    who = speaker(brief, by_name(brief, statement.person), statement.seat, words)
+    is_noted = knows_block(brief) and statement.kind == "concern"
+    parts: list[Part] = [Quote(statement.words)]
+    if running(brief):
+        advice = words.say("concern-raised-noted" if is_noted else "concern-raised-next")
+        parts += [advice, actions("move-on", move_on(brief, words))]
+    return compose_about(brief, words, words.say(f"concern-raised-{statement.kind}", who=who), *parts)
 
 
 def vote_opened(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the channel: from now on there is a vote."""
-    if _is_planned(brief):
-        return _vote_called(brief, data, words)
-    who = by_name(brief, text_of(data, "by"))
-    facts = {"who": who, "decision": named(brief, words), "moment": until(brief, words)}
-    return note([words.say("vote-opened", **facts), words.say("vote-opened-fresh")])
+    """Tell the channel that a proposal has gone to a vote."""
+    by, lead = text_of(data, "by"), words.say("vote-opened", moment=until(brief, words))
+    if not _is_planned(brief):
+        moved = words.say("vote-opened-by", who=by_name(brief, by))
+        return compose_about(brief, words, lead, moved, words.say("vote-asked-fresh"))
+    why = words.say("vote-called-by", who=by_name(brief, by)) if by else words.say("vote-called-why")
+    return compose_about(brief, words, lead, why, *passed(brief, data, words))
 
 
 def _is_planned(brief: DecisionBrief) -> bool:
     """Return whether the vote was called on a planned proposal, as opposed to following a search for consensus."""
     planned = brief.terms.classes[brief.opened_as or brief.decision_class].ratification_only
     return planned and not is_consensus_first(brief.terms, brief.channel)
-
-
-def _vote_called(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    caller = text_of(data, "by")
-    asked = words.say("vote-called", decision=named(brief, words), moment=until(brief, words))
-    why = words.say("vote-called-by", who=by_name(brief, caller)) if caller else words.say("vote-called-why")
-    return note([asked, why, *passed(brief, data, words)])
 
 
 def money_said(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
@@ -129,14 +123,12 @@ def _money(
         return None
     step = overtaken(brief, text_of(data, "word")) or brief.money.word
     who = speaker(brief, called(brief, step.person), step.seat, words)
-    lead = words.say(money_told(brief, step), who=who, decision=named(brief, words))
+    claim = words.say(money_told(brief, step), who=who, decision=words.say("money-this"))
+    lead = words.say("full-stop", sentence=claim.rstrip(":"))
     if step is not brief.money.word:
-        over = words.say("money-told-over")
-        return quoting(lead, step.words, over) if step.words else note([lead, over])
+        return compose_about(brief, words, lead, Quote(step.words), words.say("money-told-over"))
     after = [*_what_changed(brief, data, words), *(mine or [words.say("money-told-votes")])]
-    if not step.words:
-        return note([lead, *after], *rows)
-    return quoting(lead, step.words, "\n".join(after), *rows)
+    return compose_about(brief, words, lead, Quote(step.words), *after, *rows)
 
 
 def _what_changed(brief: DecisionBrief, data: Data, words: Words) -> list[str]:
@@ -153,32 +145,36 @@ def _what_changed(brief: DecisionBrief, data: Data, words: Words) -> list[str]:
 
 
 def statement_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To whoever said it: that it is recorded, and what it is worth."""
-    one = _statement(brief, data)
-    if one is None:
-        return note([words.say("statement-over")])
-    key = f"statement-receipt-{_kind(one, brief)}"
-    if one.kind == "view" and recused(one, brief):
-        key = "statement-receipt-view-recused"
-    elif one.kind == "view" and brief.presiding in {None, one.person}:
-        key = "statement-receipt-view-alone"
-    facts = _facts(one, brief, words) | {"who": person(brief.presiding) if brief.presiding else ""}
-    row = [authority_given(brief, words)] if _kind(one, brief) == "lacks-authority" and running(brief) else []
-    said = words.say(key, **facts)
-    return quoting(said, one.words, "", *row) if one.words else note([said], *row)
+    """Confirm a member's views, position or lack of authority, and say what it counts for."""
+    statement = _statement(brief, data)
+    if statement is None:
+        return compose_about(brief, words, words.say("statement-over"))
+    kind, facts = _kind(statement, brief), _facts(statement, brief)
+    effect = (
+        "statement-effect-view-recused" if kind == "view" and recused(statement, brief) else f"statement-effect-{kind}"
+    )
+    row = [authority_given(brief, words)] if kind == "lacks-authority" and running(brief) else []
+    lead = words.say(f"statement-receipt-{kind}", **facts)
+    return compose_about(
+        brief, words, lead, Quote(statement.words), _describe_position(statement, words), words.say(effect), *row
+    )
 
 
 def statement_shared(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """To whoever presides: what a member has said, in the member's words."""
-    one = _statement(brief, data)
-    if one is None:
-        return note([words.say("statement-over")])
-    who = speaker(brief, person(one.person), one.seat, words)
-    if recused(one, brief):
-        barred = words.say("seat-recused", seat=seat_title(brief, one.seat))
-        who = words.say("seat-of", person=person(one.person), seat=barred)
-    said = words.say(f"statement-shared-{_kind(one, brief)}", **{**_facts(one, brief, words), "who": who})
-    return quoting(said, one.words, "") if one.words else note([said])
+    """Pass a member's views, position or lack of authority to the Chair."""
+    statement = _statement(brief, data)
+    if statement is None:
+        return compose_about(brief, words, words.say("statement-over"))
+    kind, who = _kind(statement, brief), speaker(brief, by_name(brief, statement.person), statement.seat, words)
+    if recused(statement, brief):
+        who = words.say("seat-recused", seat=by_name(brief, statement.person))
+    lead = words.say(f"statement-shared-{kind}", who=who, **_facts(statement, brief))
+    effect = words.say(f"statement-effect-{kind}")
+    return compose_about(brief, words, lead, Quote(statement.words), _describe_position(statement, words), effect)
+
+
+def _describe_position(statement: Statement, words: Words) -> str:
+    return words.say("statement-position", choice=words.say(f"choice-{statement.choice}")) if statement.choice else ""
 
 
 def _kind(one: Statement, brief: DecisionBrief) -> str:
@@ -186,15 +182,8 @@ def _kind(one: Statement, brief: DecisionBrief) -> str:
     return "approval" if one.kind == "lacks-authority" and brief.terms.deferral is None else one.kind.value
 
 
-def _facts(one: Statement, brief: DecisionBrief, words: Words) -> dict[str, object]:
-    rule = {"position": "absence", "approval": "approval"}.get(_kind(one, brief), "deferral")
-    return {
-        "decision": named(brief, words),
-        "cited": words.cited(clause_of(brief, rule)),
-        "organisation": title_of(brief.terms, one.organisation) if one.organisation else "",
-        "choice": words.say(f"choice-{one.choice}") if one.choice else "",
-        **body_words(brief.terms),
-    }
+def _facts(statement: Statement, brief: DecisionBrief) -> dict[str, str]:
+    return {"organisation": title_of(brief.terms, statement.organisation) if statement.organisation else ""}
 
 
 def authority_given(brief: DecisionBrief, words: Words) -> Block:
@@ -206,24 +195,28 @@ def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message 
     outcome = brief.outcome
     if outcome is None:
         return None
-    facts = {"for": outcome.votes_for, "against": outcome.votes_against, "decision": named(brief, words)}
-    asked = words.say("casting-asked", cited=words.cited(clause_of(brief, "tie")), **facts)
+    facts = [get_cost(brief, words), describe_figures(brief, outcome, words)]
     reader = brief.reader.person.id if brief.reader else None
     given = next((step for step in brief.steps if step.kind == "casting"), None)
     if given is not None and reader in (None, given.person) and not is_casting_not_given(outcome):
-        return note([asked, words.say("casting-settled", choice=words.say(f"choice-{given.choice}"))])
-    if in_dispute(brief):
-        return note([asked, objections(brief, words)], buttons.explain(brief, words))
-    is_open = Waiting.CASTING_VOTE in outcome.waiting_for and brief.casting_by != ""
+        lead = words.say("casting-settled", choice=words.say(f"choice-{given.choice}"))
+        shown = compose_about(brief, words, lead, facts=facts)
+        return Message(compose_about(brief, words, words.say("casting-recorded")).text, shown.blocks)
+    is_open = Waiting.CASTING_VOTE in outcome.waiting_for and brief.casting_by != "" and not in_dispute(brief)
     if not is_open or reader not in (None, brief.casting_voter):
-        return note(_describe_tie(brief, outcome, words), buttons.explain(brief, words))
-    row = actions("casting", *(casting(brief, choice, words) for choice in CASTING_ANSWERS), _explain(brief, words))
-    return note([asked, casting_deadline(brief, words), words.say("casting-asked-how")], row)
-
-
-def _describe_tie(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[str]:
-    result = words.say("casting-result", result=short_ending(brief, outcome, words), decision=named(brief, words))
-    return [result, what_follows(brief, words)]
+        return result(brief, words)
+    return compose_about(
+        brief,
+        words,
+        Heading(words.say("casting-asked")),
+        Quote(own_lines(brief.text, MAX_TEXT_LENGTH, words.say("cut-here-closed"))),
+        words.say("casting-asked-how"),
+        describe_casting_deadline(brief, words),
+        actions(
+            "casting", *(casting(brief, choice, words) for choice in CASTING_ANSWERS), menu(_explain(brief, words))
+        ),
+        facts=facts,
+    )
 
 
 def casting(brief: DecisionBrief, choice: str, words: Words) -> Block:
@@ -235,32 +228,25 @@ def casting(brief: DecisionBrief, choice: str, words: Words) -> Block:
 
 
 def _explain(brief: DecisionBrief, words: Words) -> Block:
-    return buttons.about(brief, "decision.explain", words.say("button-explain"), words)
+    return buttons.about(brief, "decision.explain", words.say("button-how-decided"), words)
 
 
-def casting_given(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """Tell the channel how a tie ended, with or without a casting vote, and what follows."""
-    if brief.outcome is None:
-        return None
-    if text_of(data, "ended"):
-        return note(_describe_tie(brief, brief.outcome, words))
-    facts = {
-        "who": by_name(brief, text_of(data, "by")),
-        "decision": named(brief, words),
-        "choice": words.say(f"choice-{text_of(data, 'choice') or 'for'}"),
-        "result": short_ending(brief, brief.outcome, words),
-    }
-    return note([words.say("casting-given", **facts), what_follows(brief, words)])
+def casting_given(brief: DecisionBrief, data: Data, words: Words) -> Message | None:  # noqa: ARG001 - a released name
+    """Render the announcement of a casting vote that an earlier release queued. The result now says it all."""
+    return None if brief.outcome is None else result(brief, words)
 
 
 def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
-    """To whoever presides: whether the vote was properly taken."""
+    """Ask the Chair to confirm that a vote was in order."""
     if brief.outcome is None:
         return None
-    facts = {"decision": named(brief, words), "result": short_ending(brief, brief.outcome, words)}
-    asked = words.say("confirmation-asked", cited=words.cited(clause_of(brief, "confirmation")), **facts)
+    facts = [get_headline(brief, brief.outcome, words).text, describe_figures(brief, brief.outcome, words)]
     if any(step.kind == "confirmed" for step in brief.steps):
-        return note([asked, words.say("confirmation-settled")])
-    label = words.say("button-confirm-result")
-    row = actions("confirmation", buttons.about(brief, "result.confirm", label, words), _explain(brief, words))
-    return note([asked, disputed(brief, words), words.say("confirmation-how")], row)
+        return compose_about(brief, words, words.say("confirmation-settled"), facts=facts)
+    confirm = primary(buttons.about(brief, "result.confirm", words.say("button-confirm-result"), words))
+    parts = (
+        disputed(brief, words),
+        words.say("confirmation-how"),
+        actions("confirmation", confirm, _explain(brief, words)),
+    )
+    return compose_about(brief, words, Heading(words.say("confirmation-asked")), *parts, facts=facts)

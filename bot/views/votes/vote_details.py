@@ -13,13 +13,14 @@ from bot.views.decisions.card import list_public_votes, list_voting_rules
 from bot.views.decisions.conflicts import list_interest_rulings, many_recused
 from bot.views.decisions.consensus import concerns, deadline_words, own_lines_for, render_choices, rows
 from bot.views.decisions.details import by_when, closing_time, list_background
+from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import list_outstanding, silent
 from bot.views.decisions.prospects import lacking, no_way, prospects, rulings
 from bot.views.decisions.readers import by_proxy, can_change_vote, can_vote, proxy_quorum, what_you_can_do
 from bot.views.decisions.rule import describe_majority, must
 from bot.views.decisions.titles import by_names, listed
 from bot.views.decisions.turnout import list_quorum_risks, name_office
-from bot.views.decisions.vote_blocks import format_title, join_facts
+from bot.views.decisions.vote_blocks import format_title
 from bot.views.decisions.wording import clause_of
 from bot.views.votes.further_buttons import acts
 

@@ -1,0 +1,63 @@
+"""Tell the Chair, a few days before a meeting, which decisions it is to ratify."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.days.hours import morning, working_day
+from bot.services.common.messages import notify
+from bot.services.people.at_meeting import days_off
+from bot.services.record.ratification_meetings import list_free_recorders
+from storage.facts import ItemKind, ItemState
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from datetime import datetime
+
+    from bot.rules.terms.parts import Terms
+    from storage.facts import Decision, Meeting
+    from storage.transaction import Transaction
+
+AHEAD = timedelta(days=3)
+LOOK_AHEAD = timedelta(days=14)
+"""Longer than `AHEAD` and any run of days off."""
+_UNLISTED = (ItemState.PROPOSED, ItemState.NOT_TAKEN)
+
+
+def compute_notice_time(terms: Terms, meeting: Meeting) -> datetime:
+    """Return the morning three days before a meeting, or the last working morning before that."""
+    zone = ZoneInfo(terms.time_zone)
+    day = meeting.held_at.astimezone(zone).date() - AHEAD
+    return morning(working_day(day, days_off(terms, meeting.held_at), back=True), zone)
+
+
+def list_coming_meetings(tx: Transaction, body: str) -> list[Meeting]:
+    now = tx.now()
+    return [meeting for meeting in tx.meetings(body, after=now) if now < meeting.held_at <= now + LOOK_AHEAD]
+
+
+def has_notices_due(tx: Transaction, body: str) -> bool:
+    return any(True for _ in _list_unsent(tx, body))
+
+
+def send_notices(tx: Transaction, body: str) -> None:
+    for decision, person, about, data in list(_list_unsent(tx, body)):
+        notify(tx, "ratification-notice", decision, person, about, data=data)
+
+
+def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, str, dict[str, object]]]:
+    """Yield each notice that is due. A meeting that is moved to another day gets a new one."""
+    for meeting in list_coming_meetings(tx, body):
+        agenda = (item for item in tx.items(meeting.id) if item.state not in _UNLISTED)
+        for number, item in enumerate(agenda, 1):
+            is_pending = item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED
+            decision = tx.decision(item.decision) if is_pending else None
+            if decision is None or tx.now() < compute_notice_time(tx.terms_on(decision), meeting):
+                continue
+            about = f"{decision.id}:{meeting.id}:{meeting.held_at.date()}"
+            data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "item": number}
+            for person in list_free_recorders(tx, decision, tx.terms_on(decision)):
+                if tx.posted_at(f"ratification-notice:{about}:{person}") is None:
+                    yield decision, person, about, data

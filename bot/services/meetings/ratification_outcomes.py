@@ -1,0 +1,238 @@
+"""Record after a meeting, all at once, who was present and what became of each decision that it was to ratify."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.record import Choice
+from bot.rules.forecast.ratified import count_proxy_votes
+from bot.services.agenda.coming import update_agendas
+from bot.services.agenda.items import enter_item, note_outcome
+from bot.services.common.fields import FieldErrors
+from bot.services.common.messages import refresh_result
+from bot.services.common.permissions import not_met
+from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.decisions.ratification import redraw_prompts
+from bot.services.meetings.ratification import (
+    Checked,
+    Ratify,
+    check_answer,
+    check_recorder,
+    find_pending_ratifications,
+    store_answer,
+)
+from bot.services.meetings.reported_attendance import record_reported_attendance
+from bot.services.people.at_meeting import change, load_meeting
+from bot.services.people.confidence import decision_told
+from bot.services.record.awaited_rulings import unanswered
+from bot.services.record.disputes import disputed
+from bot.services.record.ratification_meetings import may_be_asked, meeting_since, no_meeting
+from bot.services.record.ratification_roll import asked_at
+from bot.services.record.ratification_votes import find_ratification_item, said_present
+from bot.services.record.rules_input import load_facts
+from storage.facts import Act, ItemKind, ItemState
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from bot.rules.terms.parts import Terms
+    from bot.services.record.ratification_votes import MeetingAsked
+    from storage.facts import Decision, Meeting
+    from storage.transaction import Transaction
+
+MAX_DECISIONS = 10
+"""The most that one form holds. The rest are offered once those are recorded."""
+
+
+class Answer(StrEnum):
+    CONSENSUS = "consensus"
+    VOTES = "votes"
+    REFUSED = "refused"
+    NOT_REACHED = "not-reached"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PendingQuery:
+    """`about` is the ID of a meeting, or of a decision that the meeting was to ratify."""
+
+    act: Act
+    about: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Pending:
+    decision: Decision
+    asked: MeetingAsked
+    can_ratify: bool
+    """False while the decision is disputed, when a meeting can only refuse it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PendingRatifications:
+    """What the reader can record for one meeting."""
+
+    meeting: Meeting
+    body: str
+    terms: Terms
+    was_run: bool
+    """It was started in Quorate, so its attendance is on record."""
+    members: Mapping[str, str]
+    """The members' names, by seat."""
+    present: tuple[str, ...]
+    items: tuple[Pending, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ItemOutcome:
+    decision: str
+    answer: Answer
+    against: tuple[str, ...] = ()
+    abstained: tuple[str, ...] = ()
+    proxy_votes: tuple[tuple[str, Choice], ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordOutcomes:
+    """Command to record a meeting's attendance and ratifications. `declared` is as for `Ratify`."""
+
+    act: Act
+    meeting: str
+    present: tuple[str, ...]
+    outcomes: tuple[ItemOutcome, ...]
+    declared: str = ""
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OutcomesRecorded:
+    outcomes: tuple[tuple[str, str], ...]
+    """Each decision's reference, with `ratified`, `refused`, `waits` (for a ruling) or `not-reached`."""
+
+
+def name_field(field: str, decision: str) -> str:
+    """Return the name of one decision's form field, which is also the key of its error."""
+    return f"{field}.{decision}"
+
+
+def find_pending(tx: Transaction, query: PendingQuery) -> PendingRatifications | Finding | None:
+    """Return what the reader can record, or why they cannot. None if `about` is unknown or nothing is pending."""
+    now, meeting = tx.now(), tx.meeting(query.about)
+    if meeting is None and (decision := tx.decision(query.about)) is not None:
+        meeting = meeting_since(tx, decision, now)
+        finding = check_recorder(tx, load_facts(tx, decision), meeting, _as_refusal(query.act, decision))
+        if finding is not None:
+            return finding
+    items = _list_pending(tx, query.act, meeting) if meeting is not None else ()
+    held = load_meeting(tx, meeting.id, lock=False) if meeting is not None and items else None
+    if held is None:
+        return None
+    asked = items[0].asked
+    people = {seat: held.holders[seat] for item in items for seat in item.asked.vote.recused if held.holders.get(seat)}
+    people |= {seat: person for item in items for seat, person in item.asked.people.items()}
+    known = tx.people([person for person in people.values() if person])
+    names = {seat: known[person].name if person in known else "" for seat, person in people.items()}
+    return PendingRatifications(
+        meeting=held.meeting,
+        body=held.body.name,
+        terms=asked.terms,
+        was_run=asked.noted,
+        members={seat.id: names[seat.id] for seat in asked.terms.seats if seat.id in names},
+        present=tuple(tx.present_seats(held.meeting.id)),
+        items=items,
+    )
+
+
+def _list_pending(tx: Transaction, act: Act, meeting: Meeting) -> tuple[Pending, ...]:
+    items = []
+    for decision, _ in find_pending_ratifications(tx, meeting.body, tx.now()):
+        facts = load_facts(tx, decision)
+        if unanswered(tx, facts, tx.now()) != meeting or check_recorder(tx, facts, meeting, _as_refusal(act, decision)):
+            continue
+        asked, can_ratify = asked_at(tx, facts, meeting), disputed(tx, facts, "ratification") is None
+        items.append(Pending(decision=decision_told(tx, decision, act.person), asked=asked, can_ratify=can_ratify))
+    return tuple(sorted(items, key=lambda item: item.decision.opened_at)[:MAX_DECISIONS])
+
+
+def _as_refusal(act: Act, decision: Decision) -> Ratify:
+    """Return the command that anyone who may record this ratification is allowed to give."""
+    return Ratify(act=act, decision=decision.id, ratified=False)
+
+
+def record_outcomes(tx: Transaction, command: RecordOutcomes) -> OutcomesRecorded | Refusal | FieldErrors:
+    """Record every outcome, or none if any of them is not in order."""
+    checked: list[Checked | Decision] = []
+    errors: dict[str, Finding] = {}
+    for outcome in sorted(command.outcomes, key=lambda outcome: outcome.decision):
+        result = _check_outcome(tx, command, outcome)
+        if isinstance(result, Refusal):
+            return result
+        if isinstance(result, FieldErrors):
+            shared = {"present", "declared"}
+            for field, finding in result.errors.items():
+                errors[field if field in shared else name_field(field, outcome.decision)] = finding
+        else:
+            checked.append(result)
+    if errors:
+        return FieldErrors(errors=errors)
+    recorded = []
+    for entry in checked:
+        if isinstance(entry, Checked):
+            stored = store_answer(tx, entry)
+            recorded.append((stored.ref, "waits" if stored.waits else "ratified" if stored.ratified else "refused"))
+        else:
+            _defer(tx, entry, command)
+            recorded.append((entry.ref, Answer.NOT_REACHED.value))
+    return OutcomesRecorded(outcomes=tuple(sorted(recorded)))
+
+
+def _check_outcome(
+    tx: Transaction, command: RecordOutcomes, outcome: ItemOutcome
+) -> Checked | Decision | Refusal | FieldErrors:
+    """Return an answer that is ready to store, or the decision itself if it was not reached."""
+    decision = tx.lock_decision(outcome.decision, exclusive=True)
+    if decision is None:
+        return refuse_unknown("no-such-decision")
+    meeting = may_be_asked(tx, decision, tx.now())
+    if meeting is None or meeting.id != command.meeting:
+        return refuse(tx, "ratification", no_meeting(tx, decision), decision)
+    ratify = replace(_as_refusal(command.act, decision), present=command.present, declared=command.declared)
+    if outcome.answer is Answer.NOT_REACHED:
+        facts = load_facts(tx, decision)
+        finding = check_recorder(tx, facts, meeting, ratify)
+        if finding is None and asked_at(tx, facts, meeting).noted:
+            finding = not_met(tx.terms_on(decision), "item-settled", "meeting", title=decision.ref)
+        return decision if finding is None else refuse(tx, "ratification", finding, decision)
+    ratify = replace(ratify, ratified=outcome.answer is not Answer.REFUSED)
+    if outcome.answer is Answer.VOTES:
+        ratify = replace(ratify, against=outcome.against, abstained=outcome.abstained, proxy_votes=outcome.proxy_votes)
+    checked = check_answer(tx, ratify)
+    if outcome.answer is Answer.CONSENSUS and isinstance(checked, Checked) and checked.answer.vote is not None:
+        proxies = count_proxy_votes(checked.asked.terms, checked.answer.vote)
+        if seats := tuple(seat for seat, choice in proxies.items() if choice is Choice.AGAINST):
+            finding = not_met(checked.asked.terms, "proxy-against", "proxies", seats=seats)
+            return FieldErrors(errors={"outcome": finding})
+    return checked
+
+
+def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes) -> None:
+    """Note that a meeting did not reach a ratification, which moves it to the next one."""
+    held = load_meeting(tx, command.meeting)
+    if held is None:
+        return
+    if not held.stored:
+        held = change(tx, held, called_at=tx.now())
+    if command.present:
+        asked = asked_at(tx, load_facts(tx, decision), held.meeting)
+        vote = replace(asked.vote, present=said_present(tx, asked, command.present))
+        record_reported_attendance(tx, asked, vote, everyone=False, reported=command.present)
+    item = find_ratification_item(tx, decision, held.meeting) or enter_item(
+        tx, held, tx.now(), title=decision.title, kind=ItemKind.RATIFICATION, decision=decision.id, automatic=True
+    )
+    note_outcome(tx, held, item, ItemState.DEFERRED, "")
+    update_agendas(tx, decision.body)
+    redraw_prompts(tx, decision)
+    refresh_result(tx, decision)

@@ -1,0 +1,199 @@
+"""What happens after a vote closes: whether anyone can act on the result, and who has to do what."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.findings import Result, Waiting
+from bot.text import body_words, holder_of, strong
+from bot.views.decisions.hindrances import nobody_signs, objections
+from bot.views.decisions.layout import get_committee_word
+from bot.views.decisions.periods import left_to_above
+from bot.views.decisions.status import find_status, involves_spending, is_declined, is_unconfirmed
+from bot.views.decisions.titles import by_names, presiding
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from bot.rules.facts.findings import Outcome
+    from bot.services.read_models.decision import DecisionBrief
+    from bot.services.record.awaited_rulings import Answered
+    from bot.text import Words
+
+
+@dataclass(frozen=True, slots=True)
+class NextSteps:
+    """Words what follows from one result. Documents have long dates, and cite clauses."""
+
+    brief: DecisionBrief
+    outcome: Outcome
+    words: Words
+    in_document: bool = False
+
+    def list_lines(self) -> list[str]:
+        """Return the lines for a screen: the instruction in bold, then the remarks and the numbered steps."""
+        steps = self.list_steps()
+        numbered = [f"{number}. {step}" for number, step in enumerate(steps, 1)] if len(steps) > 1 else steps
+        return [line for line in (strong(self.get_instruction()), *self.list_remarks(), *numbered) if line]
+
+    def list_sentences(self) -> list[str]:
+        """Return the same as whole sentences, for a paragraph or a document."""
+        steps = (self.words.say("full-stop", sentence=step) for step in self.list_steps())
+        return [line for line in (self.get_instruction(), *self.list_remarks(), *steps) if line]
+
+    def get_instruction(self) -> str:
+        """Say whether money can be spent or action taken. Empty if the headline leaves no doubt."""
+        brief, outcome = self.brief, self.outcome
+        status, money = find_status(brief, outcome), "yes" if involves_spending(brief) else "no"
+        if status == "not-ratified":
+            return self.words.say("not-ratified-what")
+        if status in {"disputed", "replaced", "declined", "vetoed"}:
+            return self.words.say("hold-stop", money=money)
+        if Waiting.SIGNATURE in outcome.waiting_for:
+            return self.words.say("hold-veto" if brief.periods.veto_until else "hold-signature", money=money)
+        if outcome.result is not Result.CARRIED:
+            return ""
+        if brief.approvals or outcome.waiting_for - {Waiting.RATIFICATION}:
+            return self.words.say("hold-yet", money=money)
+        if not outcome.waiting_for:
+            return ""
+        day = self._get_ratification_day()
+        return self.words.say("provisional-until" if day else "provisional", money=money, date=day)
+
+    def list_remarks(self) -> list[str]:
+        """List any objections, and what becomes of a proposal that was not carried."""
+        brief, words = self.brief, self.words
+        remarks = [objections(brief, words)]
+        if brief.dispute is None or brief.dispute.stands:
+            remarks.append(nobody_signs(brief, words))
+            remarks.append(left_to_above(brief, self.outcome, words) or self._describe_ending())
+            earlier = brief.in_place_of
+            if earlier is not None and earlier.in_force and not self.outcome.waiting_for:
+                remarks.append(words.say("next-earlier-stands", ref=earlier.ref))
+        return [remark for remark in remarks if remark]
+
+    def list_steps(self) -> list[str]:
+        """List who has to do what, in order."""
+        brief, waits = self.brief, self.outcome.waiting_for
+        if brief.dispute is not None and not brief.dispute.stands:
+            return []
+        steps = self._list_member_steps() if Waiting.MEMBER in waits else []
+        if Waiting.RULING in waits:
+            steps += self._list_ruling_steps()
+        if self.outcome.result is Result.CARRIED and is_unconfirmed(brief):
+            steps.append(self.words.say("step-confirm", who=presiding(brief, self.words)))
+        if Waiting.SIGNATURE in waits and brief.unsigned is None:
+            steps.append(self._describe_signature())
+        steps.append(self.describe_approvals())
+        if Waiting.RATIFICATION in waits:
+            steps += self._list_ratification_steps()
+        return [step for step in steps if step]
+
+    def describe_approvals(self) -> str:
+        brief = self.brief
+        if not brief.approvals:
+            return ""
+        seats = self.words.listing(holder_of(brief.terms, approval.seat, self.words) for approval in brief.approvals)
+        rule = brief.terms.deferral or brief.terms.approval
+        cited = self.words.cited(rule.clause) if self.in_document and rule else ""
+        return self.words.say("step-authority" if brief.terms.deferral else "step-approval", seats=seats) + cited
+
+    def _describe_ending(self) -> str:
+        brief, words, status = self.brief, self.words, find_status(self.brief, self.outcome)
+        if status == "tied":
+            who = by_names(brief, [brief.casting_by], words) if brief.casting_by else presiding(brief, words)
+            deadline = describe_casting_deadline(brief, words, in_document=self.in_document)
+            return f"{words.say('next-casting-vote', who=who)} {deadline}".strip()
+        if status == "tie-falls":
+            return words.say("next-tie-falls", why=self._find_tie_end(), **body_words(brief.terms))
+        if status == "declined" and brief.signature is not None:
+            day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)
+            return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words), date=day)
+        if status == "invalid":
+            unmet = next((finding for finding in self.outcome.findings if finding.met is False), None)
+            return words.finding(unmet, brief.terms, marked=True) if unmet else words.say("next-incomplete")
+        key, meeting = f"next-if-{self.outcome.result}", brief.referred_to
+        if self.outcome.result is Result.INQUORATE:
+            meeting = brief.next_meeting
+        if meeting is not None and words.has(f"{key}-on"):
+            return words.say(f"{key}-on", date=self._format_day(meeting.held_at))
+        return words.say(key) if words.has(key) else ""
+
+    def _find_tie_end(self) -> str:
+        ends = (str(finding.facts["why"]) for finding in self.outcome.findings if finding.code == "casting-not-given")
+        why = next(ends, "over" if self.brief.terms.tie.casting_vote else "none")
+        return "unused" if why in {"declined", "lapsed"} else why
+
+    def _list_member_steps(self) -> list[str]:
+        keys = {"presence-needed": "step-presence", "confirmation-needed": "step-deputy"}
+        steps = []
+        for finding in self.outcome.findings:
+            if finding.code in keys and isinstance(seats := finding.facts.get("seats"), tuple):
+                who = self.words.listing(holder_of(self.brief.terms, seat, self.words) for seat in seats)
+                steps.append(self.words.say(keys[finding.code], seats=who, **body_words(self.brief.terms)))
+        return steps
+
+    def _list_ruling_steps(self) -> list[str]:
+        brief, words = self.brief, self.words
+        steps = [
+            words.say(
+                "step-ruling",
+                who=by_names(brief, [conflict.asked], words),
+                member=by_names(brief, [conflict.declared_by], words),
+            )
+            for conflict in brief.conflicts
+            if conflict.asked
+        ]
+        return list(dict.fromkeys(steps)) or [words.say("step-ruling-none")]
+
+    def _describe_signature(self) -> str:
+        brief, words = self.brief, self.words
+        if is_declined(brief, self.outcome):
+            return ""
+        signatories = by_names(brief, brief.signatories, words, of_choices=True)
+        who = signatories if brief.signatories else words.say("step-signatory")
+        if (until := brief.periods.veto_until) is not None:
+            moment = (words.moment if self.in_document else words.deadline)(until, brief.zone)
+            return words.say("step-veto", who=who, moment=moment)
+        return words.say("step-sign", who=who, date=self._format_day(compute_signature_due(brief)))
+
+    def _list_ratification_steps(self) -> list[str]:
+        brief, words = self.brief, self.words
+        if brief.answered is not None and brief.answered.waits:
+            if any(conflict.asked for conflict in brief.conflicts):
+                return [words.say("step-ratification-ruling", ruling=step) for step in self._list_ruling_steps()]
+            return [words.say("step-ratify-again", seats=on_whom(brief, brief.answered, words))]
+        if self.outcome.waiting_for == {Waiting.RATIFICATION} and not brief.approvals:
+            return []  # The instruction gives the date.
+        day = self._get_ratification_day()
+        return [words.say("step-ratify-on" if day else "step-ratify", body=get_committee_word(brief, words), date=day)]
+
+    def _get_ratification_day(self) -> str:
+        meeting = self.brief.asked_meeting or self.brief.next_meeting
+        return "" if meeting is None else self._format_day(meeting.held_at)
+
+    def _format_day(self, moment: datetime) -> str:
+        return (self.words.date if self.in_document else self.words.due)(moment, self.brief.zone)
+
+
+def compute_signature_due(brief: DecisionBrief, asked_at: datetime | None = None) -> datetime:
+    """Return when the signature is due. For a chair's action, that is the day on which it is requested."""
+    since = asked_at or brief.signature_asked_at or brief.closed_at or brief.opened_at
+    return since if brief.terms.channels[brief.channel].alone else since + timedelta(days=brief.terms.ladder.within)
+
+
+def describe_casting_deadline(brief: DecisionBrief, words: Words, *, in_document: bool = False) -> str:
+    """Say when the casting vote lapses. A tie from before casting votes lapsed has no deadline."""
+    if brief.casting_until is None:
+        return ""
+    if brief.room is not None:
+        return words.say("casting-lapses-meeting")
+    last_moment = brief.casting_until - timedelta.resolution
+    return words.say("casting-lapses-on", date=(words.date if in_document else words.due)(last_moment, brief.zone))
+
+
+def on_whom(brief: DecisionBrief, answered: Answered, words: Words) -> str:
+    """Name the members whose interests need a ruling before a meeting's ratification counts."""
+    return words.listing(holder_of(brief.terms, seat, words) for seat in answered.vote.in_doubt)

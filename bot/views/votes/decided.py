@@ -1,0 +1,251 @@
+"""The "How it was decided" modal: the tests that a closed decision met or failed, the votes and the timeline."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from math import ceil
+from typing import TYPE_CHECKING
+
+from bot.text import Words, body_words, holder_of, own, own_lines, strong, width
+from bot.views.components.blocks import PIECE, Block, context, header, paragraph, quote, rich, section, spaced
+from bot.views.components.clauses import GAP, clause_text
+from bot.views.components.form import modal
+from bot.views.decisions.conflicts import after_close
+from bot.views.decisions.consensus import all_said
+from bot.views.decisions.details import list_background
+from bot.views.decisions.funding import left_after
+from bot.views.decisions.layout import MAX_NAME, get_cost, get_first_name, get_title, join_facts
+from bot.views.decisions.money import money_said
+from bot.views.decisions.next_steps import NextSteps
+from bot.views.decisions.presence import did_not_answer, not_there, on_word
+from bot.views.decisions.result import CHOICES, describe_reason, list_reasons, readings, uncounted
+from bot.views.decisions.same_matter import describe_denied_links
+from bot.views.decisions.status import get_headline
+from bot.views.decisions.tallies import describe_figures, ratified_how, tally
+from bot.views.decisions.ties import TIES, VOTE_RULES
+from bot.views.decisions.timeline import list_events
+from bot.views.decisions.titles import by_names, listed
+from bot.views.decisions.wording import kind, withdrawn
+from bot.views.votes.further_buttons import acts_after
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from bot.rules.facts.findings import Finding, Outcome
+    from bot.services.read_models.decision import ConflictBrief, DecisionBrief, SeatBrief
+
+MAX_TEXT, MAX_WORDS, NAMES_PER_LINE = 20_000, 1000, 20
+_SHOWN_ELSEWHERE = frozenset(
+    {"decided-remotely", "alternates-acting", "inquorate", "ratification", "signature", "signature-declined"}
+)
+_PLAIN_SHARE_FACTS = frozenset({"for", "against", "abstain", "needed", "base", "share", "exact", "of", "unit"})
+_TESTS = ("majority", "consensus", "quorum")
+_QUOTE_START = 30
+"""How much of a rule's words is enough to find them among the quotations from its clause."""
+
+
+def render_modal(brief: DecisionBrief, words: Words) -> Block:
+    words, outcome = words.naming(brief.held), brief.outcome
+    sections = [section(strong(withdrawn(brief, words)))] if outcome is None else render_sections(brief, outcome, words)
+    code = words.say("decided-code", check=brief.check) if brief.check else ""
+    blocks = [
+        header(get_title(brief, words)),
+        *sections,
+        *render_proposal(brief, words),
+        *acts_after(brief, words),
+        context(join_facts(brief.ref, code)),
+    ]
+    title, close = words.say("title-explanation"), words.say("close-page")
+    return modal("page.explanation", title, blocks, close=close, about=brief.id, rest=words.say("cut-list"))
+
+
+def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[Block]:
+    """Render the status, and then everything that led to it."""
+    status = join_facts(strong(get_headline(brief, outcome, words).text), get_cost(brief, words))
+    labelled = {
+        "result-declared": [_describe_interest(brief, conflict, words) for conflict in brief.conflicts],
+        "result-uncounted": uncounted(brief, outcome, words),
+        "result-silent": _join_names(did_not_answer(brief, words), words),
+        "result-not-there": _join_names(not_there(brief, words), words),
+        "needed-said": all_said(brief, words),
+        "result-money": [money_said(brief, words), left_after(brief, words)],
+        "decided-ratification": _describe_ratification(brief, words),
+        "decided-timeline": [*list_events(brief, words), _describe_declined_signature(brief, words)],
+        "explained-readings": readings(brief, outcome, words),
+    }
+    return [
+        section(status, *NextSteps(brief, outcome, words).list_lines(), *describe_denied_links(brief, words)),
+        *_render_tests(brief, outcome, words),
+        *_render_votes(brief, outcome, words),
+        *(block for key, lines in labelled.items() for block in _label(words.say(key), lines, words)),
+    ]
+
+
+def _render_tests(brief: DecisionBrief, outcome: Outcome, words: Words) -> Iterator[Block]:
+    """Yield a section for each test. The one that settled the result comes first, and quotes its clause."""
+    groups: dict[str, list[Finding]] = {name: [] for name in (*_TESTS, "other")}
+    for finding in list_reasons(brief, outcome):
+        if finding.code not in _SHOWN_ELSEWHERE:
+            groups[_classify(finding)].append(finding)
+    tests = [(name, findings, _judge(name, findings, outcome)) for name, findings in groups.items() if findings]
+    for position, (name, findings, met) in enumerate(sorted(tests, key=lambda test: test[2] != "no")):
+        clause = next((finding.clause for finding in findings if finding.met is not None), "")
+        if unmet := [finding.clause for finding in findings if finding.met is False]:
+            clause = unmet[0]
+        quoted = _quote_clause(brief, clause) if position == 0 else ""
+        lines = _describe_test(brief, outcome, findings, "" if quoted else words.cited(clause), words)
+        if name in {"majority", "consensus"}:
+            lines.append(on_word(brief, words))
+        yield from _label(words.say(f"decided-{name}", met=met), lines, words)
+        if quoted:
+            yield rich(quote(own_lines(quoted, MAX_WORDS) + words.cited(clause)))
+
+
+def _classify(finding: Finding) -> str:
+    if finding.code.startswith("quorum-"):
+        return "quorum"
+    if finding.code in {*VOTE_RULES, *TIES, "no-vote-for"} or finding.code.startswith("casting-"):
+        return "majority"
+    return "consensus" if finding.code == "consensus" else "other"
+
+
+def _judge(name: str, findings: Sequence[Finding], outcome: Outcome) -> str:
+    """Return "yes" or "no" for whether a test was met, or "tied"."""
+    if name == "quorum":
+        return "yes" if outcome.quorate else "no"
+    if any(finding.code in TIES for finding in findings):
+        return "tied"
+    return "no" if any(finding.met is False for finding in findings) else "yes"
+
+
+def _describe_test(
+    brief: DecisionBrief, outcome: Outcome, findings: Sequence[Finding], cited: str, words: Words
+) -> list[str]:
+    """Word the usual majority and quorum briefly, and any other rule in full."""
+    first, codes = findings[0], sorted(finding.code for finding in findings)
+    if codes == ["share"] and _is_plain_share(first):
+        share = str(first.facts["share"])
+        percent = Fraction(share) * 100
+        written = f"{percent}%" if percent.denominator == 1 else words.share(share)
+        return [words.say("decided-share", **{**first.facts, "share": written}, cited=cited)]
+    has_chair = codes == ["quorum-heads", "quorum-office"] and _chair_took_part(brief, findings)
+    heads = next((finding for finding in findings if finding.code == "quorum-heads"), None)
+    if heads is not None and (has_chair or len(codes) == 1):
+        key = "decided-heads-chair" if has_chair else "decided-heads"
+        facts = {"present": heads.facts["present"], "needed": heads.facts["needed"], **body_words(brief.terms)}
+        return [words.say(key, cited=cited, **facts)]
+    lines = [describe_reason(finding, brief, words) for finding in findings]
+    return [tally(brief, outcome, words), *lines] if "consensus" in codes else lines
+
+
+def _is_plain_share(finding: Finding) -> bool:
+    facts = finding.facts
+    if facts.keys() != _PLAIN_SHARE_FACTS or facts["unit"] != "seat" or facts["of"] == "against" or not facts["base"]:
+        return False
+    exact = Fraction(str(facts["share"])) * int(str(facts["base"]))
+    return "/" not in str(facts["exact"]) and Fraction(str(facts["exact"])) == exact and facts["needed"] == ceil(exact)
+
+
+def _chair_took_part(brief: DecisionBrief, findings: Iterable[Finding]) -> bool:
+    """Return whether the quorum's one required office is the Chair's, and the Chair took part in person."""
+    office = next(finding for finding in findings if finding.code == "quorum-office")
+    chair = next((seat for seat in brief.seats if seat.seat == brief.terms.chair), None)
+    in_person = chair is not None and chair.alternate is None and chair.via != "alternate"
+    return office.met is True and office.facts.get("seats") == (brief.terms.chair,) and in_person
+
+
+def _quote_clause(brief: DecisionBrief, clause: str) -> str:
+    """Return the clause's words on this type of decision, or else all its words."""
+    text, rule = clause_text(brief.terms, clause), brief.terms.classes[brief.decision_class].vote
+    start = rule.words[:_QUOTE_START] if rule is not None and rule.clause == clause else ""
+    return next((part for part in text.split(GAP) if start and start in part), text)
+
+
+def _render_votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> Iterator[Block]:
+    """Yield the names on each side. Without names, as in a secret ballot, yield the figures."""
+    if not any(seat.voted for seat in brief.seats):
+        secret = words.say("decided-secret") if brief.terms.ballots.shown == "never" else ""
+        if outcome.present is not None and not brief.consenting and not (brief.room and brief.room.agreed):
+            yield from _label(words.say("decided-votes"), [describe_figures(brief, outcome, words), secret], words)
+    for choice in CHOICES:
+        seats = [seat for seat in brief.seats if seat.voted == choice]
+        names = _join_names([_name_voter(brief, seat, words) for seat in seats], words)
+        label = words.say("decided-side", choice=words.say(f"choice-{choice}"), count=len(seats))
+        yield from _label(label, names, words)
+
+
+def _name_voter(brief: DecisionBrief, seat: SeatBrief, words: Words) -> str:
+    member = words.called(holder_of(brief.terms, seat.seat, words))
+    caster = own(brief.names.get(seat.cast_by, ""), MAX_NAME)
+    if seat.via == "alternate":
+        key = "voter-deputy" if caster else "voter-unnamed-deputy"
+    elif seat.via == "proxy":
+        key = "voter-free-proxy" if caster and caster != member else "voter-proxy"
+    else:
+        key = "voter-joined-late" if seat.since else ""
+    name = words.say(key, who=caster or member, seat=member, **body_words(brief.terms)) if key else caster or member
+    return words.say("result-line-reason", said=name, reason=own(seat.reason, MAX_WORDS // 2)) if seat.reason else name
+
+
+def _describe_interest(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> str:
+    member = by_names(brief, [conflict.declared_by], words)
+    who = by_names(brief, [conflict.ruled_by or conflict.raised_by or ""], words)
+    if conflict.raised_by and conflict.ruling is not None:
+        key = "decided-abstain" if conflict.ruling.recuses else "decided-abstain-lifted"
+        return words.say(key, member=member, who=by_names(brief, [conflict.raised_by], words))
+    late = after_close(conflict, brief.closed_at).removeprefix("ruled-")
+    ruling = late or str(conflict.ruling or "none")
+    facts = {"member": member, "name": get_first_name(brief, conflict.declared_by), **body_words(brief.terms)}
+    return words.say("decided-interest", kind=words.say(f"kind-{conflict.kind}"), who=who, ruling=ruling, **facts)
+
+
+def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:
+    answer = brief.ratification
+    if answer is None:
+        return []
+    present = [holder_of(brief.terms, seat, words) for seat in answer.vote.counted] if answer.vote else []
+    recorded = words.say("decided-recorded-by", who=by_names(brief, [answer.recorded_by], words))
+    note = words.say("quoted", text=own(answer.note, MAX_WORDS))
+    return [
+        ratified_how(answer, brief.terms, words),
+        words.say("ratified-seats", seats=words.listing(present)) if present else "",
+        words.say("colon", label=recorded, said=note) if answer.note else recorded,
+    ]
+
+
+def _describe_declined_signature(brief: DecisionBrief, words: Words) -> str:
+    signature = brief.signature
+    if signature is None or signature.signed or not signature.reason:
+        return ""
+    return words.say("decided-signatory-reason", reason=own(signature.reason, MAX_WORDS))
+
+
+def render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
+    text = own_lines(brief.text, MAX_TEXT)
+    proposer = words.say("card-proposed", who=by_names(brief, [brief.opened_by], words))
+    return [
+        section(strong(words.say("whole-text"))),
+        *(rich(quote(text[start : start + PIECE])) for start in range(0, len(text), PIECE)),
+        rich(*map(paragraph, spaced([kind(brief, words), proposer, *list_background(brief, words)]))),
+    ]
+
+
+def _join_names(names: Sequence[str], words: Words) -> list[str]:
+    """Join names with commas, in lines that are short enough for a section."""
+    lines: list[list[str]] = []
+    for name in map(words.called, names):
+        if not lines or len(lines[-1]) == NAMES_PER_LINE or width("".join((*lines[-1], name))) > PIECE // 2:
+            lines.append([])
+        lines[-1].append(name)
+    return [", ".join(line) for line in lines]
+
+
+def _label(label: str, lines: Iterable[str], words: Words) -> list[Block]:
+    """Render lines under a bold label, in as many sections as they need. Render nothing if there are none."""
+    kept = listed(list(dict.fromkeys(filter(None, lines))), words)
+    sections = [[strong(label)]]
+    for line in kept:
+        if len(sections[-1]) > 1 and width("\n".join((*sections[-1], line))) > PIECE * 2 // 3:
+            sections.append([])
+        sections[-1].append(line)
+    return [section(*lines) for lines in sections] if kept else []

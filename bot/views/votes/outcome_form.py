@@ -1,0 +1,128 @@
+"""The "Record outcome" form: who was at a meeting that was not run in Quorate, and what it ratified."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.record import Choice
+from bot.services.meetings.ratification_outcomes import Answer, name_field
+from bot.text import Words, body_words, own, plainly, title_of
+from bot.views.components import form
+from bot.views.components.blocks import LABEL, Block, Message, context, note
+from bot.views.components.form import Field, question
+from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, join_facts
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping, Sequence
+
+    from bot.rules.facts.findings import Finding
+    from bot.services.meetings.ratification_outcomes import OutcomesRecorded, Pending, PendingRatifications
+
+CALLBACK = "ratification.record"
+PRESENT = "present"
+"""The attendance field. Further groups of checkboxes are numbered: `present.2`."""
+GROUP, MAX_GROUPS = 10, 3
+"""Slack allows 10 checkboxes in a field. A larger committee gets a multi-select."""
+
+
+def render_form(
+    pending: PendingRatifications, words: Words, entered: Mapping[str, str] | None = None, extra: Sequence[Block] = ()
+) -> Block:
+    """Render the form. Each decision whose answer in `entered` is a vote also gets the fields for that vote."""
+    entered, meeting = entered or {}, pending.meeting
+    blocks = [context(join_facts(own(pending.body, MAX_NAME), words.deadline(meeting.held_at, meeting.zone)))]
+    if not pending.was_run:
+        blocks += _render_attendance(pending, read_present(entered) if entered else pending.present, words)
+    for item in pending.items:
+        answer = entered.get(name_field("outcome", item.decision.id), "")
+        blocks.append(_render_outcome(pending, item, answer, words))
+        if answer == Answer.VOTES:
+            blocks += _render_votes(pending, item, entered, words)
+    return form.sheet(CALLBACK, "record-outcome", [*blocks, *extra], words, about=meeting.id)
+
+
+def read_present(entered: Mapping[str, str]) -> tuple[str, ...]:
+    groups = (value for name, value in entered.items() if name.partition(".")[0] == PRESENT)
+    return tuple(seat for value in groups for seat in value.split(",") if seat)
+
+
+def _render_attendance(pending: PendingRatifications, present: Sequence[str], words: Words) -> list[Block]:
+    members = _list_members(pending, pending.members, words)
+    first = question(PRESENT, "outcome-present", words, optional=True, own=body_words(pending.terms))
+    if len(members) > GROUP * MAX_GROUPS:
+        return [form.several(first, members, entered=present)]
+    blocks = []
+    for number, start in enumerate(range(0, len(members), GROUP), 1):
+        field = question(f"{PRESENT}.{number}", "outcome-present-more", words, optional=True) if start else first
+        block = form.several(field, members[start : start + GROUP], entered=present)
+        blocks.append({**block, "element": {**block["element"], "type": "checkboxes"}})
+    if len(blocks) == 1:
+        blocks[0]["optional"] = False
+    return blocks
+
+
+def _list_members(pending: PendingRatifications, seats: Iterable[str], words: Words) -> list[tuple[str, str]]:
+    """Return (seat, name) for each seat. Members who share a name are told apart by their roles."""
+    names, members = list(pending.members.values()), []
+    for seat in seats:
+        name, role = own(pending.members.get(seat, ""), LABEL), words.called(title_of(pending.terms, seat))
+        is_shared = names.count(pending.members.get(seat, "")) > 1
+        members.append((seat, words.say("seat-of", person=name, seat=role) if name and is_shared else name or role))
+    return members
+
+
+def _render_outcome(pending: PendingRatifications, item: Pending, entered: str, words: Words) -> Block:
+    answers = [Answer.CONSENSUS, Answer.VOTES] if item.can_ratify else []
+    answers += [Answer.REFUSED] if pending.was_run else [Answer.REFUSED, Answer.NOT_REACHED]
+    gloss = {Answer.NOT_REACHED: words.say("outcome-moves-on"), Answer.REFUSED: words.say("outcome-stops")}
+    choices = [(answer.value, words.say(f"outcome-answer-{answer}"), gloss.get(answer, "")) for answer in answers]
+    hint = "" if item.can_ratify else words.say("outcome-disputed")
+    field = Field(name=name_field("outcome", item.decision.id), label=_get_title(item.decision.title, words), hint=hint)
+    return form.picked(field, choices, entered=entered)
+
+
+def _render_votes(
+    pending: PendingRatifications, item: Pending, entered: Mapping[str, str], words: Words
+) -> list[Block]:
+    asked, decision = item.asked, item.decision.id
+    voters = _list_members(pending, asked.vote.counted if asked.noted else asked.people, words)
+    blocks = []
+    for side in ("against", "abstained") if voters else ():
+        field = question(name_field(side, decision), f"outcome-{side}", words, optional=True)
+        blocks.append(form.several(field, voters, entered=entered.get(field.name, "").split(",")))
+    present = set(asked.vote.present if asked.noted else read_present(entered))
+    choices = [(choice.value, words.say(f"choice-{choice}")) for choice in Choice]
+    for proxy in asked.vote.proxies:
+        if proxy.instruction is None and proxy.grantor not in present and proxy.holder in present:
+            (_, member), (_, holder) = _list_members(pending, (proxy.grantor, proxy.holder), words)
+            label = plainly(words.say("outcome-proxy", member=member, who=holder))
+            field = Field(name=name_field(f"proxy.{proxy.grantor}", decision), label=label)
+            blocks.append(form.chosen(field, choices, entered=entered.get(field.name, "")))
+    return blocks
+
+
+def describe_errors(
+    errors: Mapping[str, Finding], pending: PendingRatifications, fields: Sequence[str], words: Words
+) -> dict[str, str]:
+    """Word each error, at its own field or else at the first. Whose proxy is against stays secret."""
+    words, described = words.naming(pending.members), {}
+    for name, finding in errors.items():
+        text = words.finding(finding, pending.terms)
+        if finding.code == "proxy-against":
+            text = words.say("outcome-proxy-against")
+        elif name == PRESENT:
+            text = words.say("outcome-inquorate", why=text)
+        elif name.startswith("against.") and finding.code not in {"vote-unclear", "denied-before"}:
+            text = words.say("outcome-too-few", why=text)
+        outcome_field = name_field("outcome", name.rpartition(".")[2])
+        described[next((field for field in (name, outcome_field) if field in fields), fields[0])] = text
+    return described
+
+
+def render_confirmation(recorded: OutcomesRecorded, words: Words) -> Message:
+    lines = [words.say("outcome-recorded", ref=ref, outcome=outcome) for ref, outcome in recorded.outcomes]
+    return note([words.say("outcome-saved"), *lines])
+
+
+def _get_title(title: str, words: Words) -> str:
+    return words.called(own(title, MAX_TITLE))
