@@ -27,7 +27,6 @@ NEVER_RENDERED = {
     "counted-said-{}": {"nothing"},  # Such an answer is left out of the dispute.
     "item-asks-{}": {"nothing"},  # A report that asks nothing gets no agenda item.
     "item-became-{}": {"proposed", "accepted", "done"},
-    "next-{}": {"carried"},  # The view falls back to next-nothing-carried.
     "noted-{}": {"acting", "attending"},  # People report only the other states of themselves.
     "offer-answered-{}": {"offered"},
     "own-ruling-done-{}": {"speak", "send-alternate"},  # Members choose only between voting and withdrawing.
@@ -36,12 +35,14 @@ NEVER_RENDERED = {
     "report-paper-asks-{}": {"review"},
     "settle-{}": {"proposed", "accepted", "not-taken"},
     "settle-{}.gloss": {"proposed", "accepted", "not-taken"},
+    "statement-effect-{}": {"agree", "concern", "block"},
     "statement-receipt-{}": {"agree", "concern", "block"},  # These use consensus-receipt.
     "statement-shared-{}": {"agree", "concern", "block"},
     "status-{}": {"closed"},  # A closed decision shows what it waits for.
     "votes-ended-{}": {"accepted", "ended"},
 }
 NOT_FROM_AN_ENUM = {
+    *("decided-{}", "next-if-{}", "outcome-is-{}"),
     "go-{}",
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("button-{}-long", "card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),

@@ -239,6 +239,7 @@ ratified-vote = Roedd { $there } o’r { $members } aelod yn bresennol; { $again
  }.
 refused-vote = Roedd { $there } o’r { $members } aelod yn bresennol.
 ratified-proxies = Cyfrifwyd drwy brocsi: { $for } o blaid, { $against } yn erbyn, { $abstain } yn ymatal.
+ratified-note = Nodyn: { $note }
 card-kind = Penderfyniad ({ $class }), { $channel }
 card-kind-none = Penderfyniad ({ $class }), { $channel }. Dim gwariant, yn ôl { $who }
 card-kind-money = Penderfyniad ({ $class }), { $channel }: { $amount }
@@ -298,7 +299,6 @@ ruling-needed-by = Angen dyfarniad erbyn { $moment }
 ruling-declared = Mae { $who } wedi datgan buddiant { $kind }:
 ruling-was-asked = Mae { $who } wedi datgan buddiant.
 run-ruling-awaited = Mae { $who } wedi datgan buddiant. Disgwylir dyfarniad.
-ruling-kind = Math o fuddiant: { $kind }
 kind-financial = ariannol
 kind-professional = proffesiynol
 kind-personal = personol
@@ -658,21 +658,8 @@ statement-over = Mae hyn wedi’i dynnu’n ôl neu ei ddisodli.
 
 ## Deputies and proxies
 
-offer-alternate = Mae { $who } yn gofyn i chi ddirprwyo: { $decision }. Bydd y bleidlais yn cau { MEDDAL($moment) }.
-offer-alternate-was = Gofynnodd { $who } i chi ddirprwyo: { $decision }.
-offer-alternate-what = Mae hyn ar gyfer y penderfyniad hwn yn unig. Un bleidlais sy’n cyfrif rhyngoch: ar ôl i un bleidleisio, ni all y llall.
-offer-alternate-conflict = Mae gan yr aelod fuddiant ac ni chaiff bleidleisio. Derbyniwch dim ond os nad yw’r un buddiant gennych.
-offer-proxy = Mae { $who } yn gofyn i chi ddal procsi: { $decision }. Bydd y bleidlais yn cau { MEDDAL($moment) }.
-offer-proxy-was = Gofynnodd { $who } i chi ddal procsi: { $decision }.
-offer-proxy-what = Mae’r aelod eisoes wedi dewis sut i bleidleisio. Os derbyniwch, bydd y bleidlais yn cyfrif pan ddaw’r pleidleisio i ben, oni bai bod yr aelod yn pleidleisio ei hun. Byddwch yn ei gweld bryd hynny.
-offer-proxy-what-free = Chi fyddai’n dewis sut i fwrw’r bleidlais.
-offer-answered-accepted = Rydych wedi derbyn.
-offer-answered-declined = Rydych wedi gwrthod.
-button-alternate-accept = Derbyn
-button-alternate-decline = Gwrthod
 button-proxy-accept = Derbyn
 button-proxy-decline = Gwrthod
-reminder-over = Mae’r bleidlais wedi cau.
 alternate-noted = Mae { $by } wedi cofnodi bod { $who } yn y cyfarfod ar eich rhan ({ $moment }).
 alternate-confirmed = Mae { $by } wedi cadarnhau anfon { $who } i’r cyfarfod ({ $moment }).
 return-asked = Mae { $back } yn ôl yn y cyfarfod, ac am ailgymryd lle { $who }. Ydych chi’n cytuno?

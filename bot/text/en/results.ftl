@@ -261,6 +261,7 @@ ratified-vote = { $there } of { $members } members were present; { $against ->
  }.
 refused-vote = { $there } of { $members } members were present.
 ratified-proxies = Counted by proxy: { $for } for, { $against } against, { $abstain } abstaining.
+ratified-note = Note: { $note }
 card-kind = { $class } decision, taken { $channel }
 card-kind-none = { $class } decision, taken { $channel }. { $who } says it involves no spending
 card-kind-money = { $class } decision, taken { $channel }: { $amount }
@@ -326,7 +327,6 @@ ruling-needed-by = Ruling needed by { $moment }
 ruling-declared = { $who } has declared { A($kind) } interest:
 ruling-was-asked = { $who } has declared an interest.
 run-ruling-awaited = { $who } has declared an interest. Ruling awaited.
-ruling-kind = Type of interest: { $kind }
 kind-financial = financial
 kind-professional = professional
 kind-personal = personal
@@ -686,21 +686,8 @@ statement-over = This was withdrawn or replaced.
 
 ## Deputies and proxies
 
-offer-alternate = { $who } asks you to deputise on { $decision }. Voting closes { $moment }.
-offer-alternate-was = { $who } asked you to deputise on { $decision }.
-offer-alternate-what = This is for this decision only. One vote counts for the two of you: once one has voted, the other cannot.
-offer-alternate-conflict = The member has an interest and can’t vote. Accept only if you don’t share it.
-offer-proxy = { $who } asks you to be their proxy on { $decision }. Voting closes { $moment }.
-offer-proxy-was = { $who } asked you to be their proxy on { $decision }.
-offer-proxy-what = They have already decided how it is cast. If you accept, it is counted when voting closes, unless they vote themselves. You will see it then.
-offer-proxy-what-free = You would decide how to cast the vote.
-offer-answered-accepted = You accepted.
-offer-answered-declined = You declined.
-button-alternate-accept = Accept
-button-alternate-decline = Decline
 button-proxy-accept = Accept
 button-proxy-decline = Decline
-reminder-over = Voting has closed.
 alternate-noted = { $by } recorded { $who } as attending for you on { $moment }.
 alternate-confirmed = { $by } has confirmed sending { $who } to the meeting on { $moment }.
 return-asked = { $back } is back at the meeting, and asks to take over from { $who }. Do you agree?

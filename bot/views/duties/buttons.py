@@ -36,7 +36,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
         ("mandate.accept", "button-accept-for-a-time"),
         ("mandate.decline", "button-mandate-decline"),
     ),
-    "ratify": (("ratification.ratified", "button-ratified"), ("ratification.refused", "button-not-ratified")),
+    "ratify": (("ratification.record", "button-record-outcome"),),
     "ratify-later": (("decision.explain", "button-how-decided"),),
     "settle-signature": (("decision.explain", "button-how-decided"),),
     "record-committed": (("money.committed", "button-record-committed"),),

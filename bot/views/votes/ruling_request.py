@@ -36,7 +36,9 @@ def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message |
     parts = _ask(brief, conflict, words) if is_asked else _follow_up(brief, conflict, words)
     closes = words.say("ruling-closes", moment=until(brief, words)) if running(brief) and brief.closes_at else ""
     declared = words.say("ruling-declared", who=member, kind=kind)
-    shown = compose_about(brief, words, lead, Quote(own_lines(conflict.nature, NATURE)), *parts, facts=[declared], footer=[closes])
+    shown = compose_about(
+        brief, words, lead, Quote(own_lines(conflict.nature, NATURE)), *parts, facts=[declared], footer=[closes]
+    )
     if brief.confidential is not None:
         return shown
     if is_asked and closes:

@@ -13,8 +13,8 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.plain import explanation_lines
 from bot.views.votes import explanation as pages
-from bot.views.votes import questions as asking
 from bot.views.votes import ratification as ratifying
+from bot.views.votes import ruling_request as asking
 from bot.views.votes.signing import signature_request
 from tests.views import briefs as b
 from tests.views.reading import read
