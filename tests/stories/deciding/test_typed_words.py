@@ -79,12 +79,10 @@ async def test_each_button_of_the_help_does_what_it_says(workspace, verb, action
     assert slack.view("U0LEAD") or len(slack.messages(CHANNEL, "U0LEAD")) > before
 
 
-async def test_who_has_voted_and_would_give_a_proxy_can_change_the_vote_there(workspace):
-    slack = workspace.slack
-    await workspace.tap("U0DENTAL", "vote.for")
-    await workspace.card_says("6 of 12 have voted")
+async def test_who_has_voted_is_offered_no_cover_for_that_vote(workspace):
     await workspace.tap("U0DENTAL", "away.open")
-    assert "You’ve already voted, so no one else can vote for you" in page(workspace, "U0DENTAL")
-    told = len(slack.dms("U0DENTAL"))
-    await slack.press_view("U0DENTAL", "vote.against")
-    await workspace.until(lambda: len(slack.dms("U0DENTAL")) > told, "a new receipt")
+    assert "Who will cover for you?" in page(workspace, "U0DENTAL")
+    await workspace.slack.close("U0DENTAL")
+    await workspace.tap("U0DENTAL", "vote.for")
+    await workspace.tap("U0DENTAL", "away.open")
+    assert "Who will cover for you?" not in page(workspace, "U0DENTAL")
