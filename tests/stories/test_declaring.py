@@ -247,9 +247,8 @@ async def test_a_form_from_an_earlier_release_still_declares(workspace, callback
 
 async def test_a_deputy_is_asked_about_the_vote_in_which_they_deputise(workspace):
     deputy = "U0ALTERNATE1"
-    await workspace.slack.home(MEMBER)
-    await workspace.slack.press_view(MEMBER, "acting.name", home=True)
-    await workspace.fill_in(MEMBER, person=deputy, scope="standing")
+    await workspace.slack.command(MEMBER, CHANNEL, "/quorate alternate")
+    await submit(workspace, MEMBER, person=deputy, last=day(workspace, 20))
     await workspace.until(lambda: workspace.slack.dms(deputy), "the request")
     await workspace.answer(deputy, "", "mandate.accept")
     await workspace.slack.command(deputy, workspace.slack.dm_channel(deputy), "/quorate declare")

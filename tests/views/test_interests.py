@@ -42,7 +42,7 @@ def test_the_register_has_the_words_of_what_was_declared_on_a_decision_or_an_ite
     told = [
         "- No interest in the register yet.",
         f"{made} “Wound-care clinic” (cluster-2026-3): must withdraw.",
-        f"{made} the agenda item “Flu clinic rota” of 1 Dec: ruling awaited.",
+        f"{made} the agenda item “Flu clinic rota” on 1 Dec: ruling awaited.",
     ]
     assert said[-3:] == told
     assert (said[2:6] == ["Your interests", *told]) is (reader == "U0DENTAL")

@@ -73,4 +73,4 @@ def test_the_seasons_are_called_as_people_there_call_them(zone, day, first, seco
 
 def test_the_question_is_asked_in_welsh_too():
     said = read([which_of(TWICE, words("cy"))])
-    assert said[1:] == ["( ) Y cyntaf: 01:30 BST, amser haf", "( ) Yr ail: 01:30 GMT, amser gaeaf"]
+    assert said[1:] == ["( ) Y cyntaf: 01:30, amser haf", "( ) Yr ail: 01:30, amser gaeaf"]

@@ -271,6 +271,6 @@ def test_whoever_records_a_vote_that_does_not_suffice_is_told_what_to_do_instead
 def test_what_the_form_says_already_of_a_date_is_not_said_twice():
     early = Finding(code="closes-in-the-past", met=False, facts={"closes_at": "2026-12-01T17:00:00+00:00"})
     view = opening_form.opening([_opening()], SAY, errors={"date": early})
-    assert decision_forms.field_errors({"date": early}, view, SAY) == {"date": "Please change this first."}
+    assert decision_forms.field_errors({"date": early}, view, SAY) == {"date": "Change this first."}
     view = opening_form.opening([_opening()], SAY)
     assert decision_forms.field_errors({"date": early}, view, SAY)["date"].startswith("Choose a deadline in the future")
