@@ -180,4 +180,3 @@ confirm-silent-membership = Heb gadarnhau aelodaeth (erbyn { $date }): { $people
 confirm-silent-declarations = Heb gadarnhau buddiannau (erbyn { $date }): { $people }.
 confirm-missing-next = Maent yn dal yn aelodau.
 confirm-stops = Nid yw { $who } yn parhau’n aelod o’r pwyllgor hwn: { $body }. Bydd yn aros nes cael olynydd.
-home-no-body = Nid ydych ar bwyllgor eto.

@@ -168,4 +168,3 @@ confirm-silent-membership = Membership not confirmed (due { $date }): { $people 
 confirm-silent-declarations = Interests not confirmed (due { $date }): { $people }.
 confirm-missing-next = They are still members.
 confirm-stops = { $who } is not continuing as a member of { $body }. They stay until they’re replaced.
-home-no-body = You’re not on a committee yet.

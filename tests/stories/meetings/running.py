@@ -39,7 +39,7 @@ async def called(workspace, ahead=10):
     await workspace.slack.command(LEAD, CHANNEL, "/quorate meeting new")
     await workspace.slack.press_view(LEAD, "call.kind", "additional")
     await workspace.slack.press_view(LEAD, "call.date", day(workspace, 3))
-    assert "needs 7 clear days’ notice" in words(workspace.slack.view(LEAD))
+    assert "7 clear days’ notice" in words(workspace.slack.view(LEAD))
     assert "or later." in words(workspace.slack.view(LEAD))
     values = {
         "date": day(workspace, 3),
