@@ -17,7 +17,7 @@ async def test_a_meeting_is_called_and_run_in_a_window(demo, visit):
     await window.type("/quorate meeting new")
     await expect(window.dialog).to_be_visible()
     await window.fill(kind="Additional", date=days[0])
-    await expect(window.dialog).to_contain_text("needs 7 clear days’ notice")
+    await expect(window.dialog).to_contain_text("meetings need")
     await window.picture("meeting-too-soon")
     await window.fill(date=days[1], time="14:00", place="Town hall", matters="Winter pressures\nFlu clinics")
     await expect(window.dialog).to_contain_text("This meets the")

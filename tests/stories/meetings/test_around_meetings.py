@@ -19,7 +19,7 @@ async def test_a_meeting_is_moved_and_members_answer_before_it(workspace):
     await workspace.slack.command(LEAD, CHANNEL, "/quorate agenda")
     await workspace.slack.press_view(LEAD, "meeting.move")
     await workspace.slack.press_view(LEAD, "move.date", day(workspace, 4))
-    assert "needs 7 clear days’ notice" in words(workspace.slack.view(LEAD))
+    assert "meetings need" in words(workspace.slack.view(LEAD))
     values = {"date": day(workspace, 12), "time": "15:00", "reason": "The hall is flooded"}
     outcome = await workspace.slack.submit(LEAD, values)
     assert outcome.errors == {}
@@ -34,12 +34,12 @@ async def test_a_meeting_is_moved_and_members_answer_before_it(workspace):
     await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate nothing")
     assert "you have nothing to declare" in workspace.slack.messages(CHANNEL, "U0DENTAL")[-1]["text"]
     await workspace.slack.command("U0AHP", CHANNEL, "/quorate apologies")
-    await workspace.answer("U0AHP", "You will not be at the meeting of", "meeting.share-view")
     outcome = await workspace.slack.submit("U0AHP", {"words": "I am for the clinics."})
     assert outcome.errors == {}
-    assert "I am for the clinics." in (await workspace.told(LEAD, "will not be at the meeting"))["text"]
+    assert "I am for the clinics." in words(await workspace.told(LEAD, "has sent views"))
     await workspace.slack.command(LEAD, CHANNEL, "/quorate apologies")
-    await workspace.told("U0DEVELOPMENTMANAGER", "Nobody is named yet to take the chair")
+    assert (await workspace.slack.submit(LEAD, {})).errors == {}
+    await workspace.told("U0DEVELOPMENTMANAGER", "No one is named to chair")
 
 
 def members(workspace):

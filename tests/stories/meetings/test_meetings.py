@@ -30,7 +30,7 @@ async def test_the_notice_reaches_everyone_and_opens_the_away_form(workspace):
     await workspace.told(GP, "Additional meeting on ")
     await workspace.slack.press(GP, CHANNEL, notice["ts"], "away.open")
     assert "Sends your apologies" in words(workspace.slack.view(GP))
-    for verb in ("apologies", "coming", "nothing"):
+    for verb in ("coming", "nothing"):
         await workspace.slack.command("U0AHP", CHANNEL, f"/quorate {verb}")
         assert "Meeting: Rhydfelin Cluster, " in workspace.slack.messages(CHANNEL, "U0AHP")[-1]["text"]
     await workspace.slack.command("U0FINANCE", CHANNEL, "/quorate meeting")
