@@ -85,6 +85,14 @@ def absent(brief: MeetingBrief, words: Words) -> list[str]:
     return [words.say("meeting-absent", names=words.listing(names))] if names else []
 
 
+def name_with_time(brief: MeetingBrief, words: Words) -> dict[str, str]:
+    return {"body": own(brief.body.name, 100), "moment": words.moment(brief.meeting.held_at, brief.meeting.zone)}
+
+
+def name_with_date(brief: MeetingBrief, words: Words) -> dict[str, str]:
+    return {"body": own(brief.body.name, 100), "date": words.date(brief.meeting.held_at, brief.meeting.zone)}
+
+
 @old_form_of(current_before)
 def before(brief: MeetingBrief, words: Words, *, mine: bool = False) -> list[Block]:
     """Render the channel's buttons or, with `mine`, the fewer that a private message has."""

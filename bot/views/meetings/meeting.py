@@ -92,16 +92,6 @@ def which(brief: MeetingBrief, words: Words) -> Block:
     return rich(paragraph(heading(brief, words), bold=True))
 
 
-def named(brief: MeetingBrief, words: Words) -> dict[str, str]:
-    """The facts by which a sentence says which meeting it is about."""
-    return {"body": own(brief.body.name, NAME), "moment": when(brief, words)}
-
-
-def dated(brief: MeetingBrief, words: Words) -> dict[str, str]:
-    """The same with the day alone, once the hour does not matter any more."""
-    return {"body": own(brief.body.name, NAME), "date": words.past(brief.meeting.held_at, brief.meeting.zone)}
-
-
 def where(brief: MeetingBrief, words: Words) -> list[str]:
     """Where it is held and for how long it is called; of what nobody said, nothing."""
     sitting = brief.sitting

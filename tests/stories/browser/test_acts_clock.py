@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.stories.acts import OPEN, Step, play
+from tests.stories.acts import MESSAGES, OPEN, Step, play
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
 LEAD, GP, OPTICIAN, SECRETARY, PARTNER = (
@@ -37,9 +37,14 @@ def before_meetings(day: str, later: str) -> tuple[Step, ...]:
         Step(who=GP, types="/quorate nothing", sees=("nothing to declare for this meeting",)),
         Step(who=OPTICIAN, types="/quorate agenda", keeps=True, shows=("Agenda",)),
         Step(who=OPTICIAN, at=OPEN, taps="meeting.nothing-to-declare", shows=("nothing to declare",)),
-        Step(who=OPTICIAN, types="/quorate share", fills={"words": "Mind the bus."}, shows=("Recorded.",)),
-        Step(who=OPTICIAN, types="/quorate agenda", keeps=True, shows=("Agenda",)),
-        Step(who=OPTICIAN, at=OPEN, taps="meeting.share-view", fills={"words": "And the cold."}, shows=("Recorded.",)),
+        Step(who=OPTICIAN, types="/quorate share", fills={"words": "Mind the bus."}),
+        Step(
+            who=OPTICIAN,
+            at=MESSAGES,
+            on=("You’ve sent apologies.",),
+            taps="meeting.share-view",
+            fills={"words": "And the cold."},
+        ),
     )
 
 
