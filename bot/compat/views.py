@@ -19,7 +19,7 @@ from bot.services.read_models.meeting import MeetingBrief
 from bot.text import HOME_ZONE, Words, own, person, stress
 from bot.text.naming import title_of
 from bot.views.components import form
-from bot.views.components.blocks import Block, actions, bullets, header, paragraph, rich
+from bot.views.components.blocks import Block, actions, bullets, by_own_clock, header, paragraph, rich
 from bot.views.decisions.buttons import about
 from bot.views.decisions.details import deadline as deadline_lines
 from bot.views.decisions.money import by_money, keyed
@@ -83,6 +83,11 @@ def absent(brief: MeetingBrief, words: Words) -> list[str]:
     away = [p for p in brief.presences if p.state == "expected" and brief.sitting.state == "closed"]
     names = [words.say("seat-of", person=person(p.person), seat=title_of(brief.terms, p.seat)) for p in away]
     return [words.say("meeting-absent", names=words.listing(names))] if names else []
+
+
+def format_local_time(brief: MeetingBrief, words: Words) -> str:
+    held_at = brief.meeting.held_at
+    return by_own_clock(held_at, words.moment(held_at, brief.meeting.zone), words)
 
 
 def name_with_time(brief: MeetingBrief, words: Words) -> dict[str, str]:

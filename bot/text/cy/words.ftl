@@ -8,7 +8,6 @@
 
 proxy-instruction-free = Gadael iddynt ddewis
     .hint = Bydd eich dewis yn gudd nes i’r bleidlais gau, hyd yn oed rhag eich procsi.
-button-share-view = Anfon barn
 consulted = Ymgynghorwyd â’r canlynol: { $who }.
 result-vetoed = Rhoddwyd feto
 result-vetoed-waiting = Rhoddwyd feto
@@ -75,7 +74,6 @@ button-item-conflict = { button-declare-interest }
 meeting-state-called = Nid yw’r cyfarfod wedi dechrau.
 meeting-state-sitting = Mae’r cyfarfod yn cael ei gynnal.
 meeting-state-closed = Mae’r cyfarfod wedi dod i ben.
-stood-down = Mae cyfarfod { $body } wedi’i ganslo: { $moment }.
 button-agenda = Agenda
 button-run = Cynnal y cyfarfod
 button-nobody-declares = Dim buddiannau

@@ -6,7 +6,6 @@
 
 proxy-instruction-free = Let them decide
     .hint = Your choice stays hidden until voting closes, even from your proxy.
-button-share-view = Send views
 consulted = Consulted: { $who }.
 result-vetoed = Vetoed
 result-vetoed-waiting = Vetoed
@@ -73,7 +72,6 @@ button-item-conflict = { button-declare-interest }
 meeting-state-called = The meeting has not started.
 meeting-state-sitting = The meeting is in progress.
 meeting-state-closed = The meeting is over.
-stood-down = The { $body } meeting on { $moment } is cancelled.
 button-agenda = Agenda
 button-run = Run meeting
 button-nobody-declares = No interests declared

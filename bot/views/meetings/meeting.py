@@ -15,7 +15,6 @@ from bot.views.components.blocks import (
     actions,
     bullets,
     button,
-    by_own_clock,
     fitted,
     header,
     menu,
@@ -43,11 +42,6 @@ MAX_BUTTONS = 3
 def when(brief: MeetingBrief, words: Words) -> str:
     """Format the meeting's start for a screen: Thu 3 Dec, 2pm."""
     return words.deadline(brief.meeting.held_at, brief.meeting.zone)
-
-
-def token(brief: MeetingBrief, words: Words) -> str:
-    """The meeting's moment by the reader's own clock, as Slack shows it."""
-    return by_own_clock(brief.meeting.held_at, when(brief, words), words)
 
 
 def heading(brief: MeetingBrief, words: Words) -> str:
