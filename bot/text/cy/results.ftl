@@ -670,24 +670,11 @@ proxy-reminder = Nid ydych wedi bwrw procsi { $who } eto: { $decision }.
 
 ## Opening lines of messages about meetings
 
-invited-to-all = Mae { $who } wedi’ch gwahodd i gyfarfod { $body }, { $moment }.
-invitation-ended = Mae { $who } wedi tynnu’n ôl eich gwahoddiad i gyfarfod { $body }, { $moment }, ar gyfer yr eitem hon: { $item }
-meeting-moved = Mae { $who } wedi symud y cyfarfod. Dyddiad newydd: { $moment }, yn lle { $was }. Rheswm:
 declare-asked = A oes gennych fuddiannau i’w datgan ar gyfer cyfarfod { $body }, { $moment }?
 absent-asked = Rydych wedi anfon ymddiheuriadau ar gyfer cyfarfod { $body }, { $moment }.
 chair-absent = Nid oes neb wedi’i enwi i gadeirio cyfarfod { $body }, { $moment }. Ymddiheuriadau: { $seat }.
 stand-in-named = Mae { Y($chair) } wedi gofyn i chi gadeirio cyfarfod { $body }, { $moment }.
 view-given = Ni fydd { $who } yng nghyfarfod { $body }, { $moment }, ac mae wedi anfon barn ynghylch: { $item }
-stand-down-asked = Ydych chi’n cytuno i ganslo cyfarfod { $body }, { $moment }?
-item-left-out = Nid yw eich eitem ar agenda { $body }, { $moment }: “{ $item }”. Gallwch ei hychwanegu at agenda ddiweddarach.
-agenda-asked = Cytunwch ar agenda { $body }, { $moment }.
-meeting-over = Mae cyfarfod { $body } wedi cau ({ $date }). Crynodeb:
-minutes-ready = Mae cofnodion drafft { $body }, { $date }, yn barod.
-minutes-draft = Drafft yw’r cofnodion hyn nes i’r cyfarfod nesaf eu cymeradwyo.
-minutes-approved = Mae’r cofnodion hyn wedi’u cymeradwyo.
-minutes-released = Mae cofnodion cymeradwy { $body }, { $date }, wedi’u rhyddhau i’r aelodau.
-copies-refused = Nid oedd modd anfon cofnodion { $body }, { $date }, drwy e-bost at y canlynol:
-action-given = Mae gennych gam gweithredu o gyfarfod { $body }, { $date }:
 
 ## Opening lines of messages about a committee
 
@@ -707,7 +694,6 @@ person-alert = Nid oes modd cyrraedd { $who }, sydd â rôl yn y pwyllgor hwn: {
 message-alert = Ynghylch { $body }: nid yw neges wedi cyrraedd { $who }. Nid yw hyn yn effeithio ar y cofnod.
     .mend = Rhowch wybod mewn ffordd arall, os yw’n bwysig. Os gofynnwch i weinyddwr Quorate, rhowch y rhif hwn: { $number }.
 record-restored = Mae { $body } wedi’i atal gan fod ei gofnod wedi’i adfer o gopi wrth gefn. Mae’r newidiadau ar ôl { $when } ar goll.
-files-barred = Nid yw Slack yn gadael i Quorate anfon ffeiliau. Bydd unrhyw un sy’n gofyn am un yn cael dolen breifat neu’r testun yn lle hynny.
 
 ## Problems in a terms file
 

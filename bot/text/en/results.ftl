@@ -698,24 +698,11 @@ proxy-reminder = You haven’t cast { $who }’s proxy vote on { $decision }.
 
 ## Opening lines of messages about meetings
 
-invited-to-all = { $who } has invited you to the { $body } meeting on { $moment }.
-invitation-ended = { $who } has withdrawn your invitation to the { $body } meeting on { $moment }, for this item: { $item }
-meeting-moved = { $who } has moved the meeting from { $was } to { $moment }. Reason:
 declare-asked = Do you have any interests to declare for the { $body } meeting on { $moment }?
 absent-asked = You sent apologies for the { $body } meeting on { $moment }.
 chair-absent = No one is named to chair the { $body } meeting on { $moment }. Apologies: { $seat }.
 stand-in-named = The { CAP($chair) } has asked you to chair the { $body } meeting on { $moment }.
 view-given = { $who } will miss the { $body } meeting on { $moment }, and sent views on: { $item }
-stand-down-asked = Do you agree to cancel the { $body } meeting on { $moment }?
-item-left-out = Your item is not on the { $body } agenda for { $moment }: “{ $item }”. You can add it to a later one.
-agenda-asked = Agree the { $body } agenda for { $moment }.
-meeting-over = The { $body } meeting on { $date } has closed. Summary:
-minutes-ready = Draft minutes are ready for the { $body } meeting on { $date }.
-minutes-draft = These minutes are a draft until the next meeting approves them.
-minutes-approved = These minutes have been approved.
-minutes-released = The approved { $body } minutes of { $date } have been released to members.
-copies-refused = The { $body } minutes of { $date } could not be emailed to:
-action-given = You have an action from the { $body } meeting on { $date }:
 
 ## Opening lines of messages about a committee
 
@@ -735,7 +722,6 @@ person-alert = { $who } has a role in { $body } but can’t be reached. Their ac
 message-alert = A message about { $body } did not reach { $who }. The record is not affected.
     .mend = Tell them another way if it matters. If you ask Quorate’s administrator, quote { $number }.
 record-restored = { $body } is paused because its record was restored from a backup. Changes after { $when } are missing.
-files-barred = Slack doesn’t let Quorate send files. Anyone who asks for one gets a private link or the text instead.
 
 ## Problems in a terms file
 
