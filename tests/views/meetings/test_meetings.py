@@ -127,7 +127,7 @@ def test_the_invitation_form_offers_the_items_still_to_be_taken_and_starts_with_
 def test_the_minutes_hold_items_decisions_money_actions_and_corrections():
     said = read(minutes.minutes(closed(), SAY)["blocks"])
     assert "First draft: not yet sent to members" in said
-    carried = "Carried: Winter pressures. Consensus: 6 members took part, and nobody objected. Amount: £500."
+    carried = "Carried: Winter pressures. Consensus: 6 members took part, and no one objected. Amount: £500."
     assert f"{carried} Reference: cluster-2026-3." in said
     assert "- Winter pressures – @U0DENTAL – 5\u00a0Dec\u00a02026 – Open" in said
     assert "- @U0DENTAL: Winter pressures Not yet answered." in said

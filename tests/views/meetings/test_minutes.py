@@ -57,8 +57,8 @@ def test_minutes_tell_that_a_decision_was_said_to_commit_money_and_then_not():
     put = dataclasses.replace(at.put(running=False), money=(first, back))
     item = ItemBrief(item=at.item("I3"), put=(put,))
     said = read(minutes.minutes_blocks(dataclasses.replace(at.closed(), items=(item,)), SAY))
-    who = "@U0DENTAL (Dental Collaborative Lead) says that this commits"
-    on_money = f"On money: {who} money: “The hub charges rent.” {who} no money after all: “It is free.”"
+    who = "@U0DENTAL (Dental Collaborative Lead)"
+    on_money = f"{who} says this involves spending: “The hub charges rent.” {who} now says this involves no spending: “It is free.”"
     assert any(on_money in line for line in said)
 
 
@@ -72,7 +72,7 @@ def ratified(own="Wound clinic"):
 
 def test_what_was_ratified_stands_in_the_minutes_with_its_words_and_sum_and_in_the_financial_log():
     said = read(minutes.minutes_blocks(ratified(), SAY))
-    (answer,) = (line for line in said if line.startswith("Ratified: Wound clinic. 9 of 11 members were there"))
+    (answer,) = (line for line in said if line.startswith("Ratified: Wound clinic. 9 of 11 members were present"))
     assert "Not voting on this item because of an interest: Dental Collaborative Lead." in answer
     assert "Amount: £12,500." in answer
     assert said.count("> Wound clinic") == 2  # what was decided, and what was added to the log

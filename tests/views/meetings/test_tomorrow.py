@@ -34,30 +34,30 @@ def test_it_says_what_where_and_on_what_and_asks_about_conflicts_and_whether_one
     check_message(told.blocks)
     said = read(told.blocks)
     assert said[0] == "Meeting reminder"
-    assert "Where: Winter pressures" in said
-    assert "- For ratification: “Winter pressures” (cluster-2026-3)" in said
+    assert "Venue: Winter pressures" in said
+    assert "- For ratification: Winter pressures (cluster-2026-3)" in said
     assert "- Declarations of interest" not in said
     assert "Do you have an interest in anything on the agenda?" in said
     assert acts(told) == [
         *("meeting.nothing-to-declare", "item.conflict"),
-        *("agenda.show", "meeting.come", "away.open"),
+        *("agenda.show", "away.open", "meeting.come"),
     ]
     assert told.text.startswith("Meeting reminder: Rhydfelin Cluster")
 
 
 def test_whoever_has_answered_is_not_asked_again():
     told = TOMORROW(mine(PresenceState.EXPECTED, absent={}, mine=()), {}, SAY)
-    assert acts(told) == ["meeting.apologies", "agenda.show"]
-    assert "You have said that you will be there." in read(told.blocks)
-    assert "conflict" not in told.text
+    assert acts(told) == ["away.open", "agenda.show"]
+    assert "You’re attending." in read(told.blocks)
+    assert "interest" not in " ".join(read(told.blocks))
 
 
 def test_whoever_has_sent_apologies_can_take_them_back_and_is_asked_nothing():
     away = {"gp": with_around(called()).around.absent["lead"]}
     told = TOMORROW(mine(PresenceState.APOLOGIES, absent=away), {}, SAY)
     assert acts(told) == ["meeting.come", "agenda.show"]
-    assert "I can come after all" in [one["text"]["text"] for one in buttons(told.blocks)]
-    assert "conflict" not in " ".join(read(told.blocks))
+    assert "I’ll be there" in [one["text"]["text"] for one in buttons(told.blocks)]
+    assert "interest" not in " ".join(read(told.blocks))
 
 
 @pytest.mark.parametrize("language", ["en", "cy"])
