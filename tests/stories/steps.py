@@ -84,7 +84,7 @@ async def declare_and_rule(window):
     asked = await window.sees(TITLE, "My practice would rent")
     await window.picture("ruling-asked")
     await window.tap(asked, "conflict.rule.speak")
-    await expect(asked).to_contain_text("has been ruled on")
+    await expect(asked).to_contain_text("You ruled that")
     await window.picture("ruled")
     await window.become("Huw Bevan")
     await window.go(MESSAGES)

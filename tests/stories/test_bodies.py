@@ -120,7 +120,7 @@ async def test_somebody_is_appointed_and_somebody_leaves(workspace):
 
 async def test_a_deactivated_member_is_told_to_the_secretariat(workspace):
     workspace.slack.stage.world.change_person("U0DENTAL", kind="deactivated")
-    told = await workspace.told("U0SECRETARY", "cannot be reached any more")
+    told = await workspace.told("U0SECRETARY", "can’t be reached")
     assert "Dental Collaborative Lead" in told["text"]
 
 

@@ -16,13 +16,13 @@ async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(w
     world = workspace.slack.stage.world
     world.archive(world.channels[CHANNEL], "U0SECRETARY")
     await workspace.told("U0SECRETARY", "has been archived")
-    await workspace.answer("U0DENTAL", "It comes to you directly", "vote.for")
+    await workspace.answer("U0DENTAL", "This comes directly", "vote.for")
     await workspace.told("U0DENTAL", "Vote recorded")
     world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
     await workspace.told("U0SECRETARY", "has been restored, but Quorate is not in it yet")
-    assert not [m for m in workspace.slack.dms("U0SECRETARY") if "can be reached again" in m["text"]]
+    assert not [m for m in workspace.slack.dms("U0SECRETARY") if "Quorate can post in" in m["text"]]
     world.join(world.channels[CHANNEL], world.app.bot_user)
-    await workspace.told("U0SECRETARY", "can be reached again")
+    await workspace.told("U0SECRETARY", "Quorate can post in")
     await workspace.card_says("6 of 12 have voted")
     assert not [m for m in workspace.slack.dms("U0SECRETARY") if "no longer in the channel" in m["text"]]
 
@@ -36,7 +36,7 @@ async def test_a_channel_that_is_archived_twice_in_a_day_is_told_twice(workspace
         world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
         world.join(world.channels[CHANNEL], world.app.bot_user)
         await workspace.until(
-            lambda times=times: len(_told(workspace, "can be reached again")) == times, "the good news"
+            lambda times=times: len(_told(workspace, "Quorate can post in")) == times, "the good news"
         )
 
 
@@ -61,9 +61,7 @@ async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its
         lambda: ["6 of 12" in one["text"] for one in slack.messages(place.id, "U0LEAD") if "have voted" in one["text"]] == [True],
         "the one card, drawn anew",
     )  # fmt: skip
-    assert (
-        bool(_told(workspace, "can be reached again")) is bool(_told(workspace, "cannot be found any more")) is missed
-    )
+    assert bool(_told(workspace, "Quorate can post in")) is bool(_told(workspace, "cannot be found any more")) is missed
     done = await slack.command("U0SECRETARY", place.id, "/quorate decisions")
     assert "cluster-" in done.body
 
@@ -73,7 +71,7 @@ async def test_when_the_bot_is_removed_officers_learn_and_the_card_comes_back_wi
     bot = world.app.bot_user
     world.leave(world.channels[CHANNEL], bot)
     await workspace.told("U0SECRETARY", "Quorate is no longer in the channel")
-    await workspace.answer("U0DENTAL", "It comes to you directly", "vote.for")
+    await workspace.answer("U0DENTAL", "This comes directly", "vote.for")
     world.join(world.channels[CHANNEL], bot)
     await workspace.card_says("6 of 12 have voted")
 

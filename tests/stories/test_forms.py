@@ -150,7 +150,7 @@ async def test_a_deputy_sent_because_of_a_conflict_hears_of_it_and_can_declare_t
     await workspace.tap("U0DENTAL", "conflict.declare")
     await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
     await workspace.answer("U0LEAD", "My practice would rent", "conflict.rule.send-alternate")
-    await workspace.told("U0DENTAL", "who is free of the conflict may vote in your place")
+    await workspace.told("U0DENTAL", "without the interest can")
     await workspace.tap("U0DENTAL", "away.open")
     await workspace.fill_in("U0DENTAL", person="U0ALTERNATE1")
     assert "Until they accept, nobody votes for your seat." in str(workspace.slack.view("U0DENTAL"))

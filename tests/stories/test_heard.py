@@ -32,8 +32,8 @@ async def test_a_member_who_is_said_to_have_agreed_hears_of_it_and_says_that_it_
     put = {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "agreed"}
     await fill_in(workspace, "meeting.put", put)
     await workspace.said("Carried: Flu clinics")
-    await workspace.answer(GP, "and agreed to", "vote.object")
+    await workspace.answer(GP, "present and agreeing", "vote.object")
     assert (await workspace.slack.submit(GP, {"said": "agreeing", "words": "I asked for a vote."})).errors == {}
-    told = await workspace.said("“I did not agree.”")
+    told = await workspace.said("they did not agree.")
     assert "it is disputed" in told["text"]
-    await workspace.told(GP, "You have said that you did not agree")
+    await workspace.told(GP, "You said you did not agree")

@@ -127,7 +127,7 @@ async def _close(workspace):
     close = next(one for one in await workspace.moments() if one.endswith(":close"))
     await workspace.move(moment=close)
     result = await workspace.said("Carried, not yet final: ")
-    assert "Alun Griffiths has to sign it." in result["text"]
+    assert "Alun Griffiths to sign by" in result["text"]
     await workspace.tap("U0GP", "decision.explain")
     explained = str(workspace.slack.view("U0GP"))
     for words in ("3.2.4", "3.1.1", "3.2.7", "9 of 11"):
@@ -148,7 +148,7 @@ async def _sign_and_ratify(workspace):
     await workspace.said("signed")
     told = await workspace.told("U0GP", "Carried, not yet final")
     await workspace.until(
-        lambda: all("has to sign it" not in m["text"] for m in workspace.slack.dms("U0GP") if m["ts"] == told["ts"]),
+        lambda: all("to sign by" not in m["text"] for m in workspace.slack.dms("U0GP") if m["ts"] == told["ts"]),
         "a member's own message that it is signed",
     )
 
@@ -170,7 +170,7 @@ async def _sign_and_ratify(workspace):
     }
     there = ["lead", "gp", "pharmacy", "nursing", "ahp", "medicines", "development-manager"]
     await workspace.fill_in("U0LEAD", present=there, note="Minute 7")
-    await workspace.said("7 of 11 members were there; nobody voted against.")
+    await workspace.said("7 of 11 members were present; no one voted against.")
 
 
 async def _register_and_proof(workspace):

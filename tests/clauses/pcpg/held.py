@@ -45,7 +45,7 @@ async def consensus_is_tried_first(room):
     await puts(room, title="Ten beds", text="That ten more beds open in January.", consensus="agreed")
     result = await room.explains("SENIORAHP", "Carried: Ten beds")
     assert "If you did not agree, type" in result
-    assert "Consensus: 7 members took part, and nobody objected" in result
+    assert "Consensus: 7 members took part, and no one objected" in result
 
 
 @clause("6")
@@ -57,7 +57,7 @@ async def each_organisation_has_one_vote(room):
     result = await room.explains("SENIORAHP", "Carried: Night nurses")
     assert "another member casts the organisation’s vote" in result
     assert "For 5, against 0, abstained 0" in result
-    assert "Did not answer" not in result
+    assert "Did not vote" not in result
 
 
 @clause("6")
@@ -91,13 +91,13 @@ async def the_chair_decides_a_tie(room):
     for_it = dict.fromkeys((VICE, "DIRECTOROFPLANNING", "DIRECTOROFSOCIALSERVICES"), "for")
     against = dict.fromkeys(("LEAD", "CVCCHIEFOFFICER"), "against")
     await _vote(room, "the day ward closes in May", {**for_it, **against, CHAIR: "abstain"})
-    await room.taps(CHAIR, "casting.against", on="It is tied, 2 for and 2 against, and it falls to you")
+    await room.taps(CHAIR, "casting.against", on="You have the casting vote")
     assert "gave the casting vote: Against." in await room.said("Not carried: “Day ward” (pcpg-2026-3).")
 
 
 @clause("6")
 async def the_chair_confirms_that_the_vote_was_proper(room):
     """After each decision the chair is asked to confirm that it was properly taken. The confirmation is kept with it."""
-    await room.taps(CHAIR, "result.confirm", on="Please confirm that the vote on “Day ward” (pcpg-2026-3) was in order")
+    await room.taps(CHAIR, "result.confirm", on="Confirm that the vote was in order")
     await room.sends(CHAIR, note="Counted by hand as well")
     assert "Counted by hand as well" in await room.types("SENIORAHP", "/quorate explain pcpg-2026-3")

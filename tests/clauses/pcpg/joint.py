@@ -13,7 +13,7 @@ async def an_organisation_can_still_have_to_agree(room):
     await puts(room, title="One team", text="That we work as one team.", consensus="agreed")
     await room.taps(VICE, "decision.explain", on="Carried: One team")
     await room.taps(VICE, "approval.need")
-    assert "must still agree" in await room.said("It may not be carried out yet")
+    assert "must still agree" in await room.said("to get their organisation’s approval")
     await room.leaves(VICE)
     assert "when your organisation has approved “One team”" in await room.types(VICE, "/quorate duties")
     await room.types(VICE, "/quorate done")

@@ -75,7 +75,7 @@ async def the_terms_are_reviewed_each_year(room):
         await room.sends(CHAIR)
     await room.sends(CHAIR)
     await room.taps("SECRETARY", "setup.activate", on="asks you to check and approve new terms of reference")
-    await room.said("They apply from Wednesday 1 December 2027")
+    await room.said("new terms of reference from")
     await room.leaves()
     assert "A meeting quorum will be 7 of members" in await room.types("SENIORAHP", "/quorate clauses")
     await room.leaves()

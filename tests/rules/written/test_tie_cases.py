@@ -72,7 +72,7 @@ def test_an_abstention_does_not_read_as_a_casting_vote(explain):
 def test_a_casting_vote_is_never_unmet_and_comes_with_the_totals(explain, casting, result, totals):
     text = explain(PLANNING_GROUP % ("against", casting, result))
     assert "Not met" not in text
-    assert "On the ordinary votes alone" in text
+    assert "Before the casting vote" in text
     assert totals in text
 
 

@@ -47,10 +47,10 @@ async def test_one_tap_puts_it_on_the_next_agenda_with_its_words_and_papers_and_
     assert meeting.held_at == MEETING
     assert (item.title, item.papers) == ("Wound clinic at the hub", "https://files.example/rota")
     assert item.words == "That we fund a wound clinic at the hub for a year."
-    assert brought(answer, "", words()) == ("It is on the agenda of the meeting on Thursday 10 December 2026.", [])
+    assert brought(answer, "", words()) == ("Added to the agenda for Thursday 10 December 2026.", [])
     again = await brings(either, decision, SECRETARY)
     assert again.before
-    assert brought(again, "", words())[0].startswith("It is already on the agenda of the meeting on Thursday")
+    assert brought(again, "", words())[0].startswith("This is already on the agenda for Thursday")
     assert len(await linked(either, decision)) == 1
 
 
@@ -84,7 +84,7 @@ async def test_where_no_meeting_is_planned_nothing_is_done_and_one_can_be_called
     if not planned:
         assert await linked(world, decision) == []
         said, (row,) = brought(answer, world.body, words())
-        assert said.startswith("No meeting is planned that could take this. Call one")
+        assert said.startswith("Not added, as no meeting is planned. Call one")
         assert [one["action_id"] for one in row["elements"]] == ["meeting.call"]
         assert brought(answer, "", words())[1] == []
 

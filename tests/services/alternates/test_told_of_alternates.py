@@ -29,7 +29,7 @@ async def test_a_vote_of_whom_the_member_did_not_send_is_left_out_for_that_reaso
     decision, _ = await voted(world)
     await answers(world, "medicines", sent=False)
     said = "\n".join(read(pages.explanation(await world.brief(decision), SAY)["blocks"]))
-    assert "the member says that they did not send" in said
+    assert "the member did not send" in said
     assert "notified" not in said
 
 

@@ -107,8 +107,8 @@ async def test_a_result_quotes_what_all_agreed_to_and_says_who_denies_it_since(w
     brief = await world.brief(decision)
     said = result(brief, words("en")).text
     assert "That we hold flu clinics on Saturdays until March." in said
-    assert "Since then it has been denied by General Practice Collaborative Lead" in said
-    assert "As it was recorded: Nobody objected" in str(pages.explanation(brief, words("en")))
+    assert "That record has since been disputed by General Practice Collaborative Lead" in said
+    assert "As recorded: Nobody objected" in str(pages.explanation(brief, words("en")))
 
 
 async def test_who_is_asked_whether_they_agreed_reads_what_was_agreed_and_what_is_told_of_it(world):
@@ -117,10 +117,10 @@ async def test_who_is_asked_whether_they_agreed_reads_what_was_agreed_and_what_i
     parcel = next(one for one in await world.parcels("counted") if one["to"] == PEOPLE["gp"])
     brief = await world.brief(decision, reader=PEOPLE["gp"])
     assert "That we hold flu clinics on Saturdays until March." in counted(brief, parcel["data"], words("en")).text
-    assert "the channel is told, with your name" in str(objection(brief, words("en")))
+    assert "the channel sees your name and answer" in str(objection(brief, words("en")))
     await says(world, decision, "gp")
     brief = await world.brief(decision, reader=PEOPLE["gp"])
-    assert "Change what I said" in str(counted(brief, parcel["data"], words("en")).blocks)
+    assert "Change answer" in str(counted(brief, parcel["data"], words("en")).blocks)
 
 
 async def test_whoever_was_there_and_not_asked_can_say_that_they_were_against(world):

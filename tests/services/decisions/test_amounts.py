@@ -101,7 +101,7 @@ async def test_that_no_money_is_committed_stays_on_record_with_the_decision(eith
     said = await either.brief(await either.opened(**CHAIRS, money="none"))
     silent = await either.brief(await either.opened(**ORDINARY | {"amount": "0"}))
     assert (said.amount_pence, silent.amount_pence) == (0, None)
-    assert "It commits no money, says" in kind(said, words())
+    assert "says it involves no spending" in kind(said, words())
     assert "money" not in kind(silent, words())
 
 

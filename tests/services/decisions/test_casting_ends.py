@@ -337,4 +337,4 @@ async def test_the_result_names_the_person_to_whom_the_casting_vote_has_passed(w
     await world.do(rule_on_item, RuleOnItem, VICE, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
     brief = await world.brief(decision)
     assert refreshed == [decision]
-    assert f"{brief.names[VICE]} is asked for the casting vote" in result(brief, ENGLISH).text
+    assert f"{brief.names[VICE]} has the casting vote" in result(brief, ENGLISH).text

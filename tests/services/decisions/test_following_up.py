@@ -18,7 +18,8 @@ from tests.services.decisions.test_casting import gives
 from tests.services.duties.test_digests_redrawn import sends
 from tests.services.meetings.test_following import carried, ratifies, signs
 from tests.services.reminded import A_SECOND, day, entered, goes_to, london
-from tests.services.world import MEETING, PEOPLE, SECRETARY, SIGNATORY
+from tests.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, SIGNATORY
+from tests.views.reading import buttons
 
 LEAD = PEOPLE["lead"]
 
@@ -31,13 +32,15 @@ async def show(world, message):
 async def test_the_prompt_offers_to_run_the_meeting_and_asks_for_the_answer_the_next_working_morning(world):
     await carried(world)
     await goes_to(world, london(12, 11) - A_SECOND)
-    (starting,) = await world.parcels("ratification-prompt")
+    starting, *others = await world.parcels("ratification-prompt")
+    assert {prompt["to"] for prompt in (starting, *others)} == {LEAD, SECRETARY}
     blocks = str((await show(world, starting)).blocks)
     assert "meeting.run" in blocks
     assert "ratification.ratified" not in blocks
     await goes_to(world, london(12, 11))
-    _, question = await world.parcels("ratification-prompt")
-    assert "ratification.ratified" in str((await show(world, question)).blocks)
+    *_, question = await world.parcels("ratification-prompt")
+    offered = [button["action_id"] for button in buttons((await show(world, question)).blocks)]
+    assert (question["to"], offered) == (LEAD, ["ratification.record", "meeting.stand-down"])
 
 
 @pytest.mark.parametrize("ratified", [True, False])
@@ -47,7 +50,9 @@ async def test_only_a_refusal_is_sent_to_the_signatory_the_secretary_and_every_m
     world.now = MEETING
     await ratifies(world, decision, ratified=ratified)
     notices = await world.parcels("not-ratified")
-    assert {notice["to"] for notice in notices} == (set() if ratified else {*PEOPLE.values(), SECRETARY, SIGNATORY})
+    assert {notice["to"] for notice in notices} == (
+        set() if ratified else {*PEOPLE.values(), SECRETARY, SIGNATORY, CHANNEL}
+    )
     for notice in notices:
         text = (await show(world, notice)).text
         assert text.startswith("Stop: “Wound clinic at the hub” (£12,500) was not ratified.")

@@ -174,7 +174,7 @@ async def test_the_signatory_of_a_chairs_action_is_told_that_members_rejected_it
     first = await decide(world, choice)
     action = await answer_in_form(world, first, "same", **VAN, **URGENT)
     request = signature_request(await world.brief(action.decision, SIGNATORY), {}, words())
-    assert ("Members rejected the same matter in cluster-2026-1." in str(request.blocks)) is is_told
+    assert ("Members rejected the same proposal in cluster-2026-1." in str(request.blocks)) is is_told
 
 
 async def test_a_sum_in_an_earlier_decision_is_not_called_the_chairs_own_words(world):

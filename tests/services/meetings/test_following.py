@@ -114,12 +114,13 @@ async def test_the_next_meeting_is_asked_once_and_its_answer_recorded(world):
     assert await prompted(world, MEETING - timedelta(seconds=1)) == 0
     assert await prompted(world, MEETING) == 1
     assert await prompted(world, MEETING + timedelta(minutes=5)) == 1
-    (prompt,) = await world.parcels("ratification-prompt")
-    assert (prompt["to"], prompt["decision"]) == (PEOPLE["lead"], decision)
+    prompts = [(prompt["to"], prompt["decision"]) for prompt in await world.parcels("ratification-prompt")]
+    assert sorted(prompts) == sorted([(PEOPLE["lead"], decision), (SECRETARY, decision)])
     answer = await ratifies(world, decision, note="Agreed without comment")
     assert isinstance(answer, Ratified)
     assert await state(world, decision) == ("carried", {"signature"})
-    assert [p["to"] for p in await world.parcels("ratified")] == [CHANNEL]
+    assert [p["to"] for p in await world.parcels("result")] == [CHANNEL]
+    assert await world.parcels("ratified") == []
     assert await prompted(world, MEETING + timedelta(hours=1)) == 0
 
 
@@ -190,7 +191,7 @@ async def test_each_meeting_is_asked_until_it_is_settled(world):
     for at in (MEETING, later):
         await prompted(world, at)
         assert (await world.brief(decision)).asked_meeting.held_at == at
-    assert len(await world.parcels("ratification-prompt")) == 2
+    assert len(await world.parcels("ratification-prompt")) == 4
 
 
 async def test_a_refused_ratification_ends_the_decision(world):

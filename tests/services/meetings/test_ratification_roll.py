@@ -128,7 +128,7 @@ async def test_the_announcement_gives_the_proxies(world):
     await records(world, decision)
     brief = await world.brief(decision)
     assert plainly(ratified_how(brief.ratification, brief.terms, EN)) == (
-        "8 of 12 members were there; one voted against. Counted by proxy: 1 for, 1 against, 0 abstaining."
+        "8 of 12 members were present; 1 voted against. Counted by proxy: 1 for, 1 against, 0 abstaining."
     )
 
 

@@ -31,7 +31,7 @@ async def test_a_decision_keeps_its_own_quorum_though_some_have_left_since(world
         await here(world, meeting, seat, PresenceState.LEFT)
     brief = await world.brief(decision)
     assert so_far(brief, SAY) == "All 7 have voted"
-    assert quorum_so_far(brief, SAY) == "There is a quorum."
+    assert quorum_so_far(brief, SAY) == "Quorate."
     assert (await close(world, decision)).result == "carried"
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, taken=True)
     said = shown(minutes(await look(world, meeting, LEAD), SAY))

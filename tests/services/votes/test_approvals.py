@@ -43,21 +43,21 @@ async def following(world, decision, reader=CHAIR):
 
 async def test_what_all_agreed_to_is_not_carried_out_before_an_organisation_has_agreed(world):
     _, decision = await agreed(world)
-    assert "It may be carried out." in await following(world, decision)
+    assert "Carried and final" in await following(world, decision)
     before = (await world.brief(decision)).outcome
     await world.do(need_approval, NeedApproval, COUNTY, decision=decision)
     said = await following(world, decision)
-    assert "It may not be carried out yet." in said
+    assert "to get their organisation’s approval" in said
     assert "County / Locality Director" in said
-    assert "It may be carried out." not in said
+    assert "Carried and final" not in said
     assert (await world.brief(decision)).outcome == before
     key = f"approval:{decision}:county-director"
     assert await owed(world) == [(key, (COUNTY,), "4")]
     done = await world.do(say_duty_done, SayDutyDone, COUNTY, body=world.body, duty=key)
     assert await owed(world) == []
-    assert "It may be carried out." in await following(world, decision)
+    assert "Carried and final" in await following(world, decision)
     await world.do(take_back_duty, TakeBackDuty, COUNTY, done=done.done)
-    assert "It may not be carried out yet." in await following(world, decision)
+    assert "to get their organisation’s approval" in await following(world, decision)
 
 
 async def test_somebody_else_does_not_say_that_the_approval_is_there(world):
@@ -89,9 +89,7 @@ async def test_whoever_lacks_the_authority_seeks_it_until_the_matter_is_taken_ag
     await world.vote(decision, COUNCIL)
     assert (await close(world, decision, by=COUNCIL)).result == "deferred"
     assert [(owners, clause) for _, owners, clause in await owed(world)] == [((CCG,), "5.2")]
-    assert "Until then, these members ask their organisations for authority" in await following(
-        world, decision, COUNCIL
-    )
+    assert "to get authority from their organisation" in await following(world, decision, COUNCIL)
 
 
 async def test_the_approval_is_owed_by_the_successor_of_the_member_who_said_it_was_needed(world):

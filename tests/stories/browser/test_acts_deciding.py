@@ -121,7 +121,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             fills={"text": "That we open a second clinic, in May."},
             sees=(f"cluster-{YEAR}-5 replaces cluster-{YEAR}-4",),
         ),
-        Step(who=GP, sees=(f"Withdrawn: corrected as cluster-{YEAR}-5",)),
+        Step(who=GP, sees=(f"Withdrawn, and corrected as cluster-{YEAR}-5",)),
         Step(who=GP, types="/quorate money", shows=("three quarters of the members, and a signatory",)),
         Step(who=DENTIST, on=(f"cluster-{YEAR}-5", "in favour to carry"), taps="decision.needed", keeps=True),
         Step(who=DENTIST, at=OPEN, taps="money.say", fills={"reason": "It pays rent."}, sees=("Recorded",)),
@@ -135,7 +135,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
 
 AFTER_THE_CLOSE = (
     Step(who=GP, on=(f"cluster-{YEAR}-5", "It can go to the next meeting"), taps="agenda.bring"),
-    Step(who=GP, sees=("It is on the agenda of the meeting on",)),
+    Step(who=GP, sees=("Added to the agenda for",)),
     Step(
         who=DENTIST,
         types=f"/quorate object cluster-{YEAR}-5",
@@ -177,7 +177,7 @@ def agreement_first(day: str) -> tuple[Step, ...]:
             sees=("Response recorded",),
         ),
         Step(who=LEAD, **where, types="/quorate move-on"),
-        Step(who=LEAD, **where, sees=(TALK, "has moved on to the vote")),
+        Step(who=LEAD, **where, sees=(TALK, "has moved to a vote")),
         *(
             Step(who=name, **where, on=(TALK, "Votes stay hidden"), taps=choice)
             for choice, names in votes.items()
@@ -194,7 +194,7 @@ AFTER_THE_TIE = (
     Step(
         who=LEAD,
         at=MESSAGES,
-        on=("Please confirm that the vote on",),
+        on=("Confirm the result",),
         taps="result.confirm",
         fills={"note": "All in order."},
         shows=("was in order",),
@@ -202,13 +202,13 @@ AFTER_THE_TIE = (
     Step(
         who=SIGNATORY,
         at=MESSAGES,
-        on=("A second clinic", "Please sign"),
+        on=("A second clinic", "Signature needed"),
         taps="signature.decline",
         fills={"reason": "It is not in the budget."},
         shows=("Recorded",),
     ),
     Step(who=GP, at="general", sees=("has declined to sign",)),
-    Step(who=LEAD, at="general", types="/quorate decisions", sees=("Register of decisions", TALK)),
+    Step(who=LEAD, at="general", types="/quorate decisions", sees=("Decision log", TALK)),
     Step(who=GP, at=HOME, taps="home.votes", shows=("Your votes",)),
 )
 
@@ -226,7 +226,7 @@ def second_tie(day: str) -> tuple[Step, ...]:
     return (
         Step(who=LEAD, types="/quorate open", fills=fills | {"date": day}, sees=("Vote started",)),
         Step(who=LEAD, **where, types=f"/quorate move-on {ref}"),
-        Step(who=LEAD, **where, sees=(ref, "has moved on to the vote")),
+        Step(who=LEAD, **where, sees=(ref, "has moved to a vote")),
         *(
             Step(who=name, **where, on=(ref, "Votes stay hidden"), taps=choice)
             for choice, names in votes.items()

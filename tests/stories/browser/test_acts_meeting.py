@@ -152,7 +152,7 @@ def at_it(after: str) -> tuple[Step, ...]:
         Step(who=LEAD, at=OPEN, taps="abstain.ask", fills=abstains, shows=("has been asked to abstain",)),
         Step(who="Nia Cadwaladr", at=MESSAGES, sees=("asks you to abstain", "Your shop sells the vaccine.")),
         Step(who=LEAD, at=MESSAGES, on=("You have asked", "to abstain"), taps="item.rule.take-part"),
-        Step(who="Nia Cadwaladr", at=MESSAGES, sees=("You may vote on “Flu clinics” after all",)),
+        Step(who="Nia Cadwaladr", at=MESSAGES, sees=("You can vote after all",)),
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("Now: Flu",)),
         Step(who=LEAD, at=OPEN, taps="meeting.put", fills=put, shows=("Voting is open",)),
         *votes,

@@ -82,7 +82,7 @@ async def _activate(window):
     await window.page.locator("[data-role=confirm]").click()
     await expect(asked).to_contain_text("has approved it")
     await window.go("general")
-    await window.tap(await window.sees("Blaenau Cluster now decides in this channel"), "practice.begin")
+    await window.tap(await window.sees("Blaenau Cluster now takes its decisions in this channel"), "practice.begin")
     await window.tap(await window.sees("Practice vote", "Tea and biscuits"), "practice.end")
     await window.sees("Practice vote ended", "Nobody took part")
     await window.type("/quorate members")

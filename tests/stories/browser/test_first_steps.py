@@ -36,7 +36,7 @@ async def test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_rat
     await page.locator('[data-action-id="ratification.ratified"]').click()
     await page.locator("dialog [data-role=submit]").click()
     await expect(guide).to_contain_text("You have seen a decision through")
-    await expect(page.locator("#messages")).to_contain_text("It may be carried out")
+    await expect(page.locator("#messages")).to_contain_text("Carried and final")
 
 
 async def test_the_first_steps_can_be_put_away_and_brought_back(page):

@@ -13,7 +13,7 @@ VOTERS = (
     *("U0LEAD", "U0GP", "U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MEDICINES"),
     *("U0THIRDSECTOR", "U0MENTALHEALTH", "U0SENIORMANAGER"),
 )
-REQUEST = ("Record how much was already committed",)
+REQUEST = ("Record what was already committed",)
 
 
 async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit):

@@ -24,7 +24,7 @@ async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, 
     await window.picture("restored-refused")
     await window.become("Carys Llewellyn")
     await window.go(MESSAGES)
-    held = await window.sees("stands still")
+    held = await window.sees("is paused")
     await window.picture("restored-asked")
     await held.locator('[data-action-id="record.accept"]').click()
     await window.page.locator("[data-role=confirm]").click()

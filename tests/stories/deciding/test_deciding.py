@@ -48,7 +48,7 @@ async def test_the_lead_decides_urgently_and_every_member_is_told_why_at_once(wo
     for member in set(SEATS.values()) - {"U0LEAD"}:
         told = await workspace.told(member, "Chair’s action taken")
         assert "The vaccines are thawing." in told["text"]
-    await workspace.told("U0SIGNATORY", "please sign")
+    await workspace.told("U0SIGNATORY", "Signature needed urgently")
 
 
 async def test_a_deadline_is_never_moved_and_the_matter_opens_again_with_everything_filled_in(workspace):
@@ -140,12 +140,12 @@ async def tie_after_seeking_agreement(workspace):
     await opens(workspace, GENERAL)
     card = await general_card(workspace, "0 of 12 have responded")
     await workspace.slack.press("U0GP", GENERAL, card["ts"], "consensus.agree")
-    await workspace.told("U0GP", "You agree with")
+    await workspace.told("U0GP", "You agreed.")
     await workspace.slack.command("U0DENTAL", GENERAL, "/quorate concern")
     await workspace.fill_in("U0DENTAL", words="Who will staff it?")
     await general_card(workspace, "2 of 12 have responded. Goes to a vote unless everyone agrees. 1 concern raised")
-    await workspace.answer("U0LEAD", "has a concern about", "consensus.vote")
-    await general_card(workspace, "has moved on to the vote")
+    await workspace.answer("U0LEAD", "has raised a concern", "consensus.vote")
+    await general_card(workspace, "has moved to a vote")
     await workspace.answer("U0GP", "This has moved to a vote", "vote.for")
     for voter, choice in (
         ("U0LEAD", "for"),
@@ -162,16 +162,16 @@ async def tie_after_seeking_agreement(workspace):
 
 async def test_the_chair_declines_the_casting_vote_and_the_card_says_so(workspace):
     await tie_after_seeking_agreement(workspace)
-    await workspace.answer("U0LEAD", "It is tied, 3 for and 3 against", "casting.decline")
+    await workspace.answer("U0LEAD", "Casting vote needed", "casting.decline")
     await general_card(workspace, "the vote was tied and the casting vote was declined")
     await workspace.told("U0LEAD", "The casting vote was declined")
 
 
 async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(workspace):
     await tie_after_seeking_agreement(workspace)
-    await workspace.answer("U0LEAD", "It is tied, 3 for and 3 against", "casting.for")
+    await workspace.answer("U0LEAD", "Casting vote needed", "casting.for")
     await general_card(workspace, "gave the casting vote")
-    await workspace.answer("U0LEAD", "Please confirm that the vote on", "result.confirm")
+    await workspace.answer("U0LEAD", "Confirm the result", "result.confirm")
     await workspace.fill_in("U0LEAD", note="All in order.")
     await general_card(workspace, "that the vote was in order")
 
@@ -182,10 +182,10 @@ async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_l
     for voter in ("U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH"):
         await workspace.tap(voter, "vote.for")
     await workspace.card_says("10 of 12 have voted")
-    await workspace.told("U0LEAD", "Please rule before")
+    await workspace.told("U0LEAD", "Ruling needed")
     close = next(one for one in await workspace.moments() if one.endswith(":close"))
     await workspace.move(moment=close)
-    result = await workspace.said("Not decided yet, waiting for a ruling: ")
+    result = await workspace.said("Result awaiting a ruling: ")
     assert "Carys Llewellyn has been asked to rule on it." in result["text"]
 
     def questions():
@@ -198,10 +198,10 @@ async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_l
     assert not any("signature.sign" in workspace.slack.actions(m) for m in workspace.slack.dms("U0SIGNATORY"))
     first = questions()[0]
     await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), first["ts"], "conflict.rule.take-part")
-    await workspace.said("The result is now: Carried")
+    await workspace.said("Result: Carried")
     await workspace.card_says("Carried, not yet final")
     await workspace.told("U0DENTAL", "You count in")
-    await workspace.told("U0SIGNATORY", "Please sign")
+    await workspace.told("U0SIGNATORY", "Signature needed")
     await workspace.until(lambda: not any(map(workspace.slack.actions, questions())), "no button that is dead")
 
 
@@ -234,7 +234,7 @@ async def test_a_vote_without_a_quorum_goes_on_the_next_agenda_by_one_tap_of_a_m
     result = await workspace.said("It can go to the next meeting")
     assert workspace.slack.actions(result) == ["decision.explain", "agenda.bring"]
     await workspace.slack.press("U0GP", CHANNEL, result["ts"], "agenda.bring")
-    assert answered(workspace, "U0GP", CHANNEL, "It is on the agenda of the meeting on")
+    assert answered(workspace, "U0GP", CHANNEL, "Added to the agenda for")
     await workspace.slack.press("U0DENTAL", CHANNEL, result["ts"], "decision.explain")
     await workspace.slack.press_view("U0DENTAL", "agenda.bring")
-    assert "It is already on the agenda of the meeting on" in page(workspace, "U0DENTAL")
+    assert "This is already on the agenda for" in page(workspace, "U0DENTAL")

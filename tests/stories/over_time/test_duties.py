@@ -41,7 +41,7 @@ async def test_a_plan_is_owed_said_to_be_done_and_taken_back(workspace):
         "Produce the spending plan"
         not in (await listed(workspace, "U0LEAD"))["text"].split("what everybody has to do")[0]
     )
-    await workspace.answer("U0LEAD", "says that this is done", "duty.undo")
+    await workspace.answer("U0LEAD", "task as done", "duty.undo")
     await workspace.told("U0LEAD", "This was taken back")
     assert (
         "Produce the spending plan for the year"

@@ -87,7 +87,7 @@ def test_the_card_and_whoever_rules_are_warned_when_more_than_a_third_may_not_vo
     warning = "More than a third of members could not vote because of an interest: 5 of 12 (clause 3.2.7)."
     told = asking.conflict_ruling(few, {"conflict": ruled.id}, SAY).text
     assert warning in card(few, SAY).text
-    assert f"{warning} If too few are left to decide it fairly, it can be withdrawn" in told
+    assert f"{warning} If too few are left to decide fairly, you can withdraw" in told
     enough = dataclasses.replace(few, outlook=b.outlook())
     assert (
         "third of the members"

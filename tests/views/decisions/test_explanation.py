@@ -37,9 +37,9 @@ def test_a_clause_is_quoted_once_with_the_numbers_that_the_body_filled_in():
 
 def test_the_explanation_gives_the_clauses_and_how_doubtful_words_were_read():
     said = read(pages.explanation(b.closed(outcome=carried()), SAY)["blocks"])
-    clauses = said.index("The clauses, in their own words")
+    clauses = said.index("Clauses applied")
     assert any(line.startswith("- 3.1.1: “A quorum shall consist of") for line in said[clauses:])
-    readings = said.index("How unclear words of the terms were read")
+    readings = said.index("How the rules were interpreted")
     assert (
         "- A recused member leaves the head count and the base; the quorum that is needed does not shrink. (clause 3.2.7)"
         in said[readings:]

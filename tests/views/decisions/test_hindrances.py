@@ -152,7 +152,7 @@ def test_whoever_presides_and_whoever_opened_it_can_open_a_disputed_decision_aga
 def test_card_and_result_say_that_nobody_may_sign_and_who_names_somebody(draw):
     drawn = draw(unsigned(), SAY)
     assert NOBODY in drawn.text
-    assert "has to sign it" not in drawn.text
+    assert "to sign by" not in drawn.text
 
 
 def test_those_who_name_a_signatory_get_the_form_for_it_and_whoever_presides_only_the_news():

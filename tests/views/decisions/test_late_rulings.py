@@ -41,7 +41,7 @@ def asked(brief):
 
 
 def test_the_result_says_that_it_waits_for_whom_and_by_which_clause():
-    assert read(result(undetermined(), SAY).blocks)[0].startswith("Not decided yet, waiting for a ruling: ")
+    assert read(result(undetermined(), SAY).blocks)[0].startswith("Result awaiting a ruling: ")
     said = read(pages.explanation(undetermined(), SAY)["blocks"])
     assert any(
         "Dental Collaborative Lead declared an interest. There is no ruling yet, and the result depends on it (clause 3.2.7)"
@@ -106,7 +106,7 @@ def test_a_duty_to_rule_after_the_close_has_the_same_two_buttons():
     ("brief", "says"),
     [
         (b.closed(conflicts=(b.conflict(asked=None),)), "you need do nothing"),
-        (b.closed(conflicts=(b.conflict(asked=None, ruling=Ruling.SPEAK),)), "has been ruled on: speak, but not vote"),
+        (b.closed(conflicts=(b.conflict(asked=None, ruling=Ruling.SPEAK),)), "can speak but not vote"),
         (
             b.opened(conflicts=(b.conflict(asked=None),), state=DecisionState.WITHDRAWN, outlook=None),
             "Voting has closed",
@@ -124,8 +124,8 @@ def test_the_channel_and_the_member_hear_what_the_ruling_made_of_the_result(ruli
     data = {"conflict": "C000000001", "ruling": ruling, "of_seat": "dental", "by": "U0LEAD"}
     told, own = (RENDER[kind](b.closed(), data, SAY).text for kind in ("ruling-given", "ruled-after-close"))
     assert ("Dental Collaborative Lead counts (" in told, "You count in" in own) == (counted, counted)
-    assert "The result is now: Carried, not yet final" in told
-    assert "The result is now: Carried, not yet final" in own
+    assert "Result: Carried, not yet final" in told
+    assert "Result: Carried, not yet final" in own
 
 
 def test_views_of_a_member_with_a_conflict_say_so_and_who_is_to_leave_is_offered_none():

@@ -46,7 +46,7 @@ def test_whoever_has_no_vote_is_never_said_not_to_have_answered():
     """The Executive Sponsor and joint posts sit there without a vote, and a lead votes for the rest."""
     outcome = dataclasses.replace(b.CARRIED, findings=())
     told = read(pages.explanation(b.closed(outcome=outcome, **planning_group("county-director")), SAY)["blocks"])
-    silent = [line for line in told[told.index("Did not answer") + 1 :] if line.startswith("- ")]
+    silent = [line for line in told[told.index("Did not vote") + 1 :] if line.startswith("- ")]
     quorate = b.outlook(quorate=True, missing_heads=0, missing_offices=())
     page = read(pages.needed(b.opened(outlook=quorate, **planning_group("county-director")), SAY)["blocks"])
     needed = page[page.index("Yet to vote") + 1]

@@ -17,7 +17,7 @@ def test_the_register_gives_each_decision_its_state_and_a_button():
     ]
     drawn = register(lines, SAY)
     assert read(drawn.blocks) == [
-        "Register of decisions",
+        "Decision log",
         "- cluster-2026-3, “Wound-care clinic”: Financial, £12,500. Open for votes until Tuesday 1 December 2026 at 17:00 GMT.",
         (
             "- cluster-2026-3, “Clinic”: Financial, £12,500. Carried, but not final: it still needs the authorised signatory’s "

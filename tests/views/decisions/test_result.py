@@ -11,10 +11,12 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Ballot, Channel, Choice, Proxy, Record
+from bot.services.common.redaction import redact
 from bot.services.read_models.decision import Via
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import choices, result, told_once
+from bot.views.decisions.wording import following
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from tests.views import briefs as b
@@ -40,67 +42,12 @@ def explained(brief):
     return read(pages.explanation(brief, SAY)["blocks"])
 
 
-def test_the_channel_reads_first_how_it_ended_and_then_what_comes_next():
-    outcome = carried()
-    drawn = result(
-        b.closed(outcome=outcome, signatories=("U0SIGNATORY",), names={"U0SIGNATORY": "Alun Griffiths"}), SAY
-    )
-    assert read(drawn.blocks) == [
-        "Carried, not yet final: Wound-care clinic, £12,500",
-        "Alun Griffiths has to sign it. Until then it takes no effect, and no money may be committed.",
-        "The meeting on Thursday 14 January 2027 has to ratify it, or the decision ends.",
-        "For 9, against 1, abstained 1.",
-        "cluster-2026-3",
-    ]
-    assert [one["action_id"] for one in buttons(drawn.blocks)] == ["decision.explain"]
-
-
-def test_a_carried_decision_is_explained_clause_by_clause():
-    outcome = carried()
-    said = explained(b.closed(outcome=outcome, announced=outcome))
-    assert said[: said.index("The clauses, in their own words")] == [
-        "Wound-care clinic: £12,500",
-        "Carried, but not final: it still needs the authorised signatory’s signature and ratification at the next meeting.",
-        "What happens next",
-        "- An authorised signatory has to sign it. Until then it takes no effect, and no money may be committed.",
-        "- The meeting on Thursday 14 January 2027 has to ratify it, or the decision ends.",
-        "Why",
-        "- For 9, against 1, abstained 1.",
-        "- Decided between meetings, as the rules allow (clause 3.2.6).",
-        (
-            "- Dental Collaborative Lead could not vote because of an interest, and did not count towards the quorum or the majority "
-            "(clause 3.2.7)."
-        ),
-        "- Allied Health Professional Collaborative Lead voted by proxy, which does not count towards the quorum (clause 3.2.2).",
-        "- The quorum needs Cluster Lead or their deputy, who has taken part (clause 3.1.1).",
-        "- 10 took part. Half of 12 is 6, so 6 were needed for a quorum (clause 3.1.1).",
-        "- 9 of 11 in favour. 75% of 11 is 8.25, so 9 were needed (clause 3.2.4).",
-        "- Subject to ratification at the next meeting (clauses 3.2.6, 5.1).",
-        "- An authorised signatory must sign (clause 3.2.4).",
-        "Who voted how",
-        "- Cluster Lead: For",
-        "- General Practice Collaborative Lead: For",
-        "- Community Pharmacy Collaborative Lead: For",
-        "- Optometry Collaborative Lead: For (through a deputy)",
-        "- Community Nursing Collaborative Lead: For",
-        "- Allied Health Professional Collaborative Lead: For (by proxy)",
-        "- Third Sector representative: For",
-        "- Mental Health Services representative: For",
-        "- Medicines Management representative: For",
-        "- Primary, Community & Therapies Services Senior Manager: Against",
-        "- Cluster Development Manager: Abstain",
-    ]
-
-
-def test_a_rule_that_is_not_met_says_so_first():
+def test_the_test_that_failed_comes_first():
     short = Record(decision_class="financial", channel=Channel.REMOTE, ballots=(Ballot(seat="gp", choice=Choice.FOR),))
-    outcome = decide(b.terms(), short)
-    brief = b.closed(outcome=outcome, seats=b.seats(voted={"gp": Choice.FOR}))
-    said = explained(brief)
-    assert read(result(brief, SAY).blocks)[0] == "No decision, as there was no quorum: Wound-care clinic, £12,500"
-    assert "- Not met: The quorum needs Cluster Lead or their deputy, who has not taken part (clause 3.1.1)." in said
-    assert "- Nothing is to be carried out. It can go to the next meeting, or be opened again." in said
-    assert said[said.index("Did not answer") + 1] == "- Cluster Lead"
+    lines = explained(b.closed(outcome=decide(b.terms(), short), seats=b.seats(voted={"gp": Choice.FOR})))
+    assert next(line for line in lines if line.endswith(" met")) == "Quorum: not met"
+    assert any(line.startswith("Not met:") and "Cluster Lead" in line for line in lines)
+    assert lines[lines.index("Did not vote") + 1].startswith("Cluster Lead, ")
 
 
 def test_what_was_not_met_is_the_first_reason_of_a_decision_that_was_lost():
@@ -119,8 +66,8 @@ def test_the_meeting_that_has_come_is_said_to_have_been_asked_and_no_later_one()
     later = replace(b.MEETING, held_at=b.MEETING.held_at + timedelta(days=28))
     brief = b.closed(outcome=carried(signed=True), asked_meeting=b.MEETING, next_meeting=later)
     text = result(brief, SAY).text
-    assert "The meeting on Thursday 14 January 2027 has been asked to ratify it." in text
-    assert "February" not in text
+    assert "subject to ratification on Thu 14 Jan 2027" in text
+    assert "Feb" not in text
 
 
 @pytest.mark.parametrize(("pence", "shown"), [(None, False), (0, False), (1, True)])
@@ -130,21 +77,11 @@ def test_an_amount_is_shown_where_there_is_one(pence, shown):
 
 def test_who_said_that_no_money_is_committed_is_named_on_the_card_and_in_the_explanation():
     none = {"decision_class": "ordinary", "amount_pence": 0}
-    assert "It commits no money, says @U0LEAD" in " ".join(explained(b.closed(**none)))
+    assert "@U0LEAD says it involves no spending" in " ".join(explained(b.closed(**none)))
     none["names"] = {"U0LEAD": "Carys Llewellyn"}
     said = "Proposed by Carys Llewellyn, who says it involves no spending"
     assert said in " ".join(read(card(b.opened(**none), SAY).blocks))
     assert said not in " ".join(read(card(b.opened(**none | {"amount_pence": None}), SAY).blocks))
-
-
-@pytest.mark.parametrize("ended", list(Result))
-def test_every_result_says_what_happens_next(ended):
-    outcome = dataclasses.replace(b.CARRIED, result=ended, waiting_for=frozenset(), findings=())
-    brief = b.closed(outcome=outcome)
-    said = explained(brief)
-    told = said[said.index("What happens next") + 1]
-    assert told.startswith("- ")
-    assert told.removeprefix("- ") in read(result(brief, SAY).blocks)
 
 
 def test_of_two_quorums_only_the_one_that_is_needed_to_decide_is_told():
@@ -172,7 +109,7 @@ def test_each_vote_is_told_with_the_name_of_whoever_chose():
 
 @pytest.mark.parametrize(
     ("against", "said"),
-    [(3, "For 4, against 3, abstained 0. 7 of 12 were needed."), (4, "For 4, against 4, abstained 0.")],
+    [(3, "£12,500 · 4 for, 3 against (7 needed)"), (4, "£12,500 · 4 for, 4 against (7 needed)")],
 )
 def test_where_more_voted_for_than_against_and_it_was_lost_the_result_says_how_many_were_needed(against, said):
     counts = {"votes_for": 4, "votes_against": against, "abstentions": 0, "needed": 7, "base": 12}
@@ -180,52 +117,16 @@ def test_where_more_voted_for_than_against_and_it_was_lost_the_result_says_how_m
     assert said in read(result(b.closed(outcome=lost), SAY).blocks)
 
 
-def test_a_tie_asks_for_the_casting_vote():
-    tied = dataclasses.replace(
-        b.CARRIED, result=Result.TIED, waiting_for=frozenset({Waiting.CASTING_VOTE}), findings=()
-    )
-    said = read(result(b.closed(outcome=tied, presiding="U0LEAD", names={"U0LEAD": "Carys Llewellyn"}), SAY).blocks)
-    assert "Carys Llewellyn is asked for the casting vote." in said
-    assert "The Lead is asked for the casting vote." in read(result(b.closed(outcome=tied), SAY).blocks)
-
-
-def test_a_declined_signature_is_said_to_be_still_needed():
-    brief = b.closed(outcome=carried(signed=False), signature=b.signature(signed=False, reason="No budget code."))
-    said = read(result(brief, SAY).blocks)
-    assert said[1] == (
-        "@U0SIGNATORY has declined to sign. Until it is signed it takes no effect, and no money may be committed."
-    )
-
-
-def test_a_decision_that_waits_for_ratification_alone_takes_effect_provisionally():
-    outcome = carried(signed=True)
-    said = read(result(b.closed(outcome=outcome), SAY).blocks)
-    assert said[1] == (
-        "The meeting on Thursday 14 January 2027 has to ratify it, or the decision ends. "
-        "Until then it takes effect provisionally."
-    )
-
-
 def test_a_decision_taken_by_one_person_alone_counts_no_votes():
     alone = decide(b.terms(), Record(decision_class="ordinary", channel=Channel.URGENT, decided_by="lead"))
     brief = b.closed(outcome=alone, channel=Channel.URGENT, seats=b.seats())
     said = explained(brief)
-    assert read(result(brief, SAY).blocks)[0] == "Decided urgently: Wound-care clinic, £12,500"
+    assert read(result(brief, SAY).blocks)[0] == "✅ Decided by chair’s action"
     assert (
-        said[said.index("Why") + 1]
+        said[said.index("Rules applied") + 1]
         == "- Cluster Lead can take chair’s action when a decision is urgent (clause 3.2.8)."
     )
-    assert "Did not answer" not in said
-
-
-def test_a_notice_to_one_person_is_short_and_leads_to_the_rest():
-    outcome = carried()
-    drawn = RENDER["result-notice"](b.closed(outcome=outcome), {}, SAY)
-    said = read(drawn.blocks)
-    assert said[0] == "Carried, not yet final: Wound-care clinic, £12,500"
-    assert said[1].startswith("An authorised signatory has to sign it.")
-    assert said[2] == "For 9, against 1, abstained 1."
-    assert [one["action_id"] for one in buttons(drawn.blocks)] == ["decision.explain"]
+    assert "Did not vote" not in said
 
 
 def test_a_chair_who_was_ruled_out_is_not_said_to_have_stayed_away():
@@ -249,4 +150,102 @@ def test_whoever_took_the_seat_since_the_opening_is_told_apart_in_the_result():
     shown = b.seats(voted={"gp": Choice.FOR, "dental": Choice.FOR})
     since = tuple(dataclasses.replace(one, since=one.seat == "dental") for one in shown)
     said = choices(b.closed(seats=since), SAY)
-    assert [("after the vote was opened" in one) for one in said] == ["Dental" in one for one in said]
+    assert [("after the vote opened" in one) for one in said] == ["Dental" in one for one in said]
+
+
+NAMES = {"U0SIGNATORY": "Alun Griffiths", "U0LEAD": "Carys Llewellyn", "U0DENTAL": "Huw Bevan"}
+FIGURES = "£12,500 · 9 for, 1 against, 1 abstention (9 needed)"
+SIGNED = "Signed by Alun Griffiths on 1 Dec"
+
+
+def ended(how, waits=(), **counts):
+    return replace(b.CARRIED, result=how, waiting_for=frozenset(waits), **{"findings": (), "abstentions": 0, **counts})
+
+
+STATES = {
+    "unsigned": (
+        {"outcome": carried(), "signatories": ("U0SIGNATORY",)},
+        ["⏳ Carried, not yet final", FIGURES, "Do not spend until this is signed."],
+        ["1. Alun Griffiths to sign by Tue 8 Dec", "2. Cluster to ratify on Thu 14 Jan"],
+    ),
+    "signed": (
+        {"outcome": carried(signed=True), "signature": b.signature()},
+        ["⏳ Carried, not yet final", FIGURES, "Spending can start, subject to ratification on Thu 14 Jan."],
+        [SIGNED],
+    ),
+    "final": (
+        {"outcome": carried(signed=True, ratified=True), "signature": b.signature(), "ratification": b.ratification()},
+        ["✅ Carried and final", FIGURES, SIGNED],
+        ["Ratified on 14 Jan"],
+    ),
+    "declined": (
+        {"outcome": carried(signed=False), "signature": b.signature(signed=False)},
+        ["🛑 Signature declined", FIGURES, "Do not spend."],
+        ["Alun Griffiths declined to sign on 1 Dec, but can still sign.", "Cluster to ratify on Thu 14 Jan"],
+    ),
+    "not carried": (
+        {"outcome": ended(Result.LOST, votes_for=8, votes_against=3)},
+        ["❌ Not carried", "£12,500 · 8 for, 3 against (9 needed)"],
+        [],
+    ),
+    "inquorate": (
+        {"outcome": ended(Result.INQUORATE, present=5)},
+        ["⚠️ No decision: not quorate", "£12,500 · 5 members voted (6 needed)"],
+        ["The proposal can go to the meeting on Thu 14 Jan or to a new vote."],
+    ),
+    "tie falls": (
+        {"outcome": ended(Result.LOST, votes_for=6, votes_against=6, needed=7)},
+        ["❌ Tied, so not carried", "£12,500 · 6 for, 6 against"],
+        ["There is no casting vote."],
+    ),
+    "tied": (
+        {"outcome": ended(Result.TIED, [Waiting.CASTING_VOTE], votes_for=3, votes_against=3, needed=None)},
+        ["⏳ Tied", "£12,500 · 3 for, 3 against"],
+        ["The Lead has the casting vote."],
+    ),
+    "ruling": (
+        {"outcome": ended(Result.UNDETERMINED, [Waiting.RULING]), "conflicts": (b.conflict(),)},
+        ["⏳ Result awaiting a ruling", "£12,500"],
+        ["Carys Llewellyn to rule on Huw Bevan’s interest"],
+    ),
+}
+
+
+@pytest.mark.parametrize("state", STATES)
+def test_each_state_of_the_result(state):
+    facts, (headline, *opening), rest = STATES[state]
+    brief = b.closed(names=NAMES, check="famous-lucky-bonnet-tunnel", **facts)
+    shown = result(brief, SAY.at(b.CLOSES))
+    assert read(shown.blocks) == [headline, "Wound-care clinic", *opening, *rest, "cluster-2026-3"]
+    extra = ["agenda.bring"] if state in {"not carried", "inquorate", "tie falls"} else []
+    assert [button["action_id"] for button in buttons(shown.blocks)] == ["decision.explain", *extra]
+    assert explained(brief)[-1] == "cluster-2026-3 · Verification code: famous-lucky-bonnet-tunnel"
+    assert read(RENDER["result-notice"](brief, {}, SAY.at(b.CLOSES)).blocks) == read(shown.blocks)
+
+
+@pytest.mark.parametrize("how", list(Result))
+def test_only_a_carried_decision_is_shown_as_carried_and_a_document_always_says_what_follows(how):
+    brief = b.closed(outcome=ended(how))
+    assert ("Carried" in result(brief, SAY).text) is (how is Result.CARRIED)
+    assert following(brief, brief.outcome, SAY)
+
+
+def test_a_confidential_result_has_no_title_in_its_notification_and_no_figures_in_the_channel():
+    brief = b.closed(confidential="Commercially sensitive")
+    assert result(brief, SAY).text == "Carried, not yet final: cluster-2026-3"
+    shown = " ".join(read(result(replace(redact(brief), withheld=True), SAY).blocks))
+    assert "Commercially sensitive" in shown
+    assert not any(secret in shown for secret in ("Wound", "£", "9 for", "spend"))
+
+
+def test_how_it_was_decided_puts_the_majority_first_and_quotes_its_clause():
+    lines = explained(b.closed(outcome=carried()))
+    first = lines.index("Majority: met")
+    assert lines[first + 1] == "9 of 11 in favour. 75% of 11 is 8.25, so 9 were needed."
+    assert lines[first + 2].startswith("> no less than 75% of members will secure a decision")
+    assert lines[first + 3 : first + 5] == [
+        "Quorum: met",
+        "10 took part, including the Lead. 6 were needed (clause 3.1.1).",
+    ]
+    assert "Allied Health Professional Collaborative Lead (by proxy)" in lines[lines.index("For (9)") + 1]
+    assert lines[lines.index("Abstain (1)") + 1] == "Cluster Development Manager"

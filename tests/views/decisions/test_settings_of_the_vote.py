@@ -66,7 +66,7 @@ def test_where_votes_are_never_shown_the_result_says_so_and_names_nobody_as_sile
     hidden = tuple(dataclasses.replace(seat, voted=None) for seat in b.closed().seats)
     said = whole(pages.explanation(b.closed(terms=under(shown="never"), seats=hidden), SAY))
     assert "Nobody’s choice is shown, then or later." in said
-    assert "Did not answer" not in said
+    assert "Did not vote" not in said
     assert "Nobody’s choice" not in whole(pages.explanation(b.closed(), SAY))
 
 

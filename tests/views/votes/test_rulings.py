@@ -28,7 +28,7 @@ def asked(**changes):
 
 
 def test_only_at_a_meeting_is_a_member_ruled_to_leave():
-    assert asked()[1] == ["May vote", "May speak, not vote", "Must take no part", "A deputy may vote instead"]
+    assert asked()[1] == ["Can vote", "May speak, not vote", "Must take no part", "A deputy may vote instead"]
     assert asked(channel=Channel.MEETING)[1] == [
         "Take part and vote",
         "Speak, but not vote",

@@ -62,7 +62,7 @@ def test_whoever_declined_can_still_sign_and_the_chair_is_told_so():
 def test_whoever_signed_or_declined_is_spoken_to_as_you(signed, offered):
     reader = b.reader("signatory")
     said, tapped, _ = as_read("signature-request", b.closed(signature=b.signature(signed=signed), reader=reader))
-    assert said[0].startswith(f"You have signed {IT}" if signed else f"You have declined to sign {IT}")
+    assert said[0].startswith(f"You signed on {IT}" if signed else f"You have declined to sign {IT}")
     assert tapped == offered
 
 
@@ -90,7 +90,7 @@ def test_what_the_meeting_decided_goes_to_the_channel_with_what_follows():
     seats = [seat.title for seat in b.terms().seats[:10] if seat.id != "dental"]
     assert said == [
         f"The meeting has ratified {IT}.",
-        "9 of 11 members were there; one voted against.",
+        "9 of 11 members were present; 1 voted against.",
         "Note: Minute 4",
         "Recorded by @U0LEAD on Thursday 14 January 2027.",
         "Nothing else is needed. It may be carried out.",

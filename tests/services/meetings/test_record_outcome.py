@@ -1,0 +1,95 @@
+"""Ratification around a meeting that is not run in Quorate: the notice, the prompts and "Record outcome"."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.rules.facts.findings import Refusal
+from bot.services.meetings.ratification_outcomes import (
+    Answer,
+    ItemOutcome,
+    PendingQuery,
+    RecordOutcomes,
+    find_pending,
+    record_outcomes,
+)
+from bot.text import words
+from bot.views.votes.outcome_form import render_form
+from tests.services.decisions.test_following_up import A_SECOND, LEAD, goes_to, london, show
+from tests.services.meetings.test_following import carried, prompted, state
+from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY
+from tests.views.reading import buttons, read
+
+AFTER = MEETING + timedelta(days=1)
+
+
+async def record(world, *outcomes, present=SEATS, who=LEAD):
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0]
+    return await world.do(
+        record_outcomes, RecordOutcomes, who, meeting=meeting.id, present=tuple(present), outcomes=outcomes
+    )
+
+
+async def test_the_chair_gets_one_notice_three_days_ahead(world):
+    await carried(world)
+    await goes_to(world, london(12, 7) - A_SECOND)
+    assert await world.parcels("ratification-notice") == []
+    await goes_to(world, MEETING - A_SECOND)
+    (notice,) = await world.parcels("ratification-notice")
+    blocks = (await show(world, notice)).blocks
+    assert (notice["to"], read(blocks)[0]) == (LEAD, "For ratification on Thu 10 Dec 2026")
+    assert f"Item {notice['data']['item']} on the agenda" in read(blocks)
+    assert [button["action_id"] for button in buttons(blocks)] == ["agenda.show", "decision.explain"]
+
+
+async def test_the_form_lists_attendance_and_preselects_nothing(world):
+    decision = await carried(world)
+    world.now = AFTER
+    pending = await world.ask(find_pending, PendingQuery, LEAD, about=decision)
+    fields = [block["element"] for block in render_form(pending, words())["blocks"] if block["type"] == "input"]
+    assert [field["type"] for field in fields] == ["checkboxes", "checkboxes", "radio_buttons"]
+    assert not any(key.startswith("initial") for field in fields for key in field)
+    with_votes = render_form(pending, words(), {f"outcome.{decision}": "votes"})
+    assert "Who voted against?" in read(with_votes["blocks"])
+    assert (await world.ask(find_pending, PendingQuery, PEOPLE["gp"], about=decision)).code == "not-the-recorder"
+
+
+async def test_consensus_needs_a_quorum_and_sets_the_attendance(world):
+    decision = await carried(world)
+    world.now = AFTER
+    agreed = ItemOutcome(decision=decision, answer=Answer.CONSENSUS)
+    assert list((await record(world, agreed, present=SEATS[:5])).errors) == ["present"]
+    assert isinstance(await record(world, agreed, who=PEOPLE["gp"]), Refusal)
+    assert [outcome for _, outcome in (await record(world, agreed, present=SEATS[:6])).outcomes] == ["ratified"]
+    assert await state(world, decision) == ("carried", {"signature"})
+    present = await world.look(lambda tx: tx.present_seats(tx.meetings(world.body)[0].id))
+    assert set(present) == set(SEATS[:6])
+
+
+async def test_nothing_is_recorded_if_one_outcome_breaks_the_rules(world):
+    first = await world.opened(title="Flu posters", text="Print posters for the flu clinics.")
+    await world.votes(first, SEATS)
+    second = await carried(world)
+    await world.close(first)
+    world.now = AFTER
+    short = ItemOutcome(decision=second, answer=Answer.VOTES, against=tuple(SEATS[:4]))
+    refused = ItemOutcome(decision=first, answer=Answer.REFUSED)
+    assert list((await record(world, refused, short)).errors) == [f"against.{second}"]
+    assert await world.parcels("not-ratified") == []
+    enough = ItemOutcome(decision=second, answer=Answer.VOTES, against=tuple(SEATS[:3]))
+    assert {outcome for _, outcome in (await record(world, refused, enough)).outcomes} == {"ratified", "refused"}
+    assert CHANNEL in {notice["to"] for notice in await world.parcels("not-ratified")}
+
+
+async def test_a_decision_that_was_not_reached_moves_to_the_next_meeting(world):
+    decision = await carried(world)
+    await world.meets(MEETING + timedelta(days=60))
+    await prompted(world, AFTER)
+    (prompt,) = await world.parcels("ratification-prompt")
+    await record(world, ItemOutcome(decision=decision, answer=Answer.NOT_REACHED), who=SECRETARY)
+    assert await state(world, decision) == ("carried", {"signature", "ratification"})
+    assert await prompted(world, AFTER + A_SECOND) == 0
+    blocks = (await show(world, prompt)).blocks
+    assert (read(blocks)[0], buttons(blocks)) == ("Ratification has moved to a later meeting.", [])
+    items = await world.look(lambda tx: tx.items(tx.meetings(world.body)[1].id))
+    assert decision in {item.decision for item in items}
