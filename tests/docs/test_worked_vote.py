@@ -35,7 +35,7 @@ async def test_the_worked_vote_ends_as_its_page_says(tmp_path):
         await workspace.move(to=(await workspace.moments("label"))["To the deadline"])
         await workspace.said("Carried, not yet final")
         await _asked(workspace, "U0SIGNATORY", "signature.sign")
-        await workspace.said("has signed")
+        await workspace.said("Signed by")
         await workspace.move(to=(await workspace.moments("label"))["To the next meeting (cluster)"])
         await workspace.told("U0LEAD", "is due to start")
 

@@ -45,7 +45,7 @@ _STORIES = {
     """,
     "test_the_whole_story_of_a_remote_financial_decision": """
         /explain /help /open alternate.accept alternate.send alternate.send+ conflict.declare interest.submit+
-        conflict.rule.speak decision.explain ratification.ratified ratification.ratified+ signature.sign
+        conflict.rule.speak decision.explain ratification.record ratification.record+ signature.sign
     """,
     "test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both": """
         /language channel.language.both

@@ -159,18 +159,20 @@ async def _sign_and_ratify(workspace):
     await workspace.move(seconds=4 * 24 * 3600)
     prompt = await workspace.until(
         lambda: next(
-            (m for m in workspace.slack.dms("U0LEAD") if "ratification.ratified" in workspace.slack.actions(m)), None
+            (m for m in workspace.slack.dms("U0LEAD") if "ratification.record" in workspace.slack.actions(m)), None
         ),
         "a ratification prompt",
     )
-    await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), prompt["ts"], "ratification.ratified")
-    alone = await workspace.fill_in("U0LEAD", present=["lead"], note="Minute 7")
-    assert alone.errors == {
-        "present": "1 took part. Half of 12 is 6, so 6 were needed for a quorum (clause 3.1.1).",
-    }
-    there = ["lead", "gp", "pharmacy", "nursing", "ahp", "medicines", "development-manager"]
-    await workspace.fill_in("U0LEAD", present=there, note="Minute 7")
-    await workspace.said("7 of 11 members were present; no one voted against.")
+    await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), prompt["ts"], "ratification.record")
+    blocks = workspace.slack.view("U0LEAD")["blocks"]
+    outcome = next(block["block_id"] for block in blocks if block.get("block_id", "").startswith("outcome."))
+    alone = await workspace.fill_in("U0LEAD", present=["lead"], **{outcome: "consensus"})
+    assert "6 were needed for a quorum" in alone.errors["present"]
+    there = ["lead", "gp", "pharmacy", "nursing", "ahp", "optometry"]
+    await workspace.fill_in("U0LEAD", present=there, **{outcome: "votes"})
+    assert "Who voted against?" in str(workspace.slack.view("U0LEAD"))
+    await workspace.fill_in("U0LEAD", present=there, **{outcome: "votes"})
+    await workspace.said("Carried and final")
 
 
 async def _register_and_proof(workspace):

@@ -19,7 +19,7 @@ from bot.views.messages import RENDER
 from bot.views.votes import decision_forms, rulings
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState
-from tests.views import acting_briefs, decision_briefs, duty_briefs, interest_briefs, vote_briefs
+from tests.views import acting_briefs, decision_briefs, duty_briefs, interest_briefs, result_briefs, vote_briefs
 from tests.views import briefs as b
 from tests.views.votes.together import asked_together
 
@@ -145,6 +145,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "statement-shared": {"statement": "S000000002"},
         "casting-given": {"by": "U0LEAD", "choice": "for"},
         "vote-opened": {"by": "U0LEAD"},
+        "ratification-notice": {"meeting": "M0", "held_at": "2026-12-10T14:00:00+00:00", "item": 4},
         "not-ratified": {"held_at": "2026-12-10T14:00:00+00:00", "chair": "U0LEAD"},
         "vote-recorded": {"ballot": "7Q3F-2K"},
         "recorded-receipt": {"ballot": "7Q3F-2K", "choice": "for"},
@@ -198,6 +199,7 @@ def messages(own: str):
         yield f"{kind} (no decision)", drawn
     yield from vote_briefs.messages(own, SAY)
     yield "register", register([line(own), line(own, amount_pence=None)] * 20, SAY)
+    yield from result_briefs.messages(own)
     yield "register of nothing", register([], SAY)
     yield from acting_briefs.messages(own)
     yield from duty_briefs.messages(own)
@@ -227,6 +229,7 @@ def views(own: str):
         for noted in (True, False):
             asked = b.asked(noted=noted)
             yield f"ratify {ratified}, {noted}", decision_forms.ratify(over, SAY, ratified=ratified, asked=asked)
+    yield from result_briefs.views(own)
     allowed = {"may_open": Finding(code="in-order", met=True), "earliest": b.CLOSES, "zone": "Europe/London"}
     opening = OpeningBrief(body=b.body(name=own), terms=b.terms(), **allowed)
     yield "opening", opening_form.opening([opening], SAY)

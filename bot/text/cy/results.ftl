@@ -506,6 +506,7 @@ ratification-recorded-done = { $ratified ->
  }
 ratification-waits-done = Cofnodwyd. Mae’r canlyniad yn dibynnu ar ddyfarniad, ac mae’r cais wedi’i anfon.
 not-ratified-stop = Stopiwch: heb ei gadarnhau
+not-ratified-summary = Stopiwch: ni chafodd { $decision } ei gadarnhau ({ $date }).
 not-ratified-by = Cyfarfod { $body }, { $date }
 not-ratified-what = Nid oes awdurdod i weithredu na gwario ymhellach.
 not-ratified-tell = Rhowch wybod i { $who } am unrhyw beth sydd eisoes wedi’i ymrwymo.

@@ -388,7 +388,7 @@ ruled-after-close-in = You count in the result, with any vote you cast.
 ruled-after-close-out = You do not count in the result, nor does any vote cast for you.
 ruling-given-in = { $who } has ruled that { $seat } counts.
 ruling-given-out = { $who } has ruled that { $seat } does not count.
-ruling-given-result = Result: { $result }.
+ruling-given-result = Outcome: { $result }.
 
 ## Earlier rulings, and changing one
 
@@ -534,6 +534,7 @@ ratification-recorded-done = { $ratified ->
  }
 ratification-waits-done = Recorded. The outcome depends on a ruling, which has been requested.
 not-ratified-stop = Stop: not ratified
+not-ratified-summary = Stop: { $decision } was not ratified on { $date }.
 not-ratified-by = { $body } meeting, { $date }
 not-ratified-what = No further action or spending is authorised.
 not-ratified-tell = Tell { $who } about anything already committed.

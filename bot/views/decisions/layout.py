@@ -43,7 +43,8 @@ def compose(
 ) -> Message:
     """Build a message from its lead, the title with a line of `facts` below it, and its other parts."""
     if isinstance(lead, Heading):
-        top, opening = header(f"{lead.icon} {lead.text}".strip()), f"{lead.text}: {title}"
+        top = header(f"{lead.icon} {lead.text}".strip())
+        opening = f"{lead.text} {title}" if lead.text.endswith("?") else f"{lead.text}: {title}"
     else:
         top, opening = section(strong(lead)), f"{lead} {title}"
     subject = [section(strong(title), join_facts(*facts))] if title else []

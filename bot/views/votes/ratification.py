@@ -6,14 +6,14 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.text import Words, own, strong
-from bot.views.components.blocks import Block, Message, actions, button, primary, section
+from bot.views.components.blocks import Block, Message, actions, button, primary, section, top_text
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import kept
 from bot.views.decisions.hindrances import objections
 from bot.views.decisions.layout import MAX_NAME, Heading, compose_about, get_committee_word, get_cost, get_title
 from bot.views.decisions.next_steps import on_whom
-from bot.views.decisions.titles import by_names
+from bot.views.decisions.titles import by_names, in_short
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -63,7 +63,8 @@ def _render_prompt(brief: DecisionBrief, words: Words, lead: str, intro: str, *r
     doubts = objections(brief, words)
     shown = compose_about(brief, words, Heading(lead), doubts, actions("ratification", *row))
     heading, _, *rest = shown.blocks
-    return Message(shown.text, [heading, section(intro, strong(get_title(brief, words))), *rest])
+    text = f"{shown.text}\n{top_text([intro])}" if brief.answered else shown.text
+    return Message(text, [heading, section(intro, strong(get_title(brief, words))), *rest])
 
 
 def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
@@ -90,7 +91,10 @@ def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Messag
     is_chair = brief.reader is not None and brief.reader.person.id == chair
     tell = words.say("not-ratified-tell", who=by_names(brief, [chair], words)) if chair and not is_chair else ""
     facts = [get_cost(brief, words), words.say("not-ratified-by", body=get_committee_word(brief, words), date=day)]
-    return compose_about(brief, words, lead, strong(words.say("not-ratified-what")), tell, row, facts=facts)
+    shown = compose_about(brief, words, lead, strong(words.say("not-ratified-what")), tell, row, facts=facts)
+    subject = in_short(brief, words) if brief.confidential is None else brief.ref
+    summary = words.say("not-ratified-summary", decision=subject, date=day)
+    return Message(top_text([summary, words.say("not-ratified-what"), tell]), shown.blocks)
 
 
 def _read_meeting_time(brief: DecisionBrief, data: Data) -> datetime:

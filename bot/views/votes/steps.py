@@ -127,8 +127,10 @@ def _money(
     lead = words.say("full-stop", sentence=claim.rstrip(":"))
     if step is not brief.money.word:
         return compose_about(brief, words, lead, Quote(step.words), words.say("money-told-over"))
-    after = [*_what_changed(brief, data, words), *(mine or [words.say("money-told-votes")])]
-    return compose_about(brief, words, lead, Quote(step.words), *after, *rows)
+    parts: list[Part] = [Quote(step.words), *_what_changed(brief, data, words)]
+    public = compose_about(brief, words, lead, *parts, words.say("money-told-votes"), *rows)
+    # The reader's own vote stays out of the notification.
+    return Message(public.text, compose_about(brief, words, lead, *parts, *mine, *rows).blocks) if mine else public
 
 
 def _what_changed(brief: DecisionBrief, data: Data, words: Words) -> list[str]:

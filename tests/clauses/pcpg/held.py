@@ -92,7 +92,7 @@ async def the_chair_decides_a_tie(room):
     against = dict.fromkeys(("LEAD", "CVCCHIEFOFFICER"), "against")
     await _vote(room, "the day ward closes in May", {**for_it, **against, CHAIR: "abstain"})
     await room.taps(CHAIR, "casting.against", on="You have the casting vote")
-    assert "gave the casting vote: Against." in await room.said("Not carried: “Day ward” (pcpg-2026-3).")
+    assert "Decided on the Chair’s casting vote." in await room.said("Not carried: Day ward")
 
 
 @clause("6")

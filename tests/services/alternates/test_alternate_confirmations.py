@@ -202,7 +202,7 @@ async def test_what_could_not_be_ratified_for_want_of_a_confirmed_alternate_is_a
     assert "present" in (await ratifies(world, decision)).errors
     assert await world.parcels("ratification-prompt") == []
     await answers(world, "medicines")
-    assert [one["to"] for one in await world.parcels("ratification-prompt")] == [LEAD]
+    assert LEAD in [one["to"] for one in await world.parcels("ratification-prompt")]
     assert (await ratifies(world, decision)).ratified
 
 

@@ -113,7 +113,7 @@ async def test_a_meeting_that_is_asked_anew_does_not_answer_over_the_word_of_tho
     await says(world, decision, "gp")
     again = await ratifies(world, decision)
     assert (again.errors["against"].code, again.errors["against"].facts["seats"]) == ("denied-before", ("gp",))
-    assert len(await world.parcels("ratified")) == 1
+    assert len(await world.look(lambda tx: tx.meeting_answers(decision))) == 1
     await says(world, decision, "gp", Denies.NOTHING)
     assert (await world.brief(decision)).outcome.waiting_for == {"signature"}
 

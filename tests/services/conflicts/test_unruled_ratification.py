@@ -14,7 +14,7 @@ from tests.services.conflicts.test_conflicts import declare, rule
 from tests.services.conflicts.test_late_rulings import OTHERS
 from tests.services.duties.owing import owed
 from tests.services.meetings.test_following import prompted, ratifies, state
-from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, refused
+from tests.services.world import MEETING, PEOPLE, SEATS, refused
 
 SIX = ("dental", *OTHERS[:5])
 """With Dental a quorum; without, none."""
@@ -50,7 +50,7 @@ async def test_it_stands_where_the_ruling_changes_nothing_and_waits_where_it_doe
     after = ("carried", {"signature"}) if ratified else ("not-ratified", set())
     assert await state(either, decision) == (ALL if waits else after)
     assert await asked(either) == [PEOPLE["lead"]] * waits
-    assert len(await either.parcels("ratified")) == (not waits)
+    assert ((await either.brief(decision)).ratification is None) is bool(waits)
     assert (await either.ask(verify, VerifyQuery)).problems == ()
 
 
@@ -75,7 +75,7 @@ async def test_once_the_member_is_counted_in_the_answer_stands_and_nobody_gives_
         *(ratified, "Minute 4"),
         *(tuple(seat for seat in SEATS if seat in SIX), ()),
     )
-    assert [parcel["to"] for parcel in await world.parcels("ratified")] == [CHANNEL]
+    assert (await world.brief(decision)).ratification is not None
     assert await acts(world) == set()
     assert (await world.ask(verify, VerifyQuery)).problems == ()
 

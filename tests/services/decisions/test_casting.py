@@ -51,7 +51,8 @@ async def test_a_tie_waits_for_the_chair_whose_casting_vote_carries_it_to_signat
     given = await gives(world, decision)
     assert isinstance(given, CastingGiven)
     assert (given.seat, given.result) == ("lead", "carried")
-    assert [p["to"] for p in await world.parcels("casting-given")] == [TALKS]
+    assert [p["to"] for p in await world.parcels("result")] == [TALKS]
+    assert await world.parcels("casting-given") == []
     brief = await world.brief(decision)
     assert (brief.announced.result, brief.outcome.result) == ("tied", "carried")
     assert brief.outcome.waiting_for == {"signature", "ratification"}

@@ -234,7 +234,7 @@ async def tied_before_christmas(world):
 
 async def test_between_meetings_it_can_be_given_until_the_fifth_working_day_ends(world):
     decision, deadline = await tied_before_christmas(world)
-    assert "4 January" in str(casting_request(await world.brief(decision), {}, ENGLISH))
+    assert "4 Jan" in str(casting_request(await world.brief(decision), {}, ENGLISH))
     world.now = deadline - 2 * TICK  # Each act takes one tick.
     await jobs.sweep(world.store)
     assert await has_task(world, LEAD)

@@ -55,7 +55,7 @@ async def test_only_a_refusal_is_sent_to_the_signatory_the_secretary_and_every_m
     )
     for notice in notices:
         text = (await show(world, notice)).text
-        assert text.startswith("Stop: “Wound clinic at the hub” (£12,500) was not ratified.")
+        assert text.startswith("Stop: “Wound clinic at the hub” (£12,500) was not ratified on 10 Dec")
         assert ("already committed" in text) is (notice["to"] != LEAD)
 
 
@@ -71,7 +71,7 @@ async def test_the_notification_does_not_name_a_confidential_decision(world):
     await ratifies(world, decision, ratified=False)
     notice = next(notice for notice in await world.parcels("not-ratified") if notice["to"] == PEOPLE["gp"])
     shown = await show(world, notice)
-    assert shown.text.startswith("Stop: cluster-2026-1 was not ratified.")
+    assert shown.text.startswith("Stop: cluster-2026-1 was not ratified on 10 Dec")
     assert "Wound clinic" not in shown.text + str(shown.blocks[0])
     assert "Wound clinic" in str(shown.blocks)
 
@@ -106,7 +106,7 @@ async def test_the_time_to_sign_runs_from_when_the_signatory_is_first_asked(worl
     await rule(world, conflict, Ruling.TAKE_PART)
     world.now = london(12, 11, 10)
     (request,) = await world.parcels("signature-request")
-    assert "Thursday 17 December" in (await show(world, request)).text
+    assert "Thu 17 Dec" in (await show(world, request)).text
     tasks = await world.look(lambda tx: owed_now(tx, tx.body(world.body), tx.now()))
     assert [task.on for task in tasks if task.name == "signature"] == [day(17)]
 

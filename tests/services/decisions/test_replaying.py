@@ -82,7 +82,7 @@ class TestWhatIf:
         given = [f"{seat}=for" for seat in SEATS[:9]]
         told = [await what_if(world, decision, given, alone=True) for decision in (first, second)]
         assert told[0][0] == 0
-        assert "Result: Carried, but not final" in told[0][1]
+        assert "Outcome: Carried, but not final" in told[0][1]
         assert "As it is" not in told[0][1]
         assert told[0][1].replace("2026-1", "2026-2") == told[1][1]
 

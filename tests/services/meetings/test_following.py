@@ -51,7 +51,7 @@ async def test_the_signatory_signs_and_then_only_ratification_is_outstanding(wor
     announced = (await world.brief(decision)).announced
     assert isinstance(await signs(world, decision), Signed)
     assert await state(world, decision) == ("carried", {"ratification"})
-    assert {p["to"] for p in await world.parcels("signature-given")} == {CHANNEL, PEOPLE["lead"]}
+    assert {p["to"] for p in await world.parcels("signature-given")} == {PEOPLE["lead"]}
     assert (await world.brief(decision)).announced == announced
 
 
@@ -65,7 +65,7 @@ async def test_declining_needs_a_reason_and_can_be_followed_by_a_signature(world
     assert await state(world, decision) == CARRIED
     assert isinstance(await signs(world, decision), Signed)
     assert await state(world, decision) == ("carried", {"ratification"})
-    assert len(await world.parcels("signature-given")) == 4
+    assert len(await world.parcels("signature-given")) == 3
 
 
 async def test_a_signature_stands(world):

@@ -36,7 +36,7 @@ async def test_a_decision_by_consensus_names_those_who_were_there_and_nobody_as_
     meeting = await gathered(world)
     brief = await world.brief((await put(world, meeting, consensus="agreed", **MONEY)).decision)
     said = read(pages.explanation(brief, SAY)["blocks"])
-    assert "- Consensus: 7 members took part, and no one objected." in said
+    assert "Consensus: 7 members took part, and no one objected." in said
     assert "Did not vote" not in said
     away = said[said.index("Absent") + 1 :]
     assert away[:5] == [
@@ -67,7 +67,7 @@ async def test_whoever_was_there_and_did_not_vote_is_told_apart_from_whoever_was
     await close(world, decision)
     said = read(pages.explanation(await world.brief(decision), SAY)["blocks"])
     silent, away = said.index("Did not vote"), said.index("Absent")
-    assert said[silent + 1 : away] == [f"- Person {PEOPLE['ahp']}"]
+    assert said[silent + 1 : away] == [f"Person {PEOPLE['ahp']}"]
     assert [line[:2] for line in said[away + 1 :]][:6].count("- ") == 5
 
 

@@ -9,6 +9,7 @@ from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.messages import AT_MEETINGS
+from bot.views.votes.explanation import explanation
 from tests.services.meeting_world import LEAD, gathered
 from tests.services.proof.test_checkpoints import latest, log
 from tests.services.world import PEOPLE, SEATS, SECRETARY, refused
@@ -48,4 +49,5 @@ async def test_a_result_shows_the_words_of_the_record_as_it_was_at_the_close_and
     then = (await latest(world)).words
     await world.opened(title="Another", date="2026-12-18")
     assert (await latest(world)).words != then
-    assert f"Check words: {then}." in " ".join(read(result(await world.brief(decision), words()).blocks))
+    assert then not in str(result(await world.brief(decision), words()))
+    assert f"Verification code: {then}" in read(explanation(await world.brief(decision), words())["blocks"])[-1]

@@ -189,7 +189,7 @@ def agreement_first(day: str) -> tuple[Step, ...]:
 AFTER_THE_TIE = (
     Step(who=LEAD, at="general", types=f"/quorate casting {TALK}", sees=("is tied",)),
     Step(who=LEAD, at=MESSAGES, on=(TALK, "is tied"), taps="casting.for", sure=True),
-    Step(who=LEAD, at="general", sees=("gave the casting vote",)),
+    Step(who=LEAD, at="general", sees=("Chair’s casting vote",)),
     Step(who=LEAD, at="general", types=f"/quorate attest {TALK}", shows=("was in order",)),
     Step(
         who=LEAD,

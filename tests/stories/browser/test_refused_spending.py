@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from tests.stories.acts import MESSAGES, Step, play
-from tests.stories.browser.test_first_vote import THERE
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
 LEAD = "Carys Llewellyn"
@@ -26,11 +25,12 @@ async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit)
     await demo.move(moment=meeting["id"])
     window = await visit()
     await play(
-        window, [Step(who=LEAD, at=MESSAGES, on=("Did the meeting on",), taps="ratification.refused", keeps=True)]
+        window, [Step(who=LEAD, at=MESSAGES, on=("Did the meeting on",), taps="ratification.record", keeps=True)]
     )
-    await window.fill(present=THERE)
+    for member in await window.dialog.get_by_role("checkbox").all():
+        await member.check()
+    await window.dialog.get_by_label("Not ratified").check()
     await window.send()
-    await window.close()
     steps = (
         Step(
             who=LEAD,

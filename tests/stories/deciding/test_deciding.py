@@ -170,7 +170,7 @@ async def test_the_chair_declines_the_casting_vote_and_the_card_says_so(workspac
 async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(workspace):
     await tie_after_seeking_agreement(workspace)
     await workspace.answer("U0LEAD", "Casting vote needed", "casting.for")
-    await general_card(workspace, "gave the casting vote")
+    await general_card(workspace, "Decided on the Chair’s casting vote")
     await workspace.answer("U0LEAD", "Confirm the result", "result.confirm")
     await workspace.fill_in("U0LEAD", note="All in order.")
     await general_card(workspace, "that the vote was in order")
@@ -198,7 +198,7 @@ async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_l
     assert not any("signature.sign" in workspace.slack.actions(m) for m in workspace.slack.dms("U0SIGNATORY"))
     first = questions()[0]
     await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), first["ts"], "conflict.rule.take-part")
-    await workspace.said("Result: Carried")
+    await workspace.said("Outcome: Carried")
     await workspace.card_says("Carried, not yet final")
     await workspace.told("U0DENTAL", "You count in")
     await workspace.told("U0SIGNATORY", "Signature needed")

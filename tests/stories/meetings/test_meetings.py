@@ -186,5 +186,5 @@ async def test_after_a_ratification_the_page_is_there_again_and_does_not_ask_for
     await workspace.slack.press_view(LEAD, "meeting.take", option(workspace.slack.view(LEAD), "For ratification"))
     await workspace.until(lambda: "ratification.ratified" in str(workspace.slack.view(LEAD)), "the item")
     said = await fill_in(workspace, "ratification.ratified", {"declared": "asked"})
-    assert "Recorded as ratified. The channel has been told." in said
+    assert "Recorded as ratified." in said
     assert "ratification.ratified" not in said

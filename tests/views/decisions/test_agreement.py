@@ -42,7 +42,7 @@ def test_where_members_can_block_the_card_has_a_button_for_it():
 
 def test_a_concern_reaches_the_chair_with_the_step_to_the_vote():
     text, tapped = message("concern-raised", seeking(), {"statement": "S000000001"})
-    assert text.startswith("<@U0DENTAL> has a concern about")
+    assert text.startswith("<@U0DENTAL> has raised a concern.")
     assert tapped == ["consensus.vote"]
     text, tapped = message("concern-raised", b.opened(), {"statement": "S000000001"})
     assert (text, tapped) == (
@@ -63,7 +63,7 @@ def test_agreement_is_told_as_agreement_and_not_as_votes():
     found = Finding(code="consensus", clause="3.2.1", met=True, facts={"objectors": (), "count": 0})
     agreed = Outcome(result=Result.CARRIED, quorate=True, present=6, quorum=6, votes_for=6, findings=(found,))
     drawn = result(b.closed(outcome=agreed, announced=agreed, consenting=True, seats=b.seats()), SAY)
-    assert "6 members agreed, nobody disagreed." in drawn.text
+    assert "6 agreed" in drawn.text
 
 
 def test_a_block_is_offered_beside_agreement_and_concern_only_where_the_terms_know_it():

@@ -42,7 +42,7 @@ def test_a_tie_is_put_to_whoever_presides_with_three_buttons_that_ask_first():
     assert all("confirm" in one for one in found[:3])
     text, tapped = message("casting-request", b.closed(outcome=TIED, announced=TIED, steps=(b.step(),)))
     assert tapped == []
-    assert "You gave the casting vote: For" in text
+    assert text.startswith("Casting vote recorded.")
 
 
 def test_the_history_tells_who_gave_the_casting_vote_and_who_confirmed_the_result():

@@ -8,7 +8,6 @@ from bot.rules.terms.reading import read_terms
 from bot.services.read_models.explanation import Explanation
 from bot.views.components.clauses import clause_text
 from bot.views.decisions.plain import explanation_lines
-from bot.views.decisions.result import result
 from bot.views.votes import explanation as pages
 from tests.services.world import FILL, terms_data
 from tests.views import briefs as b
@@ -35,15 +34,13 @@ def test_a_clause_is_quoted_once_with_the_numbers_that_the_body_filled_in():
     assert clause_text(unfilled, "3.2.4").count("(xx representatives)") == 2
 
 
-def test_the_explanation_gives_the_clauses_and_how_doubtful_words_were_read():
-    said = read(pages.explanation(b.closed(outcome=carried()), SAY)["blocks"])
-    clauses = said.index("Clauses applied")
-    assert any(line.startswith("- 3.1.1: “A quorum shall consist of") for line in said[clauses:])
-    readings = said.index("How the rules were interpreted")
-    assert (
-        "- A recused member leaves the head count and the base; the quorum that is needed does not shrink. (clause 3.2.7)"
-        in said[readings:]
-    )
+def test_the_terminal_gives_every_clause_and_the_modal_how_the_rules_were_interpreted():
+    brief = b.closed(outcome=carried())
+    lines = explanation_lines(Explanation(brief=brief, outcome=brief.outcome, announced_equals_replay=True), SAY)
+    assert any("3.1.1: “A quorum shall consist of" in line for line in lines[lines.index("Clauses applied") :])
+    shown = read(pages.explanation(brief, SAY)["blocks"])
+    reading = f"{b.terms().readings['recusal-leaves-count-and-base'].words} (clause 3.2.7)"
+    assert reading in shown[shown.index("How the rules were interpreted") :]
 
 
 def test_the_terminal_gives_the_same_explanation_and_whether_the_replay_agrees():
@@ -51,9 +48,8 @@ def test_the_terminal_gives_the_same_explanation_and_whether_the_replay_agrees()
     brief = b.closed(outcome=outcome, announced=outcome)
     lines = explanation_lines(Explanation(brief=brief, outcome=outcome, announced_equals_replay=True), SAY)
     assert lines[0] == "cluster-2026-3: Wound-care clinic"
-    for line in read(result(brief, SAY).blocks):
-        if line.startswith("- "):
-            assert f"  {line}" in lines
-    assert lines[-1] == "Worked out again from the record: the same result."
+    assert "  - Do not spend until this is signed." in lines
+    assert "  - Cluster to ratify on Thursday 14 January 2027." in lines
+    assert lines[-1] == SAY.say("replay-agrees")
     differs = explanation_lines(Explanation(brief=brief, outcome=outcome, announced_equals_replay=False), SAY)
-    assert differs[-1].startswith("Worked out again from the record, the result is different")
+    assert differs[-1] == SAY.say("replay-differs")

@@ -41,20 +41,20 @@ def asked(brief):
 
 
 def test_the_result_says_that_it_waits_for_whom_and_by_which_clause():
-    assert read(result(undetermined(), SAY).blocks)[0].startswith("Result awaiting a ruling: ")
+    assert read(result(undetermined(), SAY).blocks)[0] == "⏳ Result awaiting a ruling"
     said = read(pages.explanation(undetermined(), SAY)["blocks"])
     assert any(
         "Dental Collaborative Lead declared an interest. There is no ruling yet, and the result depends on it (clause 3.2.7)"
         in line
         for line in said
     )
-    assert any("has been asked to rule" in line and "Nothing may be carried out" in line for line in said)
-    assert "it still needs a ruling on a declared conflict" in card(undetermined(), SAY).text
+    assert "@U0LEAD to rule on @U0DENTAL’s interest" in said
+    assert "Result awaiting a ruling" in card(undetermined(), SAY).text
 
 
 def test_where_nobody_is_left_to_rule_it_says_so():
     said = read(result(undetermined(conflicts=(b.conflict(asked=None),)), SAY).blocks)
-    assert any("Nobody is left who may rule" in line for line in said)
+    assert any("No one can rule" in line for line in said)
 
 
 def test_the_question_has_two_answers_after_the_close_and_each_is_asked_about_first():
@@ -68,24 +68,20 @@ def test_a_final_ruling_names_whoever_it_is_about():
     brief = undetermined(names={"U0DENTAL": "Huw Bevan"})
     _, _, blocks = asked(brief)
     told = [one["confirm"]["text"]["text"] for one in buttons(blocks) if "confirm" in one]
-    declared = "Huw Bevan (Dental Collaborative Lead) declared a conflict on cluster-2026-3. They are "
-    assert [one.startswith(f"{declared}{how}") for one, how in zip(told, ("counted", "left out"), strict=True)] == [
+    declared = "Huw Bevan and any vote they cast will "
+    assert [one.startswith(f"{declared}{how}") for one, how in zip(told, ("count", "not count"), strict=True)] == [
         True,
         True,
     ]
 
 
-@pytest.mark.parametrize(
-    ("ruling", "said"), [(Ruling.TAKE_PART, "counted, with any vote"), (Ruling.SPEAK, "left out, with any vote")]
-)
+@pytest.mark.parametrize(("ruling", "said"), [(Ruling.TAKE_PART, "counts"), (Ruling.SPEAK, "does not count")])
 def test_a_ruling_after_the_close_is_told_in_the_words_in_which_it_was_asked_for(ruling, said):
     at = b.CLOSES + timedelta(microseconds=1)
     brief = b.closed(conflicts=(b.conflict(ruling=ruling, ruled_at=at, asked=None),))
-    assert f"This conflict has been ruled on: {said}." in asked(brief)[0]
-    assert (
-        f"Interests declared: Dental Collaborative Lead ({said})." in RENDER["ratification-prompt"](brief, {}, SAY).text
-    )
-    assert f"- Dental Collaborative Lead ({said})" in read(pages.explanation(brief, SAY)["blocks"])
+    assert f"You ruled that <@U0DENTAL> {said}." in asked(brief)[0]
+    lines = read(pages.explanation(brief, SAY)["blocks"])
+    assert any("After the close" in line and line.endswith(f"@U0DENTAL {said}.") for line in lines)
     in_time = b.closed(conflicts=(b.conflict(ruling=ruling, ruled_at=b.CLOSES, asked=None),))
     assert said not in asked(in_time)[0] + card(in_time, SAY).text
 
@@ -99,17 +95,17 @@ def test_a_duty_to_rule_after_the_close_has_the_same_two_buttons():
         ("conflict.rule.speak", "C000000001", True),
     ]
     assert duty_name(owed, SAY) == "Rule on Huw Bevan’s interest: Wound clinic"
-    assert all("Huw Bevan (Dental) declared" in one["confirm"]["text"]["text"] for one in drawn)
+    assert all("Huw Bevan (Dental) and any vote" in one["confirm"]["text"]["text"] for one in drawn)
 
 
 @pytest.mark.parametrize(
     ("brief", "says"),
     [
-        (b.closed(conflicts=(b.conflict(asked=None),)), "you need do nothing"),
+        (b.closed(conflicts=(b.conflict(asked=None),)), "No ruling is needed"),
         (b.closed(conflicts=(b.conflict(asked=None, ruling=Ruling.SPEAK),)), "can speak but not vote"),
         (
             b.opened(conflicts=(b.conflict(asked=None),), state=DecisionState.WITHDRAWN, outlook=None),
-            "Voting has closed",
+            "No ruling is needed",
         ),
     ],
 )
@@ -123,9 +119,9 @@ def test_no_question_keeps_its_buttons_once_nothing_depends_on_it(brief, says):
 def test_the_channel_and_the_member_hear_what_the_ruling_made_of_the_result(ruling, counted):
     data = {"conflict": "C000000001", "ruling": ruling, "of_seat": "dental", "by": "U0LEAD"}
     told, own = (RENDER[kind](b.closed(), data, SAY).text for kind in ("ruling-given", "ruled-after-close"))
-    assert ("Dental Collaborative Lead counts (" in told, "You count in" in own) == (counted, counted)
-    assert "Result: Carried, not yet final" in told
-    assert "Result: Carried, not yet final" in own
+    assert ("Dental Collaborative Lead counts." in told, "You count in" in own) == (counted, counted)
+    assert "Outcome: Carried, not yet final" in told
+    assert "Outcome: Carried, not yet final" in own
 
 
 def test_views_of_a_member_with_a_conflict_say_so_and_who_is_to_leave_is_offered_none():
@@ -139,5 +135,5 @@ def test_views_of_a_member_with_a_conflict_say_so_and_who_is_to_leave_is_offered
         assert any("(conflict of interest): “Think of the parking.”" in line for line in read(page["blocks"]))
         assert ("view.share" in [one["action_id"] for one in buttons(page["blocks"])]) is offered
         receipt = RENDER["statement-receipt"](brief, {"statement": view.id}, SAY).text
-        assert "You have no vote on this" in receipt
+        assert "you have an interest and can’t vote" in receipt
         assert "you can still vote" not in receipt

@@ -56,9 +56,7 @@ def test_what_was_not_met_is_the_first_reason_of_a_decision_that_was_lost():
     facts = {"recused": frozenset({"dental"}), "ballots": ballots}
     lost = decide(b.terms(), Record(decision_class="financial", channel=Channel.REMOTE, **facts))
     said = explained(b.closed(outcome=lost, seats=b.seats(voted=votes, recused=("dental",))))
-    why = said.index("Why")
-    assert said[why + 1].startswith("- For 6")
-    assert said[why + 2].startswith("- Not met: 6 of 11 in favour. 75% of 11 is 8.25, so 9 were needed")
+    assert said[2:4] == ["Majority: not met", "6 of 11 in favour. 75% of 11 is 8.25, so 9 were needed."]
     assert "Not counted" not in said
 
 
@@ -124,7 +122,7 @@ def test_a_decision_taken_by_one_person_alone_counts_no_votes():
     assert read(result(brief, SAY).blocks)[0] == "✅ Decided by chair’s action"
     assert (
         said[said.index("Rules applied") + 1]
-        == "- Cluster Lead can take chair’s action when a decision is urgent (clause 3.2.8)."
+        == "Cluster Lead can take chair’s action when a decision is urgent (clause 3.2.8)."
     )
     assert "Did not vote" not in said
 
@@ -140,8 +138,8 @@ def test_a_chair_who_was_ruled_out_is_not_said_to_have_stayed_away():
         said = explained(b.closed(outcome=outcome, seats=seats))
         return next(line for line in said if "take part" in line or "taken part" in line)
 
-    must = "- Not met: The quorum needs Cluster Lead or their deputy, who "
-    could = "- Not met: Cluster Lead had to take part (or send a deputy), and could not because of a conflict"
+    must = "Not met: The quorum needs Cluster Lead or their deputy, who "
+    could = "Not met: Cluster Lead (or a deputy) had to take part, but was barred by an interest"
     assert why(["lead"]) == f"{could} (clause 3.1.1)."
     assert why([]) == why(["lead"], awaits_alternate=True) == f"{must}has not taken part (clause 3.1.1)."
 

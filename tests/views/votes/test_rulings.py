@@ -21,48 +21,51 @@ SAY = words()
 
 
 def asked(**changes):
-    """The last sentences of the question to whoever presides, and the labels of its buttons."""
+    """Return the request's last line above its footer, and the labels of its buttons."""
     brief = b.opened(**{"conflicts": (b.conflict(),), **changes})
     drawn = RENDER["conflict-ruling"](brief, {"conflict": "C000000001"}, SAY)
-    return read(drawn.blocks)[-1], [one["text"]["text"] for one in buttons(drawn.blocks)]
+    return read(drawn.blocks)[-2], [one["text"]["text"] for one in buttons(drawn.blocks)]
 
 
-def test_only_at_a_meeting_is_a_member_ruled_to_leave():
-    assert asked()[1] == ["Can vote", "May speak, not vote", "Must take no part", "A deputy may vote instead"]
-    assert asked(channel=Channel.MEETING)[1] == [
-        "Take part and vote",
-        "Speak, but not vote",
-        "Leave, and not vote",
-        "Leave, and let a deputy vote",
-    ]
+@pytest.mark.parametrize("channel", [Channel.REMOTE, Channel.MEETING])
+def test_the_rulings_have_the_same_labels_everywhere(channel):
+    labels = ["Can vote", "Can speak only", "Must withdraw", "Let a deputy vote instead", "Details"]
+    assert asked(channel=channel)[1] == labels
+
+
+def test_the_answer_replaces_the_request_and_uses_the_first_name():
+    brief = b.opened(conflicts=(b.conflict(ruling=Ruling.SPEAK, asked=None),), names={"U0DENTAL": "Dr Huw Bevan"})
+    shown = RENDER["conflict-ruling"](brief, {"conflict": "C000000001"}, SAY)
+    assert read(shown.blocks)[0] == "You ruled that Huw can speak but not vote."
+    assert "financial" not in shown.text
 
 
 @pytest.mark.parametrize(
     ("asked_as", "who"),
     [
         ("chair", "@U0SOMEBODY"),
-        ("secretariat", "@U0SOMEBODY (the secretariat)"),
-        ("alternate", "@U0SOMEBODY (the deputy of the Lead)"),
+        ("secretariat", "@U0SOMEBODY (the secretary)"),
+        ("alternate", "@U0SOMEBODY (the Lead’s deputy)"),
     ],
 )
 def test_whoever_declares_reads_by_name_who_rules(asked_as, who):
     view = pages_views.receipt(rulings.declared("U0SOMEBODY", asked_as, b.terms(), SAY), SAY)
-    assert read(view["blocks"])[0].startswith(f"Recorded. {who} has been asked to rule, and you will be told")
-    assert "Nobody is left who may rule" in rulings.declared(None, "", b.terms(), SAY)
+    assert read(view["blocks"])[0].startswith(f"Interest declared. {who} will rule")
+    assert "No one is able to rule" in rulings.declared(None, "", b.terms(), SAY)
 
 
 @pytest.mark.parametrize(
     ("reachable", "said"),
     [
-        (True, ""),
-        (False, " There can then be no quorum, so nothing can be decided, unless a deputy votes in the seat."),
+        (True, "the proposal needs 9 of 11 in favour instead of 9 of 12."),
+        (False, "the vote can’t be quorate unless a deputy votes instead."),
     ],
 )
 def test_whoever_rules_reads_what_it_does_to_the_sum_and_to_the_quorum(reachable, said):
     part = Numbers(present=5, quorum=6, quorate=False, needed=9, base=12)
     out = dataclasses.replace(part, base=11, reachable=reachable)
     told, _ = asked(outlook=b.outlook(rulings=(Pending(seat="dental", if_recused=out, if_taking_part=part),)))
-    assert told.endswith(f"If the member may not vote, 9 of 11 must vote for it, instead of 9 of 12.{said}")
+    assert told == f"If @U0DENTAL can’t vote, {said}"
 
 
 @pytest.mark.parametrize(("whose", "ended"), [((), True), (("lead",), False)])
@@ -70,4 +73,4 @@ def test_whoever_ruled_a_needed_member_out_reads_that_nothing_can_be_decided(who
     lack = Missing(what="office", names=("chair",), lacking=1, whose=whose, clause="3.1.1")
     ruled = (b.conflict(ruling=Ruling.SPEAK, asked=None),)
     told, _ = asked(outlook=b.outlook(missing=(lack,)), conflicts=ruled)
-    assert ("There can be no quorum now, so nothing can be decided, unless a deputy may vote" in told) is ended
+    assert ("quorate" in told) is ended

@@ -40,29 +40,31 @@ def told(kind, brief, **data):
 
 def test_the_result_says_on_what_the_answer_depends_and_who_is_asked():
     said = result(waiting(), SAY).text
-    assert "a ruling on a declared conflict (Dental Collaborative Lead), for which <@U0LEAD> has been asked." in said
+    assert "<@U0LEAD> to rule on <@U0DENTAL>’s interest, before the meeting’s answer counts" in said
     assert "Carried, not yet final" in said
     nobody = result(waiting(conflicts=(b.conflict(asked=None),)), SAY).text
-    assert "nobody is left who may rule. The next meeting is asked again." in nobody
+    assert "The next meeting to ratify, as no one can rule" in nobody
 
 
 def test_whoever_is_to_rule_reads_what_depends_on_it():
     text, acts = told("conflict-ruling", waiting(), conflict="C000000001")
-    assert "The meeting on Thursday 14 January 2027 was asked to ratify the decision" in text
+    assert "The ratification on 14 Jan 2027 depends on your ruling." in text
     assert "the result depends on" not in text
     assert acts == ["conflict.rule.take-part", "conflict.rule.speak", "decision.explain"]
 
 
 def test_whoever_recorded_the_answer_is_asked_nothing_until_it_falls_short():
     text, acts = told("ratification-prompt", waiting(), meeting="M0")
-    assert "If it does not count, you are asked again" in text
+    assert "It depends on a ruling" in text
     assert acts == []
     text, acts = told("ratification-prompt", waiting(answered=answered(SHORT)), meeting="M0")
     assert "does not count. 5 took part" in text
-    assert acts == ["ratification.ratified", "ratification.refused", "decision.explain"]
-    text, acts = told("ratification-prompt", waiting(), meeting="M1")
-    assert "Did the meeting ratify" in text
-    assert len(acts) == 3
+    assert acts == ["ratification.record"]
+    text, acts = told(
+        "ratification-prompt", waiting(asked_meeting=dataclasses.replace(b.MEETING, id="M1")), meeting="M1"
+    )
+    assert "go ahead?" in text
+    assert len(acts) == 2
 
 
 @pytest.mark.parametrize(("finding", "says"), [(NEEDED, "awaits a ruling"), (SHORT, "no longer stood after")])
