@@ -226,7 +226,7 @@ def test_a_correction_that_is_accepted_makes_the_next_draft_whose_head_says_so(c
     (first, one), (second, two) = seen
     assert (first, second) == ("cluster-2026-12-03-minutes-draft-1.docx", "cluster-2026-12-03-minutes-draft-2.docx")
     assert "Draft 1, sent to members on Friday 4 December 2026" in one
-    assert "Draft 2 of Friday 4 December 2026, with a correction to draft 1" in two
+    assert "Draft 2 of Friday 4 December 2026, with 1 correction to draft 1" in two
     assert [one["version"] for one in _issued(closed)] == [1, 2]
 
 

@@ -328,6 +328,7 @@ decisions-said = Y diweddaraf yn gyntaf, gan gynnwys rhai sy’n dal ar agor neu
 interests-said-members = Pob aelod, wedi gwneud datganiad neu beidio. Y sefyllfa ar y dyddiad hwn: { $day }.
 interests-said-outside = Dyfarniadau ar fuddiannau a ddatganwyd gan aelodau. Y sefyllfa ar y dyddiad hwn: { $day }.
 interests-said-public = Pob aelod. Mae pob buddiant wedi’i restru hyd at chwe mis ar ôl iddo ddod i ben. Y sefyllfa ar y dyddiad hwn: { $day }.
+interest-none-declared = Dim i’w ddatgan
 interest-not-yet = Dim datganiad eto
 ruling-at-meeting = Cyfarfod { $day }
 attendance-said = Cyfarfodydd a phleidleisiau rhwng cyfarfodydd ers penodi pob aelod. { $days }.

@@ -328,6 +328,7 @@ decisions-said = Newest first, including open and withdrawn proposals. { $days }
 interests-said-members = All members, whether or not they have made a declaration. As at { $day }.
 interests-said-outside = Rulings on interests declared by members. As at { $day }.
 interests-said-public = All members. Each interest is listed until six months after it ends. As at { $day }.
+interest-none-declared = Nothing to declare
 interest-not-yet = No declaration yet
 ruling-at-meeting = Meeting on { $day }
 attendance-said = Meetings and votes between meetings since each member was appointed. { $days }.

@@ -172,7 +172,7 @@ def _interest(one: InterestLine, found: Registers, words: Words) -> tuple[Value,
     if made is not None:
         kind: str | None = words.say(f"conflict-kind-{made.kind}")
     elif one.nothing:
-        kind = words.say("interest-kind-nothing")
+        kind = words.say("interest-none-declared")
     else:
         kind = None if one.declared else words.say("interest-not-yet")
     earlier = made.earlier if made is not None else one.nothing and one.by is not None and one.by.nothing_before

@@ -158,7 +158,7 @@ async def test_where_slack_takes_no_files_it_is_asked_once_and_everybody_gets_a_
         await office.idle()
         first, second = office.slack.dms(READER)[-2:]
         for one in (first, second):
-            assert ("private address" if site else "quorate file agenda --body cluster") in shown(one)
+            assert ("private link" if site else "quorate file agenda --body cluster") in shown(one)
         assert refused.happened == 1, "it was tried again, and cannot work"
         told = await rows(office.store, t.Outbox, "to", kind="files-barred")
         assert len(told) == 1

@@ -56,7 +56,7 @@ async def test_where_slack_takes_no_files_an_address_leads_to_it_for_a_day(demo,
     demo.slack.weather.add(method="files.getUploadURLExternal", kind="error", code=code)
     await demo.slack.command(PHARMACY, "C0CLUSTER", "/quorate file agenda")
     await demo.slack.submit(PHARMACY, {})
-    message = await demo.told(PHARMACY, "private address")
+    message = await demo.told(PHARMACY, "private link")
     (address,) = {one["url"] for one in _links(message["blocks"])}
     status, data = await _fetched(address)
     assert (status, data[:2]) == (200, b"PK")
@@ -107,7 +107,7 @@ async def test_an_officer_gets_the_evidence_of_the_record_and_an_auditor_finds_t
     await demo.slack.command(LEAD, "C0CLUSTER", "/quorate members")
     answer = demo.slack.messages("C0CLUSTER", LEAD)[-1]
     await demo.slack.press(LEAD, "C0CLUSTER", answer["ts"], "file.ask")
-    assert "give it to an auditor only" in str(demo.slack.view(LEAD)["blocks"])
+    assert "Give it only to an auditor" in str(demo.slack.view(LEAD)["blocks"])
     await demo.slack.submit(LEAD, {})
     message = await demo.until(lambda: next((m for m in demo.slack.dms(LEAD) if m.get("files")), None), "a file")
     assert "It names people and how they voted" in message["text"]
