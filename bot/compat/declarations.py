@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from bot.rules.terms.parts import Terms
 from bot.services.conflicts.declaration_options import DeclarationOptions
 from bot.services.conflicts.items_ahead import ItemToDeclareOn
 from bot.services.interests.open_votes import OpenVote
 from bot.services.interests.register import DeclareIn
 from bot.services.read_models.decision import DecisionBrief
-from bot.text import Words
+from bot.text import Words, person
 from bot.views.components.blocks import Block
 from bot.views.people.declaration_form import MEETING, REGISTER, prefill, render_form
 from bot.views.votes.decision_forms import no_seat
@@ -42,3 +43,8 @@ def declaring_on_item(items: Sequence[ItemToDeclareOn], words: Words) -> Block:
     body, name = (items[0].body_id, items[0].body) if items else ("", "")
     options = DeclarationOptions(committees=((body, name),), body=body, items=tuple(items))
     return render_form(options, words, {"about": MEETING})
+
+
+def declared(asked: str | None, as_what: str, terms: Terms | None, words: Words) -> str:  # noqa: ARG001
+    outcome = words.say("interest-done.vote", who=person(asked)) if asked else words.say("interest-done.no-one")
+    return f"{words.say('interest-done')} {outcome}"

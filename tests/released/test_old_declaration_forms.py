@@ -31,3 +31,8 @@ def test_the_form_for_the_register():
 def test_the_form_for_an_agenda_item():
     item = ItemToDeclareOn(item="A1", title="Flu clinics", held_at=b.CLOSES, zone="Europe/London")
     assert read_presets(declarations.declaring_on_item([item], words())) == {"about": "meeting:", "item": "A1"}
+
+
+def test_the_confirmation():
+    assert "will rule on whether you can vote." in declarations.declared("U0LEAD", "chair", b.terms(), words())
+    assert "No one is available to rule" in declarations.declared(None, "", b.terms(), words())

@@ -83,12 +83,12 @@ async def test_once_a_year_members_say_that_they_go_on_and_confirm_what_they_dec
     await workspace.answer("U0COUNTYDIRECTOR", asked, "confirm.member")
     await workspace.told("U0COUNTYDIRECTOR", "You’re continuing as a member.")
     home = str(await workspace.slack.home("U0COUNTYDIRECTOR"))
-    assert "Confirm the interests that you have declared" in home
-    assert "Say whether you will stay a member" not in home
+    assert "Annual declaration of interests" in home
+    assert "Confirm your membership" not in home
     await workspace.slack.command("U0COUNTYDIRECTOR", PLANNING, "/quorate confirm")
     await workspace.fill_in("U0COUNTYDIRECTOR", declarations="right")
     await wait_for_confirmation(workspace, "U0COUNTYDIRECTOR", "You confirmed that you have nothing to declare.")
-    assert "Confirm the interests" not in str(await workspace.slack.home("U0COUNTYDIRECTOR"))
+    assert "Annual declaration of interests" not in str(await workspace.slack.home("U0COUNTYDIRECTOR"))
     await workspace.answer("U0SENIORAHP", asked, "confirm.open")
     await workspace.fill_in("U0SENIORAHP", membership="no", declarations="changed")
     assert "Everyone" in page(workspace, "U0SENIORAHP")

@@ -16,7 +16,7 @@ from bot.views.decisions import opening_form
 from bot.views.decisions.plain import explanation_lines
 from bot.views.decisions.register import register
 from bot.views.messages import RENDER
-from bot.views.votes import decision_forms, rulings
+from bot.views.votes import decision_forms
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState
 from tests.views import acting_briefs, decision_briefs, duty_briefs, interest_briefs, result_briefs, vote_briefs
@@ -241,7 +241,7 @@ def views(own: str):
     yield "chair's action", opening_form.opening([opening], SAY, form_of="urgent")
     yield from decision_briefs.views(opening, own)
     yield "opening, not allowed", opening_form.opening([other], SAY)
-    yield "receipt", pages_views.receipt(rulings.declared("U0LEAD", "chair", b.terms(), SAY), SAY)
+    yield "receipt", pages_views.receipt(SAY.say("disclosed-done"), SAY)
     yield "refusal", pages_views.refusal(NO_VOTE, b.terms(), SAY)
     yield "not found", pages_views.not_found(SAY)
     yield "nothing to open", pages_views.nothing_to_open(SAY)

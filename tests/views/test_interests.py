@@ -220,6 +220,12 @@ def test_a_member_is_asked_once_a_year_and_answers_by_one_tap():
     assert [button["action_id"] for button in buttons(drawn.blocks)] == ["confirm.member", "confirm.open"]
 
 
+def test_a_member_is_asked_to_check_their_interests_in_the_annual_form():
+    prompt = RENDER["confirmation-prompt"](None, {**PROMPT, "confirms": "declarations"}, SAY)
+    assert read(prompt.blocks)[0] == "Are your declared interests correct and complete?"
+    assert _labels(prompt.blocks) == ["Annual declaration"]
+
+
 @pytest.mark.parametrize(
     ("confirms", "confirmed", "said"),
     [

@@ -341,8 +341,6 @@ ruling-few-left = Os oes rhy ychydig ar ôl i benderfynu’n deg, gallwch dynnu�
 
 ## Telling people about a ruling
 
-conflict-declared-done = Buddiant wedi’i ddatgan. Bydd { $who } yn dyfarnu a gewch bleidleisio.
-conflict-declared-nobody = Buddiant wedi’i ddatgan. Ni all neb ddyfarnu arno, felly rhowch wybod i’r ysgrifennydd. Gallwch bleidleisio o hyd.
 ruled-take-part = Cewch bleidleisio.
 ruled-speak = Cewch siarad ond nid pleidleisio.
 ruled-withdraw = Rhaid i chi ymneilltuo, ac ni chewch bleidleisio.

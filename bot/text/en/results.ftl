@@ -369,8 +369,6 @@ ruling-few-left = If too few are left to decide fairly, you can withdraw the pro
 
 ## Telling people about a ruling
 
-conflict-declared-done = Interest declared. { $who } will rule on whether you can vote.
-conflict-declared-nobody = Interest declared. No one is able to rule on it, so tell the secretary. You can still vote.
 ruled-take-part = You can vote.
 ruled-speak = You can speak but not vote.
 ruled-withdraw = You must withdraw, and can’t vote.

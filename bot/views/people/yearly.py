@@ -77,7 +77,7 @@ def prompt(_brief: DecisionBrief | None, data: Data, words: Words) -> Message | 
     row = actions(
         "confirm",
         button("confirm.member", words.say("button-go-on"), body) if about == "membership" else None,
-        button("confirm.open", words.say(f"button-confirm-{about}"), body),
+        button("confirm.open", words.say("button-confirm"), body),
     )
     return message([question, due, committee, how], [section(strong(question), f"{due} {how}"), row], footer=committee)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.text import Words, body_words, holder_of, own, person
+from bot.text import Words, body_words, holder_of, own
 from bot.views.components.blocks import Block, Message, actions, asking_first, button
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
@@ -16,7 +16,6 @@ from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.wording import running, until, what_follows
 
 if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
     from bot.services.read_models.decision import DecisionBrief
 
 Choices = tuple[tuple[str, str], ...]
@@ -35,16 +34,6 @@ def rulings(channel: Channel, *, instead: bool) -> Choices:
     """List the rulings on an open vote, as (action ID, label key). `instead`: a deputy could vote for the member."""
     choices = AT_MEETING if channel is Channel.MEETING else REMOTE
     return (*choices, (SEND_ALTERNATE, "button-send-alternate")) if instead else choices
-
-
-def declared(asked: str | None, as_what: str, terms: Terms | None, words: Words) -> str:
-    """For whoever declared: that it is recorded, and who was asked to rule; as what, where that is not the chair."""
-    if asked is None:
-        return words.say("conflict-declared-nobody")
-    who = person(asked)
-    if as_what not in ("", "chair"):
-        who = words.say("seat-of", person=who, seat=words.say(f"role-{as_what}", **body_words(terms)))
-    return words.say("conflict-declared-done", who=who)
 
 
 def by_name(name: str, seat: str, words: Words) -> str:

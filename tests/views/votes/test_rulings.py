@@ -11,9 +11,7 @@ from bot.rules.forecast.missing import Missing
 from bot.rules.forecast.standing import Numbers
 from bot.rules.forecast.standing import Ruling as Pending
 from bot.text import words
-from bot.views.components import pages as pages_views
 from bot.views.messages import RENDER
-from bot.views.votes import rulings
 from tests.views import briefs as b
 from tests.views.reading import buttons, read
 
@@ -38,20 +36,6 @@ def test_the_answer_replaces_the_request_and_uses_the_first_name():
     shown = RENDER["conflict-ruling"](brief, {"conflict": "C000000001"}, SAY)
     assert read(shown.blocks)[0] == "You ruled that Huw can speak but not vote."
     assert "financial" not in shown.text
-
-
-@pytest.mark.parametrize(
-    ("asked_as", "who"),
-    [
-        ("chair", "@U0SOMEBODY"),
-        ("secretariat", "@U0SOMEBODY (the secretary)"),
-        ("alternate", "@U0SOMEBODY (the Lead’s deputy)"),
-    ],
-)
-def test_whoever_declares_reads_by_name_who_rules(asked_as, who):
-    view = pages_views.receipt(rulings.declared("U0SOMEBODY", asked_as, b.terms(), SAY), SAY)
-    assert read(view["blocks"])[0].startswith(f"Interest declared. {who} will rule")
-    assert "No one is able to rule" in rulings.declared(None, "", b.terms(), SAY)
 
 
 @pytest.mark.parametrize(
