@@ -48,15 +48,15 @@ def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Me
     blocks += [rich(paragraph(words.say("urgent-why")), quote(reason))] if reason else []
     blocks += [rich(*map(paragraph, spaced(notes)))] if notes else []
     why = f"{words.say('urgent-why')} {reason}" if reason else ""
-    lines = [words.say("colon", label=heading, said=title), facts, text, why, *notes, brief.ref]
+    lines = [words.say("colon", label=heading.lstrip("⏳❌ "), said=title), facts, text, why, *notes, brief.ref]
     return message(lines, [*blocks, buttons.explain(brief, words)], footer=brief.ref)
 
 
 def _choose_heading(brief: DecisionBrief) -> str:
-    """An action that still needs a ruling or a signature has not been taken yet."""
+    """An action whose validity depends on a ruling or a signature is only proposed so far."""
     outcome = brief.outcome
     if outcome is None or outcome.result is Result.CARRIED:
-        return "urgent-taken"
+        return "urgent-not-final" if outcome and outcome.waiting_for else "urgent-taken"
     return "urgent-proposed" if outcome.waiting_for else "urgent-fallen"
 
 

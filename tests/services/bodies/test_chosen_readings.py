@@ -30,7 +30,7 @@ async def test_where_the_signatory_is_asked_first_nothing_is_decided_until_then(
     brief = await either.brief(decision)
     assert (brief.outcome.result, brief.outcome.waiting_for) == ("undetermined", {"signature"})
     told = render("urgent-decided", brief, {}, (words(),))
-    assert "Chair’s action, not yet final" in told.text
+    assert "Chair’s action proposed" in told.text
     assert [one["to"] for one in await either.parcels("signature-request")] == [SIGNATORY]
     await either.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
     assert (await either.brief(decision)).outcome.result == "carried"

@@ -26,7 +26,7 @@ def urgent(outcome=SIGNS, **changes):
 def test_who_decided_for_how_much_and_why_it_could_not_wait_come_first(kind):
     lines = read(RENDER[kind](urgent(), {}, SAY).blocks)
     assert lines[:6] == [
-        "Chair’s action taken",
+        "⏳ Chair’s action taken, not yet final",
         "Wound-care clinic",
         "£12,500 · By Carys Llewellyn",
         f"> {b.TEXT}",
@@ -38,17 +38,17 @@ def test_who_decided_for_how_much_and_why_it_could_not_wait_come_first(kind):
 
 
 def test_it_says_what_it_waits_for_and_then_who_signed():
-    assert "An authorised signatory has to sign it." in message("card", urgent())[0]
+    assert "Do not spend until this is signed." in message("card", urgent())[0]
     text, tapped = message("card", urgent(Outcome(result=Result.CARRIED), signature=b.signature()))
     assert "Signed by" in text
-    assert "Nothing else is needed." in text
+    assert text.startswith("Chair’s action taken: ")
     assert tapped == ["decision.explain"]
 
 
 @pytest.mark.parametrize(
     ("outcome", "said"),
     [
-        (Outcome(result=Result.UNDETERMINED, waiting_for=frozenset({Waiting.RULING})), "Chair’s action, not yet final"),
+        (Outcome(result=Result.UNDETERMINED, waiting_for=frozenset({Waiting.RULING})), "Chair’s action proposed"),
         (Outcome(result=Result.INQUORATE), "Chair’s action not taken"),
     ],
 )
