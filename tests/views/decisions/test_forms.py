@@ -263,7 +263,7 @@ def test_whoever_records_a_vote_that_does_not_suffice_is_told_what_to_do_instead
     view = decision_forms.ratify(b.closed(), SAY, ratified=True, asked=b.asked())
     short = Finding(code="majority", clause="3.2.4", met=False, facts={"for": 6, "needed": 9, "of": 11, "unit": "seat"})
     unclear = Finding(code="vote-unclear", met=False, facts={"seats": ("gp",)})
-    what_then = "That is not enough to ratify it. If the meeting refused it, cancel and choose “Not ratified”."
+    what_then = "That is not enough to ratify. If the meeting refused, choose “Not ratified”."
     told = [decision_forms.field_errors({"against": one}, view, SAY, b.terms())["against"] for one in (short, unclear)]
     assert [what_then in said for said in told] == [True, False]
 
