@@ -33,7 +33,7 @@ def test_whoever_gives_one_has_the_last_minutes_in_it_and_can_take_it_away(close
     shown = tmp_path / "cluster-2026-12-03-minutes.docx"
     assert (status, err) == (0, "")
     assert out.splitlines() == [
-        "The Word files of Cwm Taf North Cluster are written into “own.docx” from now on.",
+        "Word documents for Cwm Taf North Cluster now use “own.docx”.",
         str(shown),
     ]
     assert said_in(shown)[0] == "Cwm Taf Health Board"
@@ -43,7 +43,7 @@ def test_whoever_gives_one_has_the_last_minutes_in_it_and_can_take_it_away(close
     status, out, _ = run(capsys, "letterhead", "--remove", *there)
     assert (status, out.strip()) == (
         0,
-        "The Word files of Cwm Taf North Cluster are written without a letterhead again.",
+        "Word documents for Cwm Taf North Cluster no longer use a letterhead.",
     )
     run(capsys, "file", "minutes", *there)
     assert "Cwm Taf Health Board" not in said_in(shown)
@@ -56,8 +56,8 @@ def test_a_file_that_cannot_be_one_changes_nothing(closed, tmp_path, capsys):  #
     status, out, err = run(capsys, "letterhead", str(own), *there)
     assert (status, out) == (1, "")
     assert err.splitlines() == [
-        "“own.docx” cannot be the letterhead:",
-        "{{papr}} is not a name that I know. Did you mean {{paper}}?",
+        "“own.docx” can’t be used as the letterhead.",
+        "{{papr}} is not a placeholder. Did you mean {{paper}}?",
     ]
     assert run(capsys, "letterhead", "--remove", *there)[0] == 1, "the body has none"
     assert run(capsys, "letterhead", str(tmp_path / "none.docx"), *there)[0] == 2

@@ -11,9 +11,7 @@ from tests.stories.test_acting import card_of, opens_another
 from tests.stories.workspace import CHANNEL, open_workspace
 
 DENTAL, GP, LEAD = "U0DENTAL", "U0GP", "U0LEAD"
-RECORDS = frozenset(
-    {"agree", "authority", "authorised", "move-on", "here", "apologies", "coming", "leaving", "nothing", "move"}
-)
+RECORDS = frozenset({"agree", "authority", "authorised", "move-on", "here", "coming", "leaving", "nothing", "move"})
 """Sub-verbs that record something at once, of which others may hear; all others answer, or open a form."""
 BESIDES = ("help all", "meeting new", "declare item", "vote for", "agree with it", "nonsense", *IN_WELSH)
 ENDS = (".show", ".explain", ".needed", ".chosen", ".read")

@@ -74,10 +74,10 @@ def test_the_empty_workbook_is_written_filled_in_and_taken_in(tmp_path, known, l
     book[sheet].delete_rows(6)
     book.save(path)
     taken = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=known)
-    marked = "ours.xlsx: One row was taken in, marked as recorded before Quorate.\n"
+    marked = "ours.xlsx: 1 row imported and marked as recorded before Quorate.\n"
     assert taken == (0, f"allotments: adopted\n{marked}", "")
     again = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=known)
-    assert "ours.xlsx: Everything in the workbook was here already.\n" in again[1]
+    assert "ours.xlsx: Everything in the workbook had already been imported.\n" in again[1]
 
 
 def test_where_no_body_names_a_workbook_it_is_said_how(tmp_path):

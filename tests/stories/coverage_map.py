@@ -4,7 +4,7 @@ from __future__ import annotations
 
 _STORIES = {
     "test_every_act_around_a_meeting_is_done_on_the_page": """
-        agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /alternate /here /invite /meeting /minutes /run acting.name-alternate+
+        agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /alternate /here /invite /meeting /minutes /run
         meeting.everybody meeting.nobody-declares
         action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date home.meetings
         alternate.not-sent item.conflict item.rule.speak mandate.accept meeting.acting meeting.acting+
@@ -21,20 +21,20 @@ _STORIES = {
         consensus.block+ decision.again decision.again+ decision.chosen decision.needed
         decision.withdraw decision.withdraw+ money.back money.back+ money.say money.say+ objection.withdraw open.body position.state position.state+
         result.confirm result.confirm+
-        signature.decline signature.decline+ view.share view.share+ vote.object+ vote.record+ vote.remind vote.check vote.change decision.correct decision.correct+
+        signature.decline signature.decline+ view.share vote.object+ vote.record+ vote.remind vote.check vote.change decision.correct decision.correct+
         /practice practice.for practice.end agenda.bring
     """,
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
-        /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms acting.name acting.proxy
+        /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms
         interest.change interest.change+ interest.declare interest.end+ interests.show
-        language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept proxy.give proxy.give+
+        language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept away.open away.change away.send+ away.cancel
         proxy.revoke setup.blanks+ setup.days+ setup.drop setup.new setup.officers+ setup.own+ setup.questions+ setup.people+ setup.list+
         setup.resume setup.review+ setup.take-back setup.terms+ setup.to.blanks terms.change /clauses terms.read
     """,
     "test_every_act_around_the_calendar_and_what_is_owed_is_done_on_the_page": """
         /calendar /copies /dates /done /duties /nothing /reschedule /share dates.choose dates.show duty.done
         duty.done+ duty.undo feed.make feed.stop meeting.move meeting.move+ meeting.nothing-to-declare
-        meeting.share-view meeting.share-view+ minutes.copy minutes.copy+ move.date
+        meeting.share-view minutes.copy minutes.copy+ move.date
     """,
     "test_every_act_between_bodies_is_done_on_the_page": """
         /attendance /groups /parent /report /risks attendance.show group.change group.end group.keep+ group.new
@@ -44,7 +44,7 @@ _STORIES = {
         /file file.ask file.what file+
     """,
     "test_the_whole_story_of_a_remote_financial_decision": """
-        /explain /help /open alternate.accept alternate.send alternate.send+ conflict.declare interest.submit+
+        /explain /help /open alternate.accept conflict.declare interest.submit+
         conflict.rule.speak decision.explain ratification.record ratification.record+ signature.sign
     """,
     "test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both": """
@@ -66,7 +66,7 @@ _STORIES = {
         plan.call-vote
     """,
     "test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses": """
-        /proxy acting.proxy-for-a-time+ acting.scope proxyvote.for
+        /proxy proxyvote.for
     """,
     "test_the_secretary_hands_in_a_letterhead_and_sees_a_paper_in_it": """
         /letterhead letterhead.ask letterhead.give+
@@ -103,5 +103,12 @@ _STORIES = {
         confirm.member confirm.open confirm.yearly+
     """,
 }
+RETIRED = frozenset(
+    {
+        *("alternate.send", "alternate.send+", "proxy.give", "proxy.give+", "view.share+", "meeting.share-view+"),
+        *("acting.name-alternate+", "acting.proxy-for-a-time+", "acting.scope"),
+    }
+)
+"""Buttons and forms of earlier versions, which the page no longer shows. Stories without a browser cover them."""
 TOLD = {story: frozenset(acts.split()) for story, acts in _STORIES.items()}
 """By the name of the story's test, which fails where it does not do all of these."""

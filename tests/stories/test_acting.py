@@ -39,36 +39,34 @@ async def shown_in_channel(workspace, words):
 async def test_a_deputy_for_some_days_is_named_accepts_and_votes_on_what_is_open_and_what_is_opened_then(workspace):
     slack = workspace.slack
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate alternate")
-    await slack.press_view("U0OPTOMETRY", "acting.scope", "period")
-    await workspace.until(lambda: "Last day" in str(slack.view("U0OPTOMETRY")), "the days")
-    wrong = await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", scope="period", last="2020-01-01")
+    wrong = await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", last="2020-01-01")
     assert set(wrong.errors) == {"last"}
-    await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", scope="period", last=workspace.day)
-    assert "You will be told when they answer" in str(slack.view("U0OPTOMETRY"))
-    await workspace.answer("U0ALTERNATE1", "asks you to act as their deputy", "mandate.accept")
-    await workspace.told("U0OPTOMETRY", "will act as your deputy")
+    await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1", last=workspace.day)
+    await workspace.whispered("U0OPTOMETRY", "Request sent to Dr Ffion Morris.")
+    await workspace.answer("U0ALTERNATE1", "Can you deputise for Siân Maddocks?", "mandate.accept")
+    await workspace.told("U0OPTOMETRY", "will deputise for you")
     await opens_another(workspace)
     await workspace.answer("U0ALTERNATE1", "A second clinic", "vote.for")
     assert "on behalf of Siân Maddocks" in as_shown(await workspace.told("U0ALTERNATE1", "Vote recorded"))
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate acting")
     shown = slack.messages(CHANNEL, "U0OPTOMETRY")[-1]
-    assert "Who acts for whom" in shown["text"]
-    assert "<@U0ALTERNATE1>, from" in shown["text"]
+    assert "Cover for members" in shown["text"]
+    assert "Your deputy: Dr Ffion Morris\nAll votes and meetings, " in shown["text"]
     await slack.press("U0OPTOMETRY", CHANNEL, shown["ts"], "mandate.end")
-    await workspace.told("U0ALTERNATE1", "You no longer act for")
+    await workspace.told("U0ALTERNATE1", "You’re no longer deputising for")
 
 
 async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_of_its_own(workspace):
     slack = workspace.slack
     await slack.command("U0PHARMACY", CHANNEL, "/quorate proxy")
-    values = {"holder": "U0DEVELOPMENTMANAGER", "last": workspace.day, "instruction": "free"}
+    values = {"holder": "U0DEVELOPMENTMANAGER", "last": workspace.day}
     await workspace.fill_in("U0PHARMACY", **values)
-    await workspace.answer("U0DEVELOPMENTMANAGER", "asks you to carry their vote", "mandate.accept")
-    await workspace.told("U0PHARMACY", "holds your proxy")
+    await workspace.answer("U0DEVELOPMENTMANAGER", "Will you be Anita Desai’s proxy?", "mandate.accept")
+    await workspace.told("U0PHARMACY", "will hold your proxy")
     await opens_another(workspace)
-    await workspace.answer("U0DEVELOPMENTMANAGER", "How should it be cast?", "proxyvote.against")
-    await workspace.told("U0DEVELOPMENTMANAGER", "You have chosen: Against")
-    assert "Pharmacy" in (await workspace.told("U0DEVELOPMENTMANAGER", "by proxy ("))["text"]
+    await workspace.answer("U0DEVELOPMENTMANAGER", "Proxy vote for Anita Desai\nA second clinic", "proxyvote.against")
+    await workspace.told("U0DEVELOPMENTMANAGER", "You voted Against as Anita Desai’s proxy.")
+    assert "gainst" not in (await workspace.told("U0DEVELOPMENTMANAGER", "Proxy vote recorded"))["text"]
     card = await card_of(workspace, "A second clinic")
     assert "gainst" not in card["text"]
     await slack.press("U0PHARMACY", CHANNEL, card["ts"], "vote.for")
@@ -97,7 +95,7 @@ async def test_after_the_close_old_receipts_and_offers_have_no_buttons(workspace
     await workspace.told("U0DENTAL", "Vote recorded")
     await workspace.tap("U0OPTOMETRY", "away.open")
     await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
-    offer = await workspace.told("U0ALTERNATE1", "asks you to vote in their place")
+    offer = await workspace.told("U0ALTERNATE1", "Can you deputise for")
     assert "alternate.accept" in slack.actions(offer)
     await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith(":close")))
     await shown_in_channel(workspace, "Not carried: ")
@@ -112,22 +110,10 @@ async def test_after_the_close_old_receipts_and_offers_have_no_buttons(workspace
 async def test_a_deputy_is_named_by_the_word_that_the_body_has_for_one(workspace):
     slack = workspace.slack
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate Deputy")
-    assert "alternate" in slack.view("U0OPTOMETRY")["callback_id"]
+    assert slack.view("U0OPTOMETRY")["private_metadata"].endswith("period deputy")
     await slack.close("U0OPTOMETRY")
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate dirprwy")
     assert "I do not know “/quorate dirprwy”" in slack.messages(CHANNEL, "U0OPTOMETRY")[-1]["text"]
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate language Cymraeg")
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate dirprwy")
-    assert "alternate" in slack.view("U0OPTOMETRY")["callback_id"]
-
-
-async def test_the_lead_who_cannot_come_names_another_member_to_take_the_chair(workspace):
-    slack = workspace.slack
-    await slack.command("U0LEAD", CHANNEL, "/quorate apologies")
-    asked = await workspace.told("U0LEAD", "or a member, who keeps their own vote")
-    await slack.press("U0LEAD", slack.dm_channel("U0LEAD"), asked["ts"], "acting.name")
-    outcome = await workspace.fill_in("U0LEAD", person="U0GP")
-    assert outcome.errors == {}, outcome
-    assert "takes the chair at that meeting" in str(slack.view("U0LEAD"))
-    await workspace.told("U0GP", "has named you (clause 3.1.1)")
-    await workspace.told("U0LEAD", "Named to take the chair for you: <@U0GP>")
+    assert slack.view("U0OPTOMETRY")["private_metadata"].endswith("period deputy")

@@ -314,6 +314,15 @@ async def test_someone_in_attendance_can_only_send_apologies(away):
     assert await away.stored() == {"apologies": ["U0FINANCE"]}
 
 
+async def test_changing_how_long_in_an_old_form_turns_it_into_this_one(away):
+    await away.enter(MEMBER, "/apologies")
+    scope = form.chosen(form.Field(name="scope", label="Scope", action="acting.scope"), [("meeting", "One meeting")])
+    old = form.modal("acting.proxy-for-a-time", "Old form", [scope], close="Cancel", submit="Ask", about=away.body.id)
+    await away.workspace.demo.bot.client.views_update(view_id=away.slack.view(MEMBER)["id"], view=old)
+    await away.slack.press_view(MEMBER, "acting.scope", "meeting")
+    assert away.presets(MEMBER)[1:] == [away.targets["meeting"], "proxy"]
+
+
 async def test_forms_that_were_open_during_the_upgrade_still_work(away):
     forms = (
         ("alternate.send", away.decision.id, {"person": DEPUTY}),

@@ -51,8 +51,8 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     assert any("nawr yn penderfynu" in m["text"] for m in slack.messages(GENERAL, user)), "the channel reads both"
     members = (await slack.command("U0LEAD", GENERAL, "/quorate members")).as_json()["text"]
     assert "Members of Blaenau Cluster" in members
-    assert "9 seats are vacant" in members
-    assert "Ann Lee (ann@example.org), outside this workspace" in members
+    assert "9 vacancies" in members
+    assert "Ann Lee (ann@example.org), not in Slack" in members
     await slack.command("U0LEAD", GENERAL, "/quorate report")
     assert "This goes to Regional Board, which is not in this Slack" in shown(workspace, "U0LEAD")[1]
 
@@ -103,19 +103,18 @@ async def appoint(workspace, user="U0SECRETARY", **values):
 
 async def test_somebody_is_appointed_and_somebody_leaves(workspace):
     done = await appoint(workspace, place="seat:dental", person="U0ALTERNATE1", agreed="The meeting of 10 December")
-    assert done.result == "update", done.errors
-    assert "is in post from" in shown(workspace, "U0SECRETARY")[1]
+    assert done.result == "clear", done.errors
+    await workspace.whispered("U0SECRETARY", "is in post from")
     await workspace.told("U0ALTERNATE1", "Dental Collaborative Lead")
     await workspace.told("U0DENTAL", "Your appointment")
     await workspace.said("is appointed: Dental Collaborative Lead")
-    await workspace.slack.close("U0SECRETARY")
     left = await appoint(workspace, what="leaves", place="seat:gp", agreed="Letter of 1 November")
-    assert left.result == "update", left.errors
+    assert left.result == "clear", left.errors
     await workspace.said("leaves: General Practice Collaborative Lead")
     members = (await workspace.slack.command("U0LEAD", CHANNEL, "/quorate members")).as_json()["text"]
-    assert "One seat is vacant" in members
+    assert "1 vacancy" in members
     await workspace.slack.command("U0GP", CHANNEL, "/quorate appoint")
-    assert "You look after no body here" in str(workspace.slack.view("U0GP"))
+    assert "Only a committee’s Chair, vice-chair or secretary" in str(workspace.slack.view("U0GP"))
 
 
 async def test_a_deactivated_member_is_told_to_the_secretariat(workspace):
@@ -135,17 +134,17 @@ async def test_somebody_outside_slack_is_entered_changed_and_ended(workspace):
     assert "has no email address" in (await outside(**entered, email="ann")).errors["email"]
     await slack.close(user)
     await outside(**entered, email="ann@example.org")
-    assert "Recorded. Authorised signatory: Ann Lee (ann@example.org)." in shown(workspace, user)[1]
+    await workspace.whispered(user, "Officer added. Authorised signatory: Ann Lee (ann@example.org)")
     await slack.command(user, CHANNEL, "/quorate outside")
     (who,) = (one for one in slack.view(user)["blocks"] if one.get("block_id") == "contact")
     ident = who["element"]["options"][-1]["value"]
     await slack.submit(user, {"agreed": "Minute 4", "contact": ident, "email": "a.lee@example.org"})
-    assert "From now on: Authorised signatory: Ann Lee (a.lee@example.org)" in shown(workspace, user)[1]
+    await workspace.whispered(user, "Officer updated. Authorised signatory: Ann Lee (a.lee@example.org)")
     members = (await slack.command(user, CHANNEL, "/quorate members")).as_json()["text"]
     assert "a.lee@example.org" in members
     assert "ann@example.org" not in members
     await slack.command("U0DENTAL", CHANNEL, "/quorate outside")
-    assert "You look after no body here" in str(slack.view("U0DENTAL"))
+    assert "Only a committee’s Chair, vice-chair or secretary" in str(slack.view("U0DENTAL"))
     members = (await slack.command("U0DENTAL", CHANNEL, "/quorate members")).as_json()["text"]
     assert "Ann Lee" in members
     assert "@example.org" not in members

@@ -15,16 +15,16 @@ __all__ = ["workspace"]
 async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(workspace):
     world = workspace.slack.stage.world
     world.archive(world.channels[CHANNEL], "U0SECRETARY")
-    await workspace.told("U0SECRETARY", "has been archived")
+    await workspace.told("U0SECRETARY", "is archived")
     await workspace.answer("U0DENTAL", "This comes directly", "vote.for")
     await workspace.told("U0DENTAL", "Vote recorded")
     world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
-    await workspace.told("U0SECRETARY", "has been restored, but Quorate is not in it yet")
+    await workspace.told("U0SECRETARY", "was restored without Quorate")
     assert not [m for m in workspace.slack.dms("U0SECRETARY") if "Quorate can post in" in m["text"]]
     world.join(world.channels[CHANNEL], world.app.bot_user)
     await workspace.told("U0SECRETARY", "Quorate can post in")
     await workspace.card_says("6 of 12 have voted")
-    assert not [m for m in workspace.slack.dms("U0SECRETARY") if "no longer in the channel" in m["text"]]
+    assert not [m for m in workspace.slack.dms("U0SECRETARY") if "was removed from the channel" in m["text"]]
 
 
 @pytest.mark.provokes("undeliverable")
@@ -32,7 +32,7 @@ async def test_a_channel_that_is_archived_twice_in_a_day_is_told_twice(workspace
     world = workspace.slack.stage.world
     for times in (1, 2):
         world.archive(world.channels[CHANNEL], "U0SECRETARY")
-        await workspace.until(lambda times=times: len(_told(workspace, "has been archived")) == times, "the news")
+        await workspace.until(lambda times=times: len(_told(workspace, "is archived")) == times, "the news")
         world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
         world.join(world.channels[CHANNEL], world.app.bot_user)
         await workspace.until(
@@ -61,7 +61,7 @@ async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its
         lambda: ["6 of 12" in one["text"] for one in slack.messages(place.id, "U0LEAD") if "have voted" in one["text"]] == [True],
         "the one card, drawn anew",
     )  # fmt: skip
-    assert bool(_told(workspace, "Quorate can post in")) is bool(_told(workspace, "cannot be found any more")) is missed
+    assert bool(_told(workspace, "Quorate can post in")) is bool(_told(workspace, "can’t be found")) is missed
     done = await slack.command("U0SECRETARY", place.id, "/quorate decisions")
     assert "cluster-" in done.body
 
@@ -70,7 +70,7 @@ async def test_when_the_bot_is_removed_officers_learn_and_the_card_comes_back_wi
     world = workspace.slack.stage.world
     bot = world.app.bot_user
     world.leave(world.channels[CHANNEL], bot)
-    await workspace.told("U0SECRETARY", "Quorate is no longer in the channel")
+    await workspace.told("U0SECRETARY", "Quorate was removed from the channel")
     await workspace.answer("U0DENTAL", "This comes directly", "vote.for")
     world.join(world.channels[CHANNEL], bot)
     await workspace.card_says("6 of 12 have voted")
@@ -83,7 +83,7 @@ async def test_a_body_moves_to_another_channel_with_its_cards(workspace):
     world = slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     done = await slack.command("U0SECRETARY", GENERAL, "/quorate move cluster")
-    assert "meets in this channel from now on" in done.body
+    assert "now uses this channel" in done.body
     await workspace.until(
         lambda: any(f"cluster-{YEAR}-1. " in shown(m) for m in slack.messages(GENERAL, "U0LEAD")), "the card"
     )

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from bot.slack_simulator.errors import DeskError
 from tests.examples import each
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 
@@ -138,11 +137,10 @@ async def test_the_form_does_not_ask_which_committee_if_only_one_votes_between_m
     assert "body" not in [block.get("block_id") for block in workspace.slack.view("U0LEAD")["blocks"]]
 
 
-async def test_only_people_who_can_act_are_offered_as_a_deputy(workspace):
+async def test_a_member_is_refused_as_a_deputy_on_the_field(workspace):
     card = await workspace.said("Wound-care clinic")
     await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "away.open")
-    with pytest.raises(DeskError, match="not among the choices"):
-        await workspace.slack.submit("U0DENTAL", {"person": "U0GP"})
+    assert set((await workspace.slack.submit("U0DENTAL", {"person": "U0GP"})).errors) == {"person"}
     assert (await workspace.slack.submit("U0DENTAL", {"person": "U0ALTERNATE1"})).errors == {}
 
 
@@ -153,8 +151,8 @@ async def test_a_deputy_sent_because_of_a_conflict_hears_of_it_and_can_declare_t
     await workspace.told("U0DENTAL", "without the interest can")
     await workspace.tap("U0DENTAL", "away.open")
     await workspace.fill_in("U0DENTAL", person="U0ALTERNATE1")
-    assert "Until they accept, nobody votes for your seat." in str(workspace.slack.view("U0DENTAL"))
-    await workspace.answer("U0ALTERNATE1", "Accept only if you are free of it yourself", "alternate.accept")
-    await workspace.answer("U0ALTERNATE1", "If you share it, choose Declare an interest", "conflict.declare")
+    await workspace.whispered("U0DENTAL", "You’re not covered until Ffion accepts.")
+    await workspace.answer("U0ALTERNATE1", "Accept only if you don’t share it", "alternate.accept")
+    await workspace.answer("U0ALTERNATE1", "If you share it", "conflict.declare")
     await workspace.fill_in("U0ALTERNATE1", kind="personal", nature="My sister would run the clinic.")
     await workspace.told("U0LEAD", "My sister would run the clinic.")

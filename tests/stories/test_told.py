@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.views.components import help as helps
-from tests.stories.coverage_map import TOLD
+from tests.stories.coverage_map import RETIRED, TOLD
 from tests.stories.received import every_act
 
 HERE = Path(__file__).parent
@@ -27,7 +27,7 @@ def in_a_browser() -> set[str]:
 
 @pytest.mark.parametrize("act", every_act(), ids=min)
 def test_each_verb_button_and_form_has_a_story_in_the_browser(act):
-    assert act & frozenset(chain(*TOLD.values())), "add a step to a story of tests/stories, and the act to told.py"
+    assert act & RETIRED.union(*TOLD.values()), "add a step to a story of tests/stories, and the act to told.py"
 
 
 def test_each_verb_of_the_help_page_has_one():

@@ -109,6 +109,14 @@ class Workspace:
         outcome = await self.slack.submit(user, {find_block("holder"): holder, find_block("instruction"): instruction})
         assert not outcome.errors, outcome.errors
 
+    async def whispered(self, user: str, words: str, channel: str = CHANNEL) -> dict[str, Any]:
+        """Wait for a message with these words that `user` sees in a channel, such as a form's confirmation."""
+
+        def find() -> dict[str, Any] | None:
+            return next((m for m in reversed(self.slack.messages(channel, user)) if words in shown(m)), None)
+
+        return await self.until(find, f"{words!r} for {user} in {channel}")
+
     async def move(self, **by: Any) -> dict[str, Any]:
         """Move the clock as the page does: `moment=`, `seconds=` or `to=`."""
         async with aiohttp.ClientSession() as session, session.post(self.demo.bot.url + PATH, json=by) as answer:

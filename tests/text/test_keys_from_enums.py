@@ -21,14 +21,13 @@ from bot.text.catalogue import languages
 
 ROOT = Path(bot.__file__).parent.parent
 NEVER_RENDERED = {
-    "acting-state-{}": {"declined", "ended"},  # Only live nominations are listed.
     "button-casting-{}": {"abstain"},
     "consensus-receipt-{}": {"lacks-authority", "position", "view"},  # These use statement-receipt.
     "counted-said-{}": {"nothing"},  # Such an answer is left out of the dispute.
+    "cover-{}": {"offered", "accepted"},  # These use cover-ask and cover-accepted.
     "item-asks-{}": {"nothing"},  # A report that asks nothing gets no agenda item.
     "item-became-{}": {"proposed", "accepted", "done"},
     "noted-{}": {"acting", "attending"},  # People report only the other states of themselves.
-    "offer-answered-{}": {"offered"},
     "own-ruling-done-{}": {"speak", "send-alternate"},  # Members choose only between voting and withdrawing.
     "report-asks-{}": {"review"},  # No one sends a report that asks for a review.
     "report-came-{}": {"review"},

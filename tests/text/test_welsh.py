@@ -97,9 +97,7 @@ def test_a_moment_has_its_welsh_day_and_its_zone(moment, said):
 def test_days_and_money_are_written_in_welsh():
     assert SAY.day(date(2027, 2, 28)) == "dydd Sul 28 Chwefror 2027"
     assert SAY.money(1_250_000) == "£12,500"
-    assert SAY.say("span-period", first=SAY.day(date(2026, 12, 1)), last=SAY.day(date(2026, 12, 4))) == (
-        "o ddydd Mawrth 1 Rhagfyr 2026 hyd ddydd Gwener 4 Rhagfyr 2026"
-    )
+    assert SAY.say("away-vote.closes", moment=SAY.day(date(2026, 12, 1))) == "Yn cau ddydd Mawrth 1 Rhagfyr 2026"
 
 
 @pytest.mark.parametrize(

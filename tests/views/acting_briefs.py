@@ -100,17 +100,3 @@ def messages(own: str):
     """(name, message) of what is shown to those who ask."""
     yield "who acts for whom", acting.acting(brief(own), SAY)
     yield "nobody acts", acting.acting(brief(own, named=(), given=(), held=(), seats=()), SAY)
-
-
-def views(own: str):
-    """(name, view) of every form."""
-    for scope in ("", "standing", "period", "meeting"):
-        entered = {"scope": scope, "person": "U0LEAD", "place": "1"}
-        yield f"name an alternate ({scope})", acting.name_alternate(brief(own), SAY, entered)
-        yield f"a proxy for a time ({scope})", acting.proxy_for_a_time(brief(own), SAY, entered)
-    bare = brief(own, meetings=(), carriers=(), given=(), seats=("dental",))
-    yield "no meeting to choose", acting.name_alternate(bare, SAY, {"scope": "meeting"})
-    yield "nobody to carry it", acting.proxy_for_a_time(bare, SAY)
-    for name in ("pmg", "pcpg"):
-        yield f"alternate ({name})", acting.name_alternate(brief(own, terms=name, named=(), given=()), SAY)
-        yield f"proxy ({name})", acting.proxy_for_a_time(brief(own, terms=name), SAY)

@@ -19,7 +19,7 @@ from bot.views.messages import RENDER
 from bot.views.votes import decision_forms
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState
-from tests.views import acting_briefs, decision_briefs, duty_briefs, interest_briefs, result_briefs, vote_briefs
+from tests.views import acting_briefs, away_briefs, decision_briefs, duty_briefs, interest_briefs, result_briefs, vote_briefs
 from tests.views import briefs as b
 from tests.views.votes.together import asked_together
 
@@ -203,6 +203,7 @@ def messages(own: str):
     yield "register of nothing", register([], SAY)
     yield from acting_briefs.messages(own)
     yield from duty_briefs.messages(own)
+    yield from away_briefs.messages(own)
 
 
 def line(own: str, **changes) -> RegisterLine:
@@ -217,7 +218,7 @@ def line(own: str, **changes) -> RegisterLine:
 def views(own: str):
     """(name, view) of every form and page."""
     running, over, withdrawn = decisions(own)
-    asking = (decision_forms.alternate, decision_forms.proxy, pages.needed)
+    asking = (pages.needed,)
     for draw in (*asking, decision_forms.decline_signature, decision_forms.withdraw, pages.explanation):
         for state, brief in (("open", running), ("closed", over), ("withdrawn", withdrawn)):
             yield f"{draw.__name__} ({state})", draw(brief, SAY)
@@ -248,7 +249,7 @@ def views(own: str):
     yield from duty_briefs.views(own)
     yield from interest_briefs.views(own)
     yield from vote_briefs.views(own, SAY)
-    yield from acting_briefs.views(own)
+    yield from away_briefs.views(own)
 
 
 def lines(own: str) -> list[str]:

@@ -12,9 +12,9 @@ from bot.text import tongues, words
 from bot.views.components import pages as pages_views
 from bot.views.duties.home import places
 from bot.views.messages import render
-from bot.views.votes import decision_forms
+from bot.views.people.away import render_form
 from bot.views.votes import explanation as pages
-from tests.views import acting_briefs, every, interest_briefs
+from tests.views import acting_briefs, away_briefs, every, interest_briefs
 from tests.views import briefs as b
 from tests.views.bodies import test_bodies
 from tests.views.meetings import test_meetings
@@ -53,9 +53,7 @@ def test_a_result_gives_each_seat_with_its_vote():
 
 
 def test_a_form_offers_members_by_their_seats():
-    options = [
-        line for line in read(decision_forms.proxy(b.opened(reader=b.reader()), CY)["blocks"]) if line[:3] == "( )"
-    ]
+    options = [line for line in read(render_form(away_briefs.for_vote(), CY, "proxy")["blocks"]) if line[:3] == "( )"]
     assert "( ) Cynrychiolydd y Trydydd Sector" in options
 
 

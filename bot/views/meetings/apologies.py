@@ -6,7 +6,18 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, holder_of, own, own_lines, person, strong
-from bot.views.components.blocks import Block, Message, actions, button, message, paragraph, quote, rich, section
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    button,
+    message,
+    paragraph,
+    quote,
+    rich,
+    section,
+    top_text,
+)
 from bot.views.components.message_data import text_of
 from bot.views.meetings.items import item_title
 
@@ -112,7 +123,9 @@ def view_given(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         return None
     facts = _describe_view(view, brief, words)
     lead, notes = words.say("view-from", **facts), [words.say("view-about", **facts)]
-    return render_about_meeting(brief, words, lead, notes, rich(quote(own_lines(view.words, VIEW))))
+    text = own_lines(view.words, VIEW)
+    rendered = render_about_meeting(brief, words, lead, notes, rich(quote(text)))
+    return Message(top_text([lead, *notes, text]), rendered.blocks)
 
 
 def views_on(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:

@@ -38,7 +38,8 @@ async def guests_are_invited_for_an_item(room):
 async def who_sends_apologies_is_asked_for_a_deputy_or_views(room):
     """One tap sends apologies. The member is asked at once for a deputy, a proxy or their views, and reminded of it."""
     await room.taps("NURSING", "away.open", on="Additional meeting")
-    await room.sends("NURSING", cover="none")
+    await room.slack.press_view("U0NURSING", "away.change", "none", block_id="cover")
+    await room.sends("NURSING")
     assert "send somebody, give a proxy or share your views" in await room.types("NURSING", "/quorate duties")
 
 

@@ -10,9 +10,10 @@ from tests.clauses.rows import clause
 async def budgets_are_entered_and_read_by_all(room):
     """The Lead or the secretariat enters each budget: from whom it is, how much, and for which days. Every member reads it."""
     await room.types("SECRETARY", "/quorate budgets")
-    await room.taps("SECRETARY", "budget.enter", on="Budgets of")
+    await room.taps("SECRETARY", "budget.enter", on="Cluster budgets")
     year = {"begins": "2026-04-01", "ends": "2028-03-31", "source": "Health Board"}
-    assert "£20,000" in await room.sends("SECRETARY", name="Cluster money", amount="20,000", **year)
+    await room.sends("SECRETARY", name="Cluster money", amount="20,000", **year)
+    await room.confirmation("SECRETARY", "Cluster money: £20,000 left")
     assert "£20,000 is left of £20,000" in await room.types("GP", "/quorate budgets")
 
 
@@ -21,9 +22,8 @@ async def additional_resources_are_added(room):
     """Additional resources are added to a budget with their own source. A cut, or a slip of the pen, is an entry as well."""
     await room.types("LEAD", "/quorate budgets")
     await room.taps("LEAD", "budget.change", on="Cluster money")
-    assert "£25,000" in await room.sends(
-        "LEAD", way="more", amount="5,000", name="Winter grant", source="Welsh Government"
-    )
+    await room.sends("LEAD", way="more", amount="5,000", name="Winter grant", source="Welsh Government")
+    await room.confirmation("LEAD", "Cluster money: £25,000 left")
 
 
 @clause("3.2.4")

@@ -65,4 +65,4 @@ async def whoever_stays_away_is_noticed(room):
     assert "came to none of the last meetings and sent nobody" in await room.types("LEAD", "/quorate duties")
     everybody = await room.types("LEAD", "/quorate attendance")
     assert "General Practice Collaborative Lead" in everybody
-    assert "You see your own attendance" in await room.types("GP", "/quorate attendance")
+    assert "Only officers can see everyone’s attendance" in await room.types("GP", "/quorate attendance")

@@ -13,9 +13,9 @@ async def another_member_takes_the_chair(room):
     await room.sends("LEAD", date=room.day(9).isoformat(), time="14:00", place="Town hall", matters="Frost plan")
     await room.said("Frost plan")
     await room.types("LEAD", "/quorate apologies")
-    await room.taps("LEAD", "acting.name", on="or a member, who keeps their own vote")
-    assert "takes the chair at that meeting" in await room.sends("LEAD", person="U0GP")
-    assert "clause 3.1.1" in await room.told("GP", "Please take the chair at the meeting")
+    await room.sends("LEAD", chair="U0GP")
+    await room.confirmation("LEAD", "Dr Rhodri Pugh will chair the meeting.")
+    assert "You keep your own vote." in await room.told("GP", "The Lead has named you to chair this meeting.")
 
 
 @clause("3.1.2")

@@ -72,6 +72,7 @@ async def the_leads_seat_follows_the_lead(room):
     """When another Lead is appointed, the cluster's seat on the planning group passes to them, and its Chair is told."""
     await room.types("SECRETARY", "/quorate appoint")
     facts = {"what": "takes", "place": "seat:lead", "person": "U0GP", "agreed": "The meeting of 8 April"}
-    assert "a second person must agree" in await room.sends("SECRETARY", **facts)
+    await room.sends("SECRETARY", **facts)
+    await room.confirmation("SECRETARY", "until a second person agrees")
     await room.taps("NURSING", "handover.agree", on="stops being Cluster Lead")
     assert "@U0LEAD" in await room.told("DIRECTOROFPUBLICHEALTH", "@U0GP> ")

@@ -16,8 +16,8 @@ async def each_member_names_an_alternate(room):
     assert asked in await room.types("TEAMLEADER", "/quorate duties")
     await room.types("TEAMLEADER", "/quorate alternate")
     await room.sends("TEAMLEADER", person="U0ALTERNATE1")
-    await room.taps("ALTERNATE1", "mandate.accept", on="(Integrated Team Leaders) asks you to act as their alternate")
-    await room.told("TEAMLEADER", "@U0ALTERNATE1 will act as your alternate")
+    await room.taps("ALTERNATE1", "mandate.accept", on="Can you deputise for")
+    await room.told("TEAMLEADER", "Dr Ffion Morris will deputise for you")
     assert "An alternate to be named" not in await room.types("TEAMLEADER", "/quorate duties")
 
 

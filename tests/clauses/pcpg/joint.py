@@ -43,7 +43,7 @@ async def confidential_matters_stay_among_the_members(room):
 async def delegated_budgets_are_watched(room):
     """Delegated budgets are entered with their days. Any decision can name a sum, and all members read what is left."""
     await room.types(CHAIR, "/quorate budgets")
-    await room.taps(CHAIR, "budget.enter", on="Budgets of")
+    await room.taps(CHAIR, "budget.enter", on=" budgets")
     year = {"begins": "2026-04-01", "ends": "2027-03-31", "source": "Health Board"}
     await room.sends(CHAIR, name="Joint equipment", amount="80,000", **year)
     await puts(room, title="Hoists", text="That we buy hoists.", amount="30,000", consensus="agreed")

@@ -17,7 +17,7 @@ async def nobody_commits_an_absent_partner(room):
     await room.sends(CHAIR, present=["chief-operating-officer", "ccg-chief-finance-officer"])
     await room.taps(CHAIR, "meeting.take", room.choice(CHAIR, "Falls service"))
     await room.taps(CHAIR, "meeting.settle")
-    assert "City Council is not here, and has sent no position" in room.window(CHAIR)
+    assert "City Council is absent and has sent no position" in room.window(CHAIR)
     await room.sends(CHAIR, outcome="done")
     await room.taps(CHAIR, "meeting.action")
     wrong = await room.wrong(CHAIR, words="Pay half of the overspend", owner=f"U0{COUNCIL}")

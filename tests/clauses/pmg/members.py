@@ -18,9 +18,9 @@ async def voting_members_appoint_a_deputy(room):
     assert wanted not in (await room.types("DIRECTOROFQUALITY", "/quorate duties")).split("what everybody has to do")[0]
     await room.types(CCG, "/quorate deputy")
     await room.sends(CCG, person=f"U0{DEPUTY}", authority="yes")
-    assert "They give you authority to act and to vote" in await room.told(DEPUTY, "act as their deputy")
-    await room.taps(DEPUTY, "mandate.accept", on="act as their deputy")
-    await room.told(CCG, f"@U0{DEPUTY} will act as your deputy")
+    assert "decide how to vote" in await room.told(DEPUTY, "Can you deputise for")
+    await room.taps(DEPUTY, "mandate.accept", on="Can you deputise for")
+    await room.told(CCG, "will deputise for you")
 
 
 @clause("7.1")

@@ -10,6 +10,7 @@ import pytest
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState
@@ -59,7 +60,8 @@ async def test_the_notice_and_whoever_is_away_are_told_by_when(world, late, said
     await here(world, meeting, "dental", PresenceState.APOLOGIES)
     away = render("absent-asked", await look(world, meeting, PEOPLE["dental"]), {"seat": "dental"}, (words(),))
     assert said in away.text
-    assert ("acting.name" in repr(away.blocks)) is not bool(late)
+    options = await world.ask(read_away_options, AwayQuery, PEOPLE["dental"], target=f"meeting:{meeting}")
+    assert ("deputy" in options.obstacles) is bool(late)
 
 
 async def test_after_it_nobody_is_named_nor_seated(world):

@@ -37,14 +37,12 @@ async def test_the_member_reads_what_each_answer_does_and_is_asked_before_a_no(w
     meeting = await gathered(world, SEVEN[:5])
     await acts(world, meeting, "medicines")
     decision = (await put(world, meeting)).decision
-    assert not [line for line in read(await asks(world, meeting)) if "if you sent them" in line]
+    assert not [line for line in read(await asks(world, meeting)) if "If yes:" in line]
     await delivered(world, "alternate-noted")
     await world.votes(decision, ("lead", *SEVEN[:5], COLLEAGUE))
     await close(world, decision)
     blocks = await asks(world, meeting)
-    assert "“Flu clinics on Saturdays” (cluster-2026-1): if you sent them, “Carried”; if not, “Not carried”." in read(
-        blocks
-    )
+    assert read(blocks)[-2:] == ["Flu clinics on Saturdays", "If yes: Carried. If no: Not carried."]
     assert ["confirm" in one for one in buttons(blocks)] == [False, True]
     assert ("alternate-noted", MEMBER) in await redrawn(world)
 

@@ -56,7 +56,9 @@ async def test_a_member_is_told_that_a_yes_delegates_the_vote_to_whoever_was_not
     await acts(world, meeting, "ccg-chief-finance-officer", by=CHIEF)
     (asked,) = await world.parcels("alternate-noted")
     message = alternate_confirmations.noted(await look(world, meeting, FINANCE), asked["data"], words())
-    assert any("only if you gave them that authority" in line for line in read(message.blocks))
+    assert any(
+        line.startswith("Confirm only if you gave") and "authority to vote" in line for line in read(message.blocks)
+    )
 
 
 async def deputised(world):

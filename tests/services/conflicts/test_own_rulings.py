@@ -74,5 +74,5 @@ async def test_the_forms_ask_it_only_there(world, own, leaves_it):
     meeting = await gathered(world)
     items = await world.ask(items_to_declare_on, ItemsQuery, GP, meeting=meeting)
     for view in (conflict(await world.brief(decision, GP), words()), declaring(items, words())):
-        assert ("Will you vote on it?" in repr(view)) is leaves_it
+        assert ("Will you vote?" in repr(view)) is leaves_it
         assert ("You decide yourself" in repr(view)) is leaves_it

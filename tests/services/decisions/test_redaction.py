@@ -132,7 +132,7 @@ async def test_the_reason_for_a_vote_against_is_hidden_from_an_attendee(world):
     assert SECRET not in repr(brief)
 
 
-@pytest.mark.parametrize(("language", "note"), [("en", "not included"), ("cy", "Nid yw ei gost")])
+@pytest.mark.parametrize(("language", "note"), [("en", "not included"), ("cy", "heb ei gynnwys yn y ffigurau")])
 async def test_the_list_of_budgets_shows_neither_title_nor_cost_to_an_attendee(world, language, note):
     await enters(world)
     await carry_confidential_decision(world)

@@ -243,7 +243,7 @@ def test_a_sheet_with_more_rows_than_are_taken_in_at_once_is_named(rows, codes):
     assert [one.code for one in reader.doubts.values()] == codes
 
 
-@pytest.mark.parametrize(("before", "said"), [(0, "nothing in the workbook"), (1, "was here already")])
+@pytest.mark.parametrize(("before", "said"), [(0, "Nothing was imported"), (1, "had already been imported")])
 def test_an_empty_workbook_is_told_from_one_that_was_taken_in_before(before, said):
     result = EarlierTaken(body="B1", taken={}, before=before, unknown=())
     assert said in shown(result, words())

@@ -23,30 +23,30 @@ REPORTS = (
     ),
 )
 ABOVE = (
-    Step(who=SECRETARY, types="/quorate parent", fills={"parent": "Partnership"}, shows=("Reports now go to",)),
+    Step(who=SECRETARY, types="/quorate parent", fills={"parent": "Partnership"}, sees=("Reports now go to",)),
     Step(who=SECRETARY, at=MESSAGES, types="/quorate parent", keeps=True, shows=("Rhydfelin Cluster",)),
     Step(who=SECRETARY, at=OPEN, taps="parent.ask", shows=("Reports now go to",)),
 )
 ATTENDANCE = (
-    Step(who=LEAD, types="/quorate attendance", shows=("no meeting was held",)),
+    Step(who=LEAD, types="/quorate attendance", shows=("no meetings",)),
     Step(who=LEAD, types="/quorate members", sees=("Members of",)),
     Step(who=LEAD, on=("Members of",), taps="attendance.show", shows=("Attendance",)),
 )
-RISK = {"calls": "A risk", "title": "Flood at the hub", "whom": "The Health Board"}
+RISK = {"calls": "Risk", "title": "Flood at the hub", "whom": "The Health Board"}
 GROUP = {"name": "Falls", "purpose": "A plan for falls", "ends_on": "2027-06-30"}
 MATTERS = (
-    Step(who=LEAD, types="/quorate risks", keeps=True, shows=("no risk or matter for attention is open",)),
-    Step(who=LEAD, at=OPEN, taps="matter.mark", fills=RISK, shows=("Each agenda shows it",)),
+    Step(who=LEAD, types="/quorate risks", keeps=True, shows=("no open risks or issues",)),
+    Step(who=LEAD, at=OPEN, taps="matter.mark", fills=RISK, sees=("It stays on every agenda",)),
     Step(who=LEAD, at="pcpg", types="/quorate agenda", shows=("Agenda",)),
     Step(who=LEAD, types="/quorate agenda", keeps=True, shows=("Still open", "Flood at the hub")),
     Step(who=LEAD, at=OPEN, taps="matters.show", keeps=True, shows=("Flood at the hub",)),
-    Step(who=LEAD, at=OPEN, taps="matter.close", fills={"note": "It is dry."}, shows=("Agendas no longer show it",)),
+    Step(who=LEAD, at=OPEN, taps="matter.close", fills={"note": "It is dry."}, sees=("not appear on future agendas",)),
     Step(who=LEAD, types="/quorate groups", keeps=True, shows=("no sub-groups",)),
-    Step(who=LEAD, at=OPEN, taps="group.new", fills=GROUP, shows=("Recorded",)),
+    Step(who=LEAD, at=OPEN, taps="group.new", fills=GROUP, sees=("Sub-group saved",)),
     Step(who=LEAD, types="/quorate groups", keeps=True, shows=("A plan for falls",)),
-    Step(who=LEAD, at=OPEN, taps="group.change", fills={"ends_on": "2027-07-31"}, shows=("Recorded",)),
-    Step(who=LEAD, types="/quorate groups", keeps=True, shows=("31 July 2027",)),
-    Step(who=LEAD, at=OPEN, taps="group.end", sure=True, shows=("Falls has ended",)),
+    Step(who=LEAD, at=OPEN, taps="group.change", fills={"ends_on": "2027-07-31"}, sees=("Sub-group saved",)),
+    Step(who=LEAD, types="/quorate groups", keeps=True, shows=("31 Jul",)),
+    Step(who=LEAD, at=OPEN, taps="group.end", sure=True, shows=("no sub-groups",)),
 )
 
 

@@ -54,7 +54,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
     taken = {"seat": "Dental", "choice": "For", "received": "By phone", "evidence": "Phoned at ten."}
     return (
         Step(who=DENTIST, types="/quorate vote", sees=("Only visible to you", REF)),
-        Step(who=DENTIST, types="/quorate views", fills={"words": "The parking."}, sees=("don’t count as a vote",)),
+        Step(who=DENTIST, types="/quorate views", fills={"words": "The parking."}, sees=("Views sent.",)),
         Step(
             who=DENTIST,
             on=(REF, "in favour to carry"),
@@ -62,7 +62,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
             shows=("Vote details",),
             keeps=True,
         ),
-        Step(who=DENTIST, at=OPEN, taps="view.share", fills={"words": "And the bus."}, sees=("don’t count as a vote",)),
+        Step(who=DENTIST, at=OPEN, taps="view.share", fills={"words": "And the bus."}, sees=("Views sent.",)),
         Step(who=LEAD, at=MESSAGES, sees=("The parking.",)),
         Step(who=LEAD, on=(REF, "in favour to carry"), taps="decision.needed", keeps=True, shows=("Vote details",)),
         Step(who=LEAD, at=OPEN, taps="vote.remind", shows=("Reminder sent to", DENTIST)),

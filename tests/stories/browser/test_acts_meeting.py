@@ -26,13 +26,13 @@ def before_it(day: str) -> tuple[Step, ...]:
         "nature": "My practice would hold them.",
     }
     return (
-        Step(who=OPTICIAN, types="/quorate alternate", fills={"person": STAND_IN}, shows=("Sent.",)),
+        Step(who=OPTICIAN, types="/quorate alternate", fills={"person": STAND_IN}, sees=("Request sent to",)),
         Step(
             who=STAND_IN,
             at=MESSAGES,
-            on=("asks you to act as their deputy",),
+            on=("Can you deputise for",),
             taps="mandate.accept",
-            sees=("accepted",),
+            sees=("You’re deputising",),
         ),
         Step(who=LEAD, types="/quorate meeting", sees=("Ordinary meeting",)),
         Step(who=LEAD, on=("Ordinary meeting",), taps="meeting.call", fills=call, sees=("Meeting called.",)),
@@ -128,8 +128,8 @@ def at_it(after: str) -> tuple[Step, ...]:
             fills={"seat": "Third Sector", "person": STAND_IN},
             shows=("Not yet confirmed by the member",),
         ),
-        Step(who="Eluned Prosser", at=MESSAGES, on=("came in your place",), taps="alternate.not-sent", sure=True),
-        Step(who="Eluned Prosser", at=MESSAGES, sees=("You have said that you did not send them",)),
+        Step(who="Eluned Prosser", at=MESSAGES, on=("Did you send",), taps="alternate.not-sent", sure=True),
+        Step(who="Eluned Prosser", at=MESSAGES, sees=("You did not send",)),
         Step(who=LEAD, sees=("did not send",)),
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("8 present",)),
         Step(

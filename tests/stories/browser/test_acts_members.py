@@ -32,44 +32,34 @@ SHOP = {
 }
 
 OUTSIDER = {
-    "contact": "Somebody new",
+    "contact": "Someone new",
     "office": "ignatory",
     "name": "Ann Lee",
     "email": "ann@council.example",
     "agreed": "Minute 5",
 }
 
+PROXY = {"cover": "A proxy", "holder": CARRIER, "instruction": "For"}
 STANDING_IN = (
-    Step(
-        who=PHARMACIST,
-        on=CARD,
-        taps="away.open",
-        fills={"cover": "A proxy", "holder": CARRIER, "instruction": "For"},
-        shows=("Sent",),
-    ),
-    Step(
-        who=CARRIER,
-        at=MESSAGES,
-        on=("asks you to carry their vote", PHARMACIST),
-        taps="proxy.accept",
-        sees=("You have accepted",),
-    ),
+    Step(who=PHARMACIST, on=CARD, taps="away.open", fills=PROXY, sees=("Request sent to",)),
+    Step(who=CARRIER, at=MESSAGES, on=("Will you be", PHARMACIST), taps="proxy.accept", sees=("You’re", "proxy.")),
     Step(who=PHARMACIST, at=MESSAGES, on=("holds your proxy",), taps="proxy.revoke"),
-    Step(who=CARRIER, at=MESSAGES, sees=("proxy", "no longer")),
-    Step(who=OPTICIAN, at=HOME, taps="acting.name", fills={"person": STAND_IN}, shows=("Sent",)),
-    Step(who=STAND_IN, at=HOME, taps="mandate.accept", shows=("Nothing is waiting for you",)),
-    Step(who=OPTICIAN, types="/quorate acting", sees=("Who acts for whom", STAND_IN)),
-    Step(who=OPTICIAN, on=("Who acts for whom", STAND_IN), taps="mandate.end", sure=True),
-    Step(who=STAND_IN, at=MESSAGES, sees=("You no longer act for",)),
-    Step(who=PHARMACIST, at=HOME, taps="acting.proxy", shows=("proxy",)),
+    Step(who=CARRIER, at=MESSAGES, sees=("request has ended",)),
+    Step(who=OPTICIAN, types="/quorate alternate", fills={"person": STAND_IN}, sees=("Request sent to",)),
+    Step(who=STAND_IN, at=MESSAGES, on=("Can you deputise",), taps="mandate.accept", sees=("You’re deputising",)),
+    Step(who=OPTICIAN, types="/quorate acting", sees=("Cover for members", STAND_IN)),
+    Step(who=OPTICIAN, on=("Cover for members", STAND_IN), taps="mandate.end", sure=True),
+    Step(who=STAND_IN, at=MESSAGES, sees=("You’re no longer deputising for",)),
+    Step(who=OPTICIAN, on=CARD, taps="away.open", sends=True, sees=("Request sent to",)),
+    Step(who=OPTICIAN, on=("Request sent to",), taps="away.cancel", sees=("Request cancelled",)),
 )
 
 INTERESTS = (
     Step(who=PHARMACIST, types="/quorate interests", keeps=True),
     Step(who=PHARMACIST, at=OPEN, taps="interest.declare", fills=SHOP, sees=("Added to the register",)),
     Step(who=PHARMACIST, types="/quorate clauses", shows=("Terms of reference", "Clause 3.2.4", "How it is read")),
-    Step(who=PHARMACIST, types="/quorate members", sees=("Members of", "Read the terms")),
-    Step(who=PHARMACIST, on=("Members of", "Read the terms"), taps="terms.read", shows=("Clause 3.2.4",)),
+    Step(who=PHARMACIST, types="/quorate members", sees=("Members of", "Terms of reference")),
+    Step(who=PHARMACIST, on=("Members of", "Terms of reference"), taps="terms.read", shows=("Clause 3.2.4",)),
     Step(who=PHARMACIST, types="/quorate interests", keeps=True, shows=("Desai Chemists",)),
     Step(
         who=PHARMACIST,
@@ -100,22 +90,22 @@ GUIDANCE = (
 )
 YEARS_MONEY = {"name": "The year’s money", "source": "The PCPG", "begins": "2026-04-01", "ends": "2027-03-31"}
 BUDGETS = (
-    Step(who=SECRETARY, types="/quorate budgets", sees=("No budget is entered",)),
+    Step(who=SECRETARY, types="/quorate budgets", sees=("No budgets yet",)),
     Step(
         who=SECRETARY,
-        on=("No budget is entered",),
+        on=("No budgets yet",),
         taps="budget.enter",
         fills={**YEARS_MONEY, "amount": "40,000"},
-        shows=("Left of “The year’s money” now: £40,000",),
+        sees=("The year’s money: £40,000 left",),
     ),
     Step(who=SECRETARY, types="/quorate decisions", sees=("The year’s money: £40,000 left",)),
-    Step(who=SECRETARY, on=("The year’s money: £40,000 left",), taps="budgets.show", sees=("Entered by",)),
+    Step(who=SECRETARY, on=("The year’s money: £40,000 left",), taps="budgets.show", sees=("Added by",)),
     Step(
         who=SECRETARY,
-        on=("Entered by", "The PCPG"),
+        on=("Added by", "The PCPG"),
         taps="budget.change",
-        fills={"way": "There is less money", "amount": "500", "name": "Room hire", "source": "The PCPG"},
-        shows=("now: £39,500",),
+        fills={"way": "Reduction", "amount": "500", "name": "Room hire", "source": "The PCPG"},
+        sees=("£39,500 left",),
     ),
 )
 
@@ -126,7 +116,7 @@ ERASING = (
         at=OPEN,
         taps="record.erase",
         fills={"words": "My two shops", "reason": "She asked for it"},
-        shows=("Erased. Your name and your reason stay",),
+        sees=("Erased. Your name and reason stay",),
     ),
 )
 
@@ -138,7 +128,7 @@ IN_CHARGE = (
         on=("Members of Rhydfelin Cluster",),
         taps="members.outside",
         fills=OUTSIDER,
-        shows=("To see it",),
+        sees=("Officer added",),
     ),
     Step(who=SECRETARY, types="/quorate outside", shows=("Rhydfelin Cluster",)),
     Step(
@@ -213,7 +203,7 @@ HANDED_IN = (
     Step(who=SECRETARY, at=OPEN, sends=True, shows=("Sent.",)),
     Step(who=SECRETARY, at="general", types="/quorate setup", keeps=True, shows=("Take Allotments back",)),
     Step(who=SECRETARY, at=OPEN, taps="setup.take-back", shows=("Under which terms",)),
-    Step(who=SECRETARY, at="general", types="/quorate move cluster", sees=("meets in this channel",)),
+    Step(who=SECRETARY, at="general", types="/quorate move cluster", sees=("now uses this channel",)),
 )
 
 

@@ -28,4 +28,4 @@ async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, 
     await window.picture("restored-asked")
     await held.locator('[data-action-id="record.accept"]').click()
     await window.page.locator("[data-role=confirm]").click()
-    await window.sees("goes on")
+    await window.sees("can continue")

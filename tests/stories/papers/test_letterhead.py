@@ -28,9 +28,9 @@ async def test_a_letterhead_is_handed_in_shown_at_once_and_taken_away(workspace)
     await slack.command(SECRETARY, CHANNEL, "/quorate letterhead")
     bad = await slack.submit(SECRETARY, {"file": [slack.hand_in("own.docx", made("Board", "{{papr}}"))]})
     assert "Did you mean {{paper}}?" in bad.errors["file"]
-    assert "Please choose a file" in (await slack.submit(SECRETARY, {"file": []})).errors["file"]
-    done = await slack.submit(SECRETARY, {"file": [slack.hand_in("own.docx", made("Cwm Taf Board", "{{paper}}"))]})
-    assert "are written into “own.docx” from now on" in str(done.view)
+    assert "Choose a file" in (await slack.submit(SECRETARY, {"file": []})).errors["file"]
+    await slack.submit(SECRETARY, {"file": [slack.hand_in("own.docx", made("Cwm Taf Board", "{{paper}}"))]})
+    await workspace.whispered(SECRETARY, "now use “own.docx”")
 
     def shown():
         files = [one for message in slack.dms(SECRETARY) for one in message.get("files") or ()]
@@ -40,8 +40,8 @@ async def test_a_letterhead_is_handed_in_shown_at_once_and_taken_away(workspace)
     assert docx.Document(io.BytesIO(file)).paragraphs[0].text == "Cwm Taf Board"
 
     await slack.command(SECRETARY, CHANNEL, "/quorate letterhead")
-    done = await slack.submit(SECRETARY, {"what": "ended"})
-    assert "without a letterhead again" in str(done.view)
+    await slack.submit(SECRETARY, {"what": "ended"})
+    await workspace.whispered(SECRETARY, "no longer use a letterhead")
 
 
 @pytest.mark.parametrize(

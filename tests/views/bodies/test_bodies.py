@@ -167,14 +167,11 @@ def test_members_begins_with_what_is_wanting():
     said = read(members.members([membership()], SAY).blocks)
     assert said[:4] == [
         "Members of Blaenau Cluster",
-        "- 10 seats are vacant.",
-        "- One member has named no deputy.",
-        "- The Lead has been in office since Wednesday 1 April 2026.",
+        "- 10 vacancies",
+        "- 1 member has no deputy",
+        "- Lead in post since 1 Apr 2026",
     ]
-    assert (
-        "- Cluster Lead: @U0LEAD, since Wednesday 1 April 2026, until Wednesday 31 March 2027. Deputy: @U0ALTERNATE1"
-        in said
-    )
+    assert "- Cluster Lead: @U0LEAD, since 1 Apr 2026, until 31 Mar 2027. Deputy: @U0ALTERNATE1" in said
     assert any(line.startswith("- Dental Collaborative Lead: @U0DENTAL (account closed)") for line in said)
 
 
@@ -186,8 +183,8 @@ def test_only_those_in_charge_get_the_buttons_to_change_anything():
 @pytest.mark.parametrize("why", ["archived", "removed", "gone"])
 def test_an_officer_learns_what_is_the_matter_that_votes_go_on_and_how_to_mend_it(why):
     said = read(RENDER["channel-alert"](None, {"body_name": "Blaenau", "key": "blaenau", "why": why}, SAY).blocks)
-    assert len(said) == 3
-    assert said[1].startswith("Open votes go on until their deadlines")
+    assert len(said) == 4
+    assert said[3].startswith("Open votes continue.")
     assert "/quorate move blaenau" in said[2]
 
 
@@ -213,7 +210,7 @@ def test_people_outside_are_offered_by_office_name_and_address():
     view = contacts.keeping(membership("Ann Lee"), SAY)
     (who,) = (one for one in view["blocks"] if one.get("block_id") == "contact")
     assert [one["text"]["text"] for one in who["element"]["options"]] == [
-        "Somebody new",
+        "Someone new",
         "Authorised signatory: Ann Lee (ann@example.org)",
     ]
 

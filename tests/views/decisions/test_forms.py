@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import dataclasses
-import re
 from datetime import datetime
 
 import pytest
 
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Channel, Choice
+from bot.rules.facts.record import Channel
 from bot.services.decisions.decision_types import infer_type
 from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
@@ -108,14 +107,6 @@ def test_somebody_who_may_not_open_a_decision_gets_the_clause_and_no_form():
     ]
 
 
-@pytest.mark.parametrize("draw", [decision_forms.alternate, decision_forms.proxy])
-def test_somebody_in_attendance_gets_the_clause_and_no_form(draw):
-    brief = b.opened(reader=b.reader("finance", attendee="finance", owes=False))
-    view = draw(brief, SAY)
-    assert "submit" not in view
-    assert re.match(r"Nothing was recorded\. [^.]+ \(clause 2\.2\)\.", read(view["blocks"])[0])
-
-
 def _with_types(**changes):
     """Return the cluster with only these types of decision, each a change to the named shipped type."""
     terms = b.terms()
@@ -164,44 +155,11 @@ def test_an_urgent_vote_closes_at_the_first_full_hour_that_leaves_time_to_type(e
     assert tuple(opening_form.preset_earliest_close(brief).values()) == preset
 
 
-def test_the_form_for_an_alternate_uses_the_bodys_own_word():
-    view = decision_forms.alternate(b.opened(reader=b.reader()), SAY)
-    assert view["title"]["text"] == "Send a deputy"
-    assert _field(view, "person")["element"]["type"] == "users_select"
-
-
-def test_a_proxy_is_offered_only_to_members_who_can_carry_one():
-    brief = b.opened(
-        reader=b.reader("dental"),
-        seats=b.seats(recused=("gp",), vacant=("pharmacy",)),
-        proxies=(b.proxy(state=b.OfferState.ACCEPTED),),
-    )
-    offered = {one["value"] for one in _field(decision_forms.proxy(brief, SAY), "holder")["element"]["options"]}
-    assert offered == {
-        b.person_of(seat.id)
-        for seat in b.terms().seats
-        if seat.id not in {"dental", "gp", "pharmacy", "ahp", "development-manager"}
-    }
-
-
-def test_a_proxy_has_to_say_how_it_votes_or_that_the_holder_chooses():
-    view = decision_forms.proxy(b.opened(reader=b.reader()), SAY)
-    assert [one["value"] for one in _field(view, "instruction")["element"]["options"]] == [*Choice, "free"]
-    assert _field(view, "instruction")["optional"] is False
-
-
-def test_where_nobody_can_carry_a_proxy_there_is_no_form():
-    view = decision_forms.proxy(
-        b.opened(reader=b.reader(), seats=b.seats(recused=[s.id for s in b.terms().seats])), SAY
-    )
-    assert "submit" not in view
-
-
 @pytest.mark.parametrize(("ratified", "callback"), [(True, "ratification.ratified"), (False, "ratification.refused")])
 def test_a_ratification_says_what_is_being_recorded(ratified, callback):
     view = decision_forms.ratify(b.closed(), SAY, ratified=ratified)
     assert view["callback_id"] == callback
-    assert "This cannot be undone." in read(view["blocks"])[0]
+    assert "You can’t undo this." in read(view["blocks"])[0]
     assert _names(view) == ["note"]
 
 
@@ -212,7 +170,7 @@ def test_who_was_at_a_meeting_is_asked_where_no_record_says_so():
     there = _field(view, "present")["element"]
     assert "initial_options" not in there
     assert "dental" not in [one["value"] for one in there["options"]]
-    assert "Not counted, because of a conflict: Dental Collaborative Lead." in read(view["blocks"])[0]
+    assert "Not counted because of an interest: Dental Collaborative Lead." in read(view["blocks"])[0]
     assert _names(decision_forms.ratify(b.closed(), SAY, ratified=False, asked=b.asked())) == ["present", "note"]
 
 
@@ -224,13 +182,13 @@ def test_too_few_to_ratify_are_told_so_before_they_fill_anything_in():
     assert "submit" not in view
     said = " ".join(read(view["blocks"]))
     assert "5 took part" in said
-    assert "the next meeting is asked" in said
+    assert "leave it for the next meeting" in said
 
 
 def test_where_the_record_says_who_was_there_the_form_can_be_sent_off_as_it_is():
     view = decision_forms.ratify(b.closed(), SAY, ratified=True, asked=b.asked(noted=True))
     assert _names(view) == ["against", "abstained", "note"]
-    assert "9 of 11 members are recorded as being there." in read(view["blocks"])[0]
+    assert "9 of 11 members were present." in read(view["blocks"])[0]
     assert all(_field(view, name)["optional"] for name in _names(view))
     assert _names(decision_forms.ratify(b.closed(), SAY, ratified=False, asked=b.asked(noted=True))) == ["note"]
 

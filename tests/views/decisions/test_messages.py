@@ -90,8 +90,12 @@ def test_a_signatory_who_taps_a_vote_reads_that_they_will_be_asked_to_sign():
 def test_an_alternate_is_asked_and_then_told_that_they_can_vote():
     offered = b.opened(nominations=(b.nomination(),))
     said, tapped, _ = as_read("alternate-offer", offered, {"nomination": "N000000001"})
-    who = "@U0OPTOMETRY (Optometry Collaborative Lead)"
-    assert said[:2] == [f"{who} asks you to vote in their place on {IT}, by {UNTIL}.", TEXT]
+    assert said == [
+        "Can you deputise for @U0OPTOMETRY?",
+        "Wound-care clinic",
+        "Rhydfelin Cluster · Voting closes Tue 1 Dec 2026, 5pm",
+        "You would take @U0OPTOMETRY’s place and decide how to vote.",
+    ]
     assert tapped == ["alternate.accept", "alternate.decline"]
     signatory = replace(offered, reader=b.reader("nobody", is_signatory=True))
     warned, _, _ = as_read("alternate-offer", signatory, {"nomination": "N000000001"})
@@ -118,12 +122,16 @@ def test_the_member_is_told_what_the_alternate_answered():
     assert no[0].endswith("Vote yourself, or ask someone else.")
 
 
-def test_whoever_is_asked_to_carry_a_vote_reads_on_what_for_how_much_until_when_and_what_it_counts_for():
-    said, _, _ = as_read("proxy-offer", b.opened(proxies=(b.proxy(),)), {"proxy": "P000000001"})
-    asks = f"@U0AHP (Allied Health Professional Collaborative Lead) asks you to carry their vote on {IT}."
-    assert said[:2] == [f"{asks} Voting closes on {UNTIL}.", TEXT]
-    assert said[2].startswith("They have already decided how it is cast.")
-    assert said[2].endswith("A proxy does not count towards the quorum.")
+def test_a_proxy_request_says_who_asks_on_what_and_until_when():
+    brief = b.opened(proxies=(b.proxy(),), names={"U0AHP": "Tomos Vaughan"})
+    assert as_read("proxy-offer", brief, {"proxy": "P000000001"})[0] == [
+        "Will you be Tomos Vaughan’s proxy?",
+        "Wound-care clinic",
+        "Rhydfelin Cluster · Voting closes Tue 1 Dec 2026, 5pm",
+        "Accepting casts the vote Tomos has chosen. You still have your own vote.",
+    ]
+    confidential = RENDER["proxy-offer"](replace(brief, confidential="Staff"), {"proxy": "P000000001"}, SAY)
+    assert "Wound-care" not in confidential.text + str(confidential.blocks[0])
 
 
 def test_the_holder_of_a_proxy_is_not_told_how_it_votes():

@@ -101,8 +101,8 @@ def test_whoever_is_sent_because_of_a_conflict_is_told_of_it_and_can_declare_the
     ruled = b.conflict(ruled_by="U0LEAD", ruling=Ruling.SEND_ALTERNATE, asked=None)
     brief = b.opened(conflicts=(ruled,), nominations=(offer,))
     asked, _ = said("alternate-offer", brief, {"nomination": offer.id})
-    assert asked[0].endswith(f"asks you to vote in their place on {IT}, by {UNTIL}.")
-    assert "They may not vote because of a conflict. Accept only if you are free of it yourself" in asked[-1]
+    assert asked[0] == "Can you deputise for @U0DENTAL?"
+    assert "has declared an interest. Accept only if you don’t share it." in asked[-1]
     acts = b.reader("nobody", person=Person(team="T0", id=offer.person, name="Somebody"), acting_for=("dental",))
     accepted = dataclasses.replace(offer, state=b.OfferState.ACCEPTED)
     brief = dataclasses.replace(brief, nominations=(accepted,), reader=acts)

@@ -26,7 +26,7 @@ def said(answer=None, made=None):
     return dataclasses.replace(made or brief(), around=Around(sendings=(ASKED, *answered)))
 
 
-@pytest.mark.parametrize(("answer", "told"), [(True, "You have said that you sent"), (False, "you did not send")])
+@pytest.mark.parametrize(("answer", "told"), [(True, "You confirmed that you sent"), (False, "You did not send")])
 def test_the_member_is_asked_once(answer, told):
     draw = AT_MEETINGS["alternate-noted"]
     asked = buttons(draw(said(), {"sending": "S1"}, SAY).blocks)

@@ -9,9 +9,9 @@ import pytest
 from bot.services.read_models.meetings import NamedMeeting
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
-from bot.views.meetings import apologies, moving
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import invitations as inviting
+from bot.views.meetings import moving
 from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import copy_forms as copying
@@ -43,7 +43,7 @@ NEW = ("meeting-moved", "invitation-ended", "guest-by-hand", "declare-asked", "a
 def views(own):
     for state, made in (("called", called(own)), ("sitting", brief(own)), ("closed", closed(own))):
         full = dataclasses.replace(made, around=around(own), items=(*made.items[:1], *items_with_recusal(own)))
-        for page in (meeting_pages.run, meeting_pages.agenda, minutes.minutes, apologies.share_view):
+        for page in (meeting_pages.run, meeting_pages.agenda, minutes.minutes):
             yield f"{page.__name__} {state}", page(full, SAY)
         yield f"invite {state}", inviting.inviting(full, SAY, "Recorded.")
         about = NamedMeeting(brief=full, names={"U0DENTAL": own, "U0AHP": own})
@@ -178,14 +178,14 @@ def test_a_member_who_has_answered_is_not_asked_again():
 
 def test_an_absent_member_is_offered_a_deputy_views_and_a_proxy_and_reads_what_is_arranged():
     asked = AT_MEETINGS["absent-asked"](with_around(called()), DATA, SAY)
-    wanted = ["acting.name", "meeting.share-view", "acting.proxy", "meeting.come"]
+    wanted = ["away.open", "meeting.share-view", "meeting.come"]
     assert [one["action_id"] for one in buttons(asked.blocks)] == wanted
-    assert all(said in asked.text for said in ("You will not be at", "Asked to act for you", "You have given a proxy."))
+    assert all(said in asked.text for said in ("You’ve sent apologies.", "(not accepted yet)", "hold your proxy"))
 
 
 def test_who_took_apologies_back_is_expected_and_who_has_not_can_after_a_move():
     back = AT_MEETINGS["absent-asked"](with_around(called(), absent={}), DATA, SAY)
-    assert "You have taken your apologies back." in back.text
+    assert "You’ve withdrawn your apologies." in back.text
     assert buttons(back.blocks) == []
     away = dataclasses.replace(
         with_around(called()), reader=reader(person="U0AWAY"), presences=(apologies_of("U0AWAY"),)
@@ -197,15 +197,12 @@ def test_who_took_apologies_back_is_expected_and_who_has_not_can_after_a_move():
 
 def test_where_nobody_is_named_for_the_chair_the_chair_and_the_others_read_it():
     mine = AT_MEETINGS["absent-asked"](with_around(called()), DATA, SAY)
-    assert (
-        "Nobody is named yet to take the chair (clause 2.1): please name a deputy, or a member, who keeps their own vote."
-        in mine.text
-    )
+    assert "No one is named to chair. Name a deputy or another member." in mine.text
     told = AT_MEETINGS["chair-absent"](with_around(called()), DATA, SAY)
-    assert "Nobody is named yet to take the chair at the meeting of Rhydfelin Cluster" in told.text
+    assert "No one is named to chair.\nRhydfelin Cluster" in told.text
     assert [one["action_id"] for one in buttons(told.blocks)] == ["agenda.show"]
     over = AT_MEETINGS["chair-absent"](with_around(called(), chair_covered=True), DATA, SAY)
-    assert "Somebody is named now." in over.text
+    assert "The meeting now has someone in the chair." in over.text
     assert buttons(over.blocks) == []
 
 
