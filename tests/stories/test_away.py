@@ -55,6 +55,8 @@ class Away:
         elif way == "home":
             await self.slack.home(user)
             await self.slack.press_view(user, "away.open", home=True)
+        elif way == "request":
+            await self.workspace.answer(user, "Your vote is needed", "away.open")
         else:
             action, value = way.split()
             ids = {"BODY": self.body.id, "VOTE": self.decision.id, "MEETING": self.meeting.id}
@@ -115,6 +117,8 @@ async def away(tmp_path):
 
 WAYS_IN = {
     "card": ("vote", "deputy"),
+    "home": ("vote", "deputy"),
+    "request": ("vote", "deputy"),
     "away.open any": ("vote", "deputy"),
     "away.open vote": ("vote", "deputy"),
     "away.open meeting": ("meeting", "deputy"),

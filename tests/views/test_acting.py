@@ -23,7 +23,7 @@ from tests.views.reading import buttons, read
 SAY = words().at(b.OPENED)
 
 
-def draw(kind, brief=None, **data):
+def draw(kind, /, brief=None, **data):
     return RENDER[kind](brief, a.told("Rhydfelin Cluster", **data), SAY)
 
 

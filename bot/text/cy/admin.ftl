@@ -165,7 +165,6 @@ person-alert-mend = Teipiwch /quorate appoint i gofnodi olynydd neu swydd wag.
 message-alert-late = Ynghylch { $body }: nid yw neges wedi cyrraedd { $who } ar ôl 15 munud. Nid yw hyn yn effeithio ar y cofnod, ac mae Quorate yn dal i geisio.
 message-alert-channel = y sianel
 message-alert-code = Rheswm Slack: { $code }.
-reminder-until = Mae’r bleidlais yn cau { MEDDAL($moment) }.
 
 ## Importing earlier records
 

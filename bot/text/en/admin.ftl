@@ -165,7 +165,6 @@ person-alert-mend = Type /quorate appoint to record a replacement or a vacancy.
 message-alert-late = A message about { $body } has not reached { $who } after 15 minutes. The record is not affected, and Quorate is still trying.
 message-alert-channel = the channel
 message-alert-code = Slack’s reason: { $code }.
-reminder-until = Voting closes { $moment }.
 
 ## Importing earlier records
 

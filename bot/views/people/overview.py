@@ -22,14 +22,13 @@ def acting(brief: ActingBrief, words: Words) -> Message:
     committee = words.called(own(brief.body.name, 100))
     blocks, lines = [header(title), context(committee)], [title, committee]
     mine = [*(("given", line) for line in brief.given), *(("held", line) for line in brief.held)][:MAX_MANDATES]
-    for index, (side, line) in enumerate(mine):
+    for side, line in mine:
         lead, *details = _describe_own(brief, line, side, words)
         end = _render_end_button(brief, line, side, words)
         blocks.append(section(strong(lead), *details, _describe_instruction(line, words), accessory=end))
         if line.returning:
-            blocks.append(
-                actions(f"back.{index}", button("return.ask", words.say("button-return-ask"), line.mandate.id))
-            )
+            rejoin = button("return.ask", words.say("button-return-ask"), line.mandate.id)
+            blocks.append(section(words.say("return-asked-between"), accessory=rejoin))
         lines += [lead, *details]
     own_ids = {line.mandate.id for _, line in mine}
     others = [_describe_other(brief, line, words) for line in brief.named if line.mandate.id not in own_ids]

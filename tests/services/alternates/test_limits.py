@@ -48,9 +48,7 @@ async def test_whoever_was_named_by_the_deadline_acts_at_the_meeting(world, hour
     assert hasattr(await seated(world, meeting), "there")
 
 
-@pytest.mark.parametrize(
-    ("late", "said"), [(0, "can name a deputy until"), (1, "The deadline for naming a deputy was")]
-)
+@pytest.mark.parametrize(("late", "said"), [(0, "Name any deputy by"), (1, "The deadline for naming a deputy was")])
 async def test_the_notice_and_whoever_is_away_are_told_by_when(world, late, said):
     await under(world, hours_before=24)
     meeting = await called(world)

@@ -39,7 +39,8 @@ OUTSIDER = {
     "agreed": "Minute 5",
 }
 
-PROXY = {"cover": "A proxy", "holder": CARRIER, "instruction": "For"}
+MEETING_PROXY = {"cover": "A proxy", "holder": CARRIER}
+PROXY = MEETING_PROXY | {"instruction": "For"}
 STANDING_IN = (
     Step(who=PHARMACIST, on=CARD, taps="away.open", fills=PROXY, sees=("Request sent to",)),
     Step(who=CARRIER, at=MESSAGES, on=("Will you be", PHARMACIST), taps="proxy.accept", sees=("You’re", "proxy.")),
@@ -52,6 +53,12 @@ STANDING_IN = (
     Step(who=STAND_IN, at=MESSAGES, sees=("You’re no longer deputising for",)),
     Step(who=OPTICIAN, on=CARD, taps="away.open", sends=True, sees=("Request sent to",)),
     Step(who=OPTICIAN, on=("Request sent to",), taps="away.cancel", sees=("Request cancelled",)),
+    Step(who=OPTICIAN, types="/quorate alternate", sends=True, sees=("Request sent to", "no end date")),
+    Step(who=STAND_IN, at=MESSAGES, on=("Can you deputise",), taps="mandate.decline", sees=("You declined",)),
+    Step(who=OPTICIAN, at=MESSAGES, on=("can’t cover for you",), taps="acting.name", shows=("Ask deputy",)),
+    Step(who=PHARMACIST, types="/quorate apologies", fills=MEETING_PROXY, sees=("Apologies sent for",)),
+    Step(who=CARRIER, at=MESSAGES, on=("Will you be", "Meeting on"), taps="mandate.decline", sees=("You declined",)),
+    Step(who=PHARMACIST, at=MESSAGES, on=("can’t cover for you",), taps="acting.proxy", shows=("Ask proxy",)),
 )
 
 INTERESTS = (

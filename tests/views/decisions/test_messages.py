@@ -99,7 +99,7 @@ def test_an_alternate_is_asked_and_then_told_that_they_can_vote():
     assert tapped == ["alternate.accept", "alternate.decline"]
     signatory = replace(offered, reader=b.reader("nobody", is_signatory=True))
     warned, _, _ = as_read("alternate-offer", signatory, {"nomination": "N000000001"})
-    assert "You can’t both vote and sign." in " ".join(warned)
+    assert "If you vote, you can’t also sign." in " ".join(warned)
     accepted = b.nomination(state=b.OfferState.ACCEPTED)
     them = b.reader("nobody", person=Person(team="T0", id="U0ALTERNATE1", name="Somebody"), acting_for=("optometry",))
     told = as_read(

@@ -147,7 +147,7 @@ def test_whoever_runs_the_meeting_sees_who_is_silent_who_is_recused_and_what_abs
     assert "No declaration received" not in " ".join(read(meeting_pages.run(done, SAY)["blocks"]))
     assert "Not voting on this item because of an interest: General Practice Collaborative Lead" in said
     assert "For this item: Not quorate: 2 present, 6 needed." in said
-    assert "Shared beforehand by @U0DENTAL (General Practice Collaborative Lead), on: the whole agenda" in said
+    assert "@U0DENTAL’s views on the whole agenda:" in said
     assert "Chair’s action, for noting" in said
 
 
