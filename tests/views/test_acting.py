@@ -10,14 +10,14 @@ from bot.rules.facts.record import Choice
 from bot.services.alternates.overview import MandateLine
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
-from bot.views.duties.home import home
+from bot.views.duties.buttons import duty_buttons
 from bot.views.messages import RENDER
 from bot.views.people import overview as acting
 from storage.facts import OfferState
 from tests.views import acting_briefs as a
 from tests.views import away_briefs
 from tests.views import briefs as b
-from tests.views.duty_briefs import page, waiting
+from tests.views.duty_briefs import waiting
 from tests.views.reading import buttons, read
 
 SAY = words().at(b.OPENED)
@@ -139,10 +139,10 @@ def test_who_acts_for_whom_is_listed_with_each_ones_own_buttons():
     assert others[2:] == ["@U0ALTERNATE1, deputy for @U0DENTAL · All votes and meetings, with no end date"]
 
 
-def test_home_asks_with_the_buttons_in_place():
+def test_a_task_has_the_buttons_that_answer_it():
     for act, shown in (("answer-mandate", ["Accept", "Decline"]), ("vote-proxy", ["For by proxy"])):
-        drawn = home(page(waiting(act, subject="MA1", decision="")), SAY)
-        assert labels(drawn["blocks"])[: len(shown)] == shown
+        answers = duty_buttons(waiting(act, subject="MA1", decision="").owed, SAY)
+        assert [answer["text"]["text"] for answer in answers][: len(shown)] == shown
 
 
 def test_slack_takes_every_form_and_message_whatever_people_are_called():
