@@ -19,7 +19,15 @@ from bot.views.messages import RENDER
 from bot.views.votes import decision_forms
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState
-from tests.views import acting_briefs, away_briefs, decision_briefs, duty_briefs, interest_briefs, result_briefs, vote_briefs
+from tests.views import (
+    acting_briefs,
+    away_briefs,
+    decision_briefs,
+    duty_briefs,
+    interest_briefs,
+    result_briefs,
+    vote_briefs,
+)
 from tests.views import briefs as b
 from tests.views.votes.together import asked_together
 
