@@ -35,7 +35,7 @@ def test_a_moment_says_its_day_and_its_zone(moment, said):
 def test_lists_are_sentences():
     assert SAY.listing(["gp"]) == "gp"
     assert SAY.listing(["gp", "ahp", "dental"]) == "gp, ahp and dental"
-    assert SAY.listing([]) == "nobody"
+    assert SAY.listing([]) == "no one"
 
 
 def test_shares_are_words():
@@ -51,9 +51,7 @@ def test_every_result_has_words_alone_and_while_it_waits(result):
 
 def test_what_is_waited_for_comes_in_the_order_in_which_it_happens():
     outcome = Outcome(result=Result.CARRIED, waiting_for=frozenset({Waiting.RATIFICATION, Waiting.SIGNATURE}))
-    assert SAY.result(outcome) == (
-        "Carried, but not final: it still needs the authorised signatory’s signature and ratification at the next meeting"
-    )
+    assert SAY.result(outcome) == ("Carried, subject to a signature and ratification at the next meeting")
 
 
 def test_a_language_without_a_catalogue_falls_back_to_english():
