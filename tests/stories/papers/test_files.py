@@ -110,7 +110,7 @@ async def test_an_officer_gets_the_evidence_of_the_record_and_an_auditor_finds_t
     assert "Give it only to an auditor" in str(demo.slack.view(LEAD)["blocks"])
     await demo.slack.submit(LEAD, {})
     message = await demo.until(lambda: next((m for m in demo.slack.dms(LEAD) if m.get("files")), None), "a file")
-    assert "It names people and how they voted" in message["text"]
+    assert "This file shows how named people voted" in message["text"]
     (file,) = message["files"]
     status, data = await _fetched(file["url_private"])
     said = io.StringIO()
