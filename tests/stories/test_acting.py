@@ -6,6 +6,7 @@ import pytest
 
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.stories.workspace import shown as as_shown
+from tests.views.reading import read
 
 
 @pytest.fixture
@@ -79,7 +80,7 @@ async def test_a_free_proxy_for_a_period_asks_its_holder_each_time_with_buttons_
         "the closed card",
     )
     await slack.press("U0PHARMACY", CHANNEL, closed["ts"], "decision.explain")
-    assert "Anita Desai (Community Pharmacy Collaborative Lead): For" in str(slack.view("U0PHARMACY"))
+    assert "For (1)\nAnita Desai" in "\n".join(read(slack.view("U0PHARMACY")["blocks"]))
 
 
 async def test_an_outsider_names_nobody_and_learns_the_clause(workspace):
@@ -113,7 +114,7 @@ async def test_a_deputy_is_named_by_the_word_that_the_body_has_for_one(workspace
     assert slack.view("U0OPTOMETRY")["private_metadata"].endswith("period deputy")
     await slack.close("U0OPTOMETRY")
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate dirprwy")
-    assert "I do not know “/quorate dirprwy”" in slack.messages(CHANNEL, "U0OPTOMETRY")[-1]["text"]
+    assert "There’s no command called “dirprwy”" in slack.messages(CHANNEL, "U0OPTOMETRY")[-1]["text"]
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate language Cymraeg")
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate dirprwy")
     assert slack.view("U0OPTOMETRY")["private_metadata"].endswith("period deputy")

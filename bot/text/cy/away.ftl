@@ -175,7 +175,6 @@ absent-alternate-asked = Eich { $alternate }: { $names } (heb dderbyn eto)
 absent-proxy-given = Rydych wedi gofyn i aelod ddal eich procsi.
 absent-view-shared = Rydych wedi anfon eich barn.
 button-arrange-cover = Trefnu rhywun arall
-button-come = Gallaf fod yno
 chair-absent-yours = Nid oes neb wedi’i enwi i gadeirio. Enwch { MEDDAL($alternate) }.
 chair-absent-name-member = Nid oes neb wedi’i enwi i gadeirio. Enwch { MEDDAL($alternate) } neu aelod arall.
 chair-needed = Nid oes neb wedi’i enwi i gadeirio.

@@ -175,7 +175,6 @@ absent-alternate-asked = Your { $alternate }: { $names } (not accepted yet)
 absent-proxy-given = You’ve asked a member to hold your proxy.
 absent-view-shared = You’ve sent your views.
 button-arrange-cover = Arrange cover
-button-come = I can attend
 chair-absent-yours = No one is named to chair. Name { A($alternate) }.
 chair-absent-name-member = No one is named to chair. Name { A($alternate) } or another member.
 chair-needed = No one is named to chair.

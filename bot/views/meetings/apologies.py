@@ -60,7 +60,7 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         if can_be_covered or brief.terms.stand_in is not None
         else None,
         button("meeting.share-view", words.say("away-submit-views"), brief.meeting.id),
-        button("meeting.come", words.say("button-come"), brief.meeting.id),
+        button("meeting.come", words.say("button-will-come"), brief.meeting.id),
     )
     return render_about_meeting(brief, words, words.say("absent-sent"), notes, row)
 
