@@ -65,9 +65,11 @@ async def assert_ended(world, decision, why):
     brief = await world.brief(decision)
     assert (brief.outcome.result, brief.outcome.waiting_for) == ("lost", frozenset())
     assert [finding.facts["why"] for finding in brief.outcome.findings if finding.code == "casting-not-given"] == [why]
+    assert {"no-voter": "o one could give the casting vote"}.get(why, why) in str(explanation(brief, ENGLISH))
+    assert ("No one was able to use" if why == "no-voter" else "did not use") in result(brief, ENGLISH).text
     for screen in (card(brief, ENGLISH), result(brief, ENGLISH), explanation(brief, ENGLISH)):
-        assert {"no-voter": "o one could give the casting vote"}.get(why, why) in str(screen)
-        assert "is asked for the casting vote" not in str(screen)
+        assert "Tied, so not carried" in str(screen)
+        assert "has the casting vote" not in str(screen)
     assert "casting.for" not in str(casting_request(brief, {}, ENGLISH))
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 

@@ -11,6 +11,7 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.votes.approvals import NeedApproval, need_approval
 from bot.services.votes.statements import LackAuthority, lack_authority
 from bot.text import words
+from bot.views.decisions import wording
 from bot.views.decisions.result import result
 from tests.services.alternates.naming import appoint
 from tests.services.duties.conftest import PMG_FILL, PMG_SEATS
@@ -38,24 +39,25 @@ async def agreed(world):
 
 
 async def following(world, decision, reader=CHAIR):
-    return result(await world.brief(decision, reader), words()).text
+    brief = await world.brief(decision, reader)
+    return " ".join([result(brief, words()).text, *wording.following(brief, brief.outcome, words())])
 
 
 async def test_what_all_agreed_to_is_not_carried_out_before_an_organisation_has_agreed(world):
     _, decision = await agreed(world)
-    assert "Carried and final" in await following(world, decision)
+    assert "The decision can be carried out." in await following(world, decision)
     before = (await world.brief(decision)).outcome
     await world.do(need_approval, NeedApproval, COUNTY, decision=decision)
     said = await following(world, decision)
     assert "to get their organisation’s approval" in said
     assert "County / Locality Director" in said
-    assert "Carried and final" not in said
+    assert "The decision can be carried out." not in said
     assert (await world.brief(decision)).outcome == before
     key = f"approval:{decision}:county-director"
     assert await owed(world) == [(key, (COUNTY,), "4")]
     done = await world.do(say_duty_done, SayDutyDone, COUNTY, body=world.body, duty=key)
     assert await owed(world) == []
-    assert "Carried and final" in await following(world, decision)
+    assert "The decision can be carried out." in await following(world, decision)
     await world.do(take_back_duty, TakeBackDuty, COUNTY, done=done.done)
     assert "to get their organisation’s approval" in await following(world, decision)
 

@@ -203,7 +203,7 @@ def test_where_a_result_says_that_the_matter_can_be_opened_again_the_lead_is_off
         said = b.closed(outcome=outcome, announced=outcome, reader=b.reader(seat), **changes)
         return message("result-notice", said)[1]
 
-    to_a_meeting = ["agenda.bring"] if ended is Result.INQUORATE else []
+    to_a_meeting = ["agenda.bring"]
     assert tapped("lead") == ["decision.explain", *to_a_meeting, "decision.again"]
     assert tapped("gp") == ["decision.explain", *to_a_meeting]
     assert tapped("finance", seats=()) == ["decision.explain"]

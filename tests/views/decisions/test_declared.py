@@ -13,9 +13,7 @@ from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.plain import explanation_lines
 from bot.views.votes import explanation as pages
-from bot.views.votes import ratification as ratifying
 from bot.views.votes import ruling_request as asking
-from bot.views.votes.signing import signature_request
 from tests.views import briefs as b
 from tests.views.reading import read
 
@@ -29,40 +27,43 @@ def explained(brief, said=SAY):
     )
 
 
-TOLD = {
-    "signature": lambda brief, said=SAY: signature_request(brief, {}, said).text,
-    "ratification": lambda brief, said=SAY: ratifying.ratification_prompt(brief, {}, said).text,
-    "Explain": lambda brief, said=SAY: "\n".join(read(pages.explanation(brief, said)["blocks"])),
-    "quorate explain": explained,
-}
+UNRULED = "unruled"
 
 
-@pytest.mark.parametrize("told", TOLD.values(), ids=TOLD)
+def how_decided(brief, said=SAY):
+    return "\n".join(read(pages.explanation(brief, said)["blocks"]))
+
+
 @pytest.mark.parametrize(
     ("ruling", "said"),
     [
-        (None, "waiting for a ruling"),
-        (Ruling.TAKE_PART, "may vote"),
-        (Ruling.SPEAK, "may speak, but not vote"),
-        (Ruling.WITHDRAW, "takes no part"),
-        (Ruling.SEND_ALTERNATE, "takes no part; a deputy may vote instead"),
+        (None, "No ruling has been given."),
+        (Ruling.TAKE_PART, "could vote."),
+        (Ruling.SPEAK, "could speak but not vote."),
+        (Ruling.WITHDRAW, "had to withdraw."),
+        (Ruling.SEND_ALTERNATE, "a deputy could vote instead."),
     ],
 )
-def test_whoever_judges_a_decision_reads_who_declared_an_interest_and_the_ruling(told, ruling, said):
-    text = told(b.closed(conflicts=(b.conflict(ruling=ruling),)))
-    assert f"Dental Collaborative Lead ({said})" in text
-    assert "rent the room" not in text
+def test_the_explanation_says_who_declared_an_interest_and_the_ruling(ruling, said):
+    brief = b.closed(conflicts=(b.conflict(ruling=ruling),))
+    lines = how_decided(brief).split("\n")
+    line = lines[lines.index("Interests") + 1]
+    assert (line.startswith("@U0DENTAL: financial."), line.endswith(said)) == (True, True)
+    assert f"Dental Collaborative Lead ({SAY.say(f'declared-{ruling or UNRULED}', alternate='deputy')})" in explained(
+        brief
+    )
+    assert "rent the room" not in how_decided(brief) + explained(brief)
 
 
-@pytest.mark.parametrize("told", TOLD.values(), ids=TOLD)
-def test_where_nobody_declared_anything_nothing_is_said_of_it(told):
-    assert "Interests declared" not in told(b.closed())
+@pytest.mark.parametrize("told", [how_decided, explained])
+def test_without_a_declaration_there_is_no_section_on_interests(told):
+    assert "Interests" not in told(b.closed())
 
 
 def test_an_alternates_own_interest_is_not_laid_at_the_seats_door():
     theirs = b.conflict(seat="optometry", declared_by="U0ALTERNATE1")
-    text = TOLD["ratification"](b.closed(conflicts=(theirs,), nominations=(b.nomination(),)))
-    assert "Interests declared: Optometry Collaborative Lead, by the deputy (waiting for a ruling)." in text
+    text = how_decided(b.closed(conflicts=(theirs,), nominations=(b.nomination(),)))
+    assert "@U0ALTERNATE1: financial. No ruling has been given." in text
 
 
 @pytest.mark.parametrize("language", ["en", "cy"])
@@ -75,9 +76,9 @@ def test_there_are_words_for_every_ruling_wherever_one_is_told(ruling, language)
 
 def test_the_same_is_said_in_welsh():
     brief = b.closed(conflicts=(b.conflict(),))
-    told = TOLD["ratification"](brief, words("cy"))
-    assert "Buddiannau a ddatganwyd: " in told
-    assert "(yn aros am ddyfarniad)" in told
+    told = how_decided(brief, words("cy"))
+    assert "Buddiannau\n" in told
+    assert "Nid oes dyfarniad." in told
 
 
 def test_the_card_and_whoever_rules_are_warned_when_more_than_a_third_may_not_vote():
@@ -87,7 +88,7 @@ def test_the_card_and_whoever_rules_are_warned_when_more_than_a_third_may_not_vo
     warning = "More than a third of members could not vote because of an interest: 5 of 12 (clause 3.2.7)."
     told = asking.conflict_ruling(few, {"conflict": ruled.id}, SAY).text
     assert warning in card(few, SAY).text
-    assert f"{warning} If too few are left to decide fairly, you can withdraw" in told
+    assert f"{warning}\nIf too few are left to decide fairly, you can withdraw" in told
     enough = dataclasses.replace(few, outlook=b.outlook())
     assert (
         "third of the members"

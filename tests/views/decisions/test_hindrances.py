@@ -26,17 +26,10 @@ from tests.views.reading import buttons, read
 
 SAY = words()
 IT = "“Wound-care clinic” (£12,500)"
-OBJECTED = "General Practice Collaborative Lead has objected to the vote that was recorded for them."
-DISPUTED = (
-    f"{OBJECTED} Without that vote it would have ended differently, so it is disputed: nobody should act on it, "
-    "sign it or ratify it. This is settled if the objection is withdrawn, or the matter is opened again "
-    "as a new decision."
-)
-STANDS = f"{OBJECTED} Without that vote it would have ended the same way, so the result stands."
-NOBODY = (
-    "Nobody in post may sign it. A signatory for Planning Group can be named by <@U0CHAIR> or <@U0CLERK>. "
-    "Until it is signed it takes no effect, and no money may be committed."
-)
+OBJECTED = "General Practice Collaborative Lead says the vote recorded for them is incorrect."
+DISPUTED = f"{OBJECTED} The result would differ without that vote, so it is disputed."
+STANDS = f"{OBJECTED} The result is the same without that vote, so it stands."
+NOBODY = "No one in post can sign this. <@U0CHAIR> or <@U0CLERK> can name a signatory for Planning Group."
 
 
 def objected(*, stands, **changes):
@@ -57,40 +50,40 @@ def told(kind, brief, data=None):
 def test_card_and_result_say_that_a_decision_is_disputed_and_how_it_was_announced(draw):
     drawn = draw(objected(stands=False), SAY)
     for said in (drawn.text, "\n".join(read(drawn.blocks))):
-        assert "Disputed (announced as “Carried”)" in said
-        assert DISPUTED in said
-        assert "asked to sign" not in said
+        assert "Result disputed" in said
+        assert (DISPUTED in said and "Do not spend." in said) is (draw is result)
+        assert "to sign by" not in said
 
 
 @pytest.mark.parametrize("draw", [card, result])
 def test_objections_that_change_nothing_are_only_named(draw):
     drawn = draw(objected(stands=True), SAY)
-    assert STANDS in drawn.text
+    assert (STANDS in drawn.text) is (draw is result)
     assert "Carried, " in drawn.text
     assert "Disputed" not in drawn.text
 
 
 @pytest.mark.parametrize(
-    ("kind", "left"), [("signature-request", []), ("ratification-prompt", ["ratification.refused"])]
+    ("kind", "left"), [("signature-request", "decision.explain"), ("ratification-prompt", "ratification.record")]
 )
 def test_while_it_is_disputed_no_signature_is_asked_for_and_a_ratification_can_only_be_refused(kind, left):
     text, tapped = told(kind, objected(stands=False))
     assert DISPUTED in text
-    assert tapped == [*left, "decision.explain"]
+    assert tapped == [left]
     text, tapped = told(kind, objected(stands=True))
     assert STANDS in text
-    assert len(tapped) == 3
+    assert len(tapped) == (3 if kind == "signature-request" else 1)
 
 
-ENDS = "This is settled if the objection is withdrawn, or the matter is opened again as a new decision."
+ENDS = "The dispute ends if the objection is withdrawn or a new vote is held."
 
 
 @pytest.mark.parametrize(
     ("more", "says"),
     [
         ({}, ENDS),
-        ({"ratifiable": True}, "if a meeting refuses to ratify it, or if the matter is opened again"),
-        ({"ratifiable": True, "again": "cluster-2026-9"}, "The matter has been opened again: cluster-2026-9."),
+        ({"ratifiable": True}, "ratification is refused or a new vote is held"),
+        ({"ratifiable": True, "again": "cluster-2026-9"}, "Reopened as cluster-2026-9."),
     ],
 )
 def test_register_and_minutes_say_that_it_is_disputed_and_what_settles_it(more, says):
@@ -113,7 +106,7 @@ def test_whoever_rules_or_confirms_reads_that_it_is_disputed():
     ruled = {"conflict": "C000000001", "ruling": "take-part", "of_seat": "dental", "by": "U0LEAD"}
     for kind in ("ruling-given", "ruled-after-close", "casting-given", "confirmation-request"):
         text, _ = told(kind, objected(stands=False), ruled)
-        assert "Disputed (announced as “Carried”)" in text
+        assert "Result disputed" in text
         assert DISPUTED in text
 
 
@@ -151,7 +144,7 @@ def test_whoever_presides_and_whoever_opened_it_can_open_a_disputed_decision_aga
 @pytest.mark.parametrize("draw", [card, result])
 def test_card_and_result_say_that_nobody_may_sign_and_who_names_somebody(draw):
     drawn = draw(unsigned(), SAY)
-    assert NOBODY in drawn.text
+    assert (NOBODY in drawn.text) is (draw is result)
     assert "to sign by" not in drawn.text
 
 
@@ -159,7 +152,7 @@ def test_those_who_name_a_signatory_get_the_form_for_it_and_whoever_presides_onl
     clerk = b.reader("clerk")
     for reader, found in ((clerk, ["members.appoint"]), (b.reader("lead"), [])):
         text, tapped = told("signatory-missing", unsigned(reader=reader))
-        assert text.startswith(f"{IT} was carried, and needs the signature of an authorised signatory (clause 3.2.4).")
+        assert text.startswith("Signatory needed: Wound-care clinic, £12,500")
         assert NOBODY in text
         assert tapped == found
     assert RENDER["signatory-missing"](b.closed(reader=clerk), {}, SAY) is None
@@ -167,7 +160,7 @@ def test_those_who_name_a_signatory_get_the_form_for_it_and_whoever_presides_onl
 
 def test_in_welsh_too():
     welsh = words("cy")
-    assert "Dan anghydfod (cyhoeddwyd: “" in result(objected(stands=False), welsh).text
+    assert "Mae anghydfod am y canlyniad" in result(objected(stands=False), welsh).text
     assert (
         "Nid oes neb mewn swydd a all ei lofnodi. Gall y rhain enwi llofnodwr ar ran Planning Group: "
         in card(unsigned(), welsh).text
@@ -196,5 +189,5 @@ def test_card_and_result_say_that_the_matter_was_opened_again_since(draw):
     again = Dispute(seats=(), stands=False, again="cluster-2026-4", overtaken=True)
     drawn = draw(b.closed(dispute=again), SAY)
     for said in (drawn.text, "\n".join(read(drawn.blocks))):
-        assert "Opened again since (announced as “Carried”)" in said
+        assert "Replaced by a later vote" in said
         assert "cluster-2026-4 counts, and nothing more follows from this decision." in said

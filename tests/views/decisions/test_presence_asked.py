@@ -30,15 +30,15 @@ def test_the_member_is_asked_whether_they_were_there_while_the_result_waits_for_
     (one,) = buttons(asked.blocks)
     assert (one["action_id"], one["text"]["text"]) == (
         "vote.object",
-        "Say whether I was there" if waits else "That is not so",
+        "Confirm attendance" if waits else "This is incorrect",
     )
     if waits:
-        assert "the proxy counts only if they were not" in " ".join(following(brief, outcome, SAY))
+        assert "to say whether they were present" in " ".join(following(brief, outcome, SAY))
 
 
 def test_who_is_counted_as_agreeing_to_ratify_reads_one_line_and_finds_the_button():
     told = RENDER["counted"](b.closed(reader=b.reader()), {**ASKED, "how": "ratified", "answer": "agreed"}, SAY)
-    (said,) = read(told.blocks)
-    assert said.startswith("Please check: @U0LEAD has recorded that you were at the meeting of")
-    assert said.endswith("agreed to ratify “Wound-care clinic” (cluster-2026-3).")
-    assert [one["text"]["text"] for one in buttons(told.blocks)] == ["That is not so"]
+    lead, _title, recorded, _ref = read(told.blocks)
+    assert lead.startswith("Check how @U0LEAD recorded you at the meeting on")
+    assert recorded == "You’re recorded as present and agreeing to ratify this."
+    assert [one["text"]["text"] for one in buttons(told.blocks)] == ["This is incorrect"]

@@ -66,22 +66,25 @@ def test_what_is_still_needed_offers_a_deputy_only_where_one_may_vote():
 def test_a_member_who_may_send_somebody_is_told_so_with_the_button():
     brief = b.opened(conflicts=(b.conflict(ruled_by="U0LEAD", ruling=Ruling.SEND_ALTERNATE, asked=None),))
     shown, tapped = said("conflict-ruled", brief, {"conflict": "C000000001", "ruling": "send-alternate"})
-    assert shown[0].startswith(f"You may not vote on {IT}, but a deputy who is free of the conflict may vote")
+    assert shown[0] == "You can’t vote, but a deputy without the interest can."
     assert tapped == ["alternate.send"]
 
 
 def test_nobody_is_let_in_instead_of_an_alternate_with_a_conflict():
     brief = b.opened(conflicts=(b.conflict(of_member=False),))
     _, tapped = said("conflict-ruling", brief, {"conflict": "C000000001"})
-    assert tapped == ["conflict.rule.take-part", "conflict.rule.speak", "conflict.rule.withdraw"]
+    assert tapped == ["conflict.rule.take-part", "conflict.rule.speak", "conflict.rule.withdraw", "decision.needed"]
 
 
 def test_the_member_whose_alternate_is_ruled_out_can_vote_from_the_message():
     brief = b.opened(nominations=(b.nomination(),), reader=b.reader("optometry"))
     shown, tapped = said("alternate-ended", brief, {"nomination": "N000000001", "why": "recused"})
     assert shown == [
-        f"@U0ALTERNATE1 can no longer vote in your place on {IT}, because of a conflict. Nobody votes for your seat now.",
-        f"Until {UNTIL} you can vote yourself, or ask somebody else.",
+        "@U0ALTERNATE1 can no longer vote for you.",
+        "Wound-care clinic",
+        "This follows a ruling on an interest. No one is covering for you.",
+        "You can vote or ask someone else until Tue 1 Dec 2026, 5pm.",
+        "cluster-2026-3",
     ]
     assert tapped == ALL
 
@@ -91,8 +94,8 @@ def test_whoever_gave_a_proxy_that_nobody_may_vote_by_can_vote_from_the_message(
     giver = b.reader(proxy.grantor)
     brief = b.opened(proxies=(dataclasses.replace(proxy, lodged_by=giver.person.id),), reader=giver)
     shown, tapped = said("proxy-void", brief, {"proxy": proxy.id, "why": "holder-recused"})
-    assert shown[0].endswith("the member who was to carry it may not vote here, because of a conflict.")
-    assert shown[1] == f"Until {UNTIL} you can vote yourself, or give a proxy to another member."
+    assert shown[2] == "The member who held it has an interest and can’t vote."
+    assert shown[3] == "You can vote or choose another proxy until Tue 1 Dec 2026, 5pm."
     assert tapped == ALL
 
 
