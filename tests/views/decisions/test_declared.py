@@ -98,4 +98,4 @@ def test_the_card_and_whoever_rules_are_warned_when_more_than_a_third_may_not_vo
 
 def test_the_explanation_keeps_the_warning():
     outcome = dataclasses.replace(b.CARRIED, findings=(MANY,))
-    assert "More than a third of members" in TOLD["Explain"](b.closed(outcome=outcome))
+    assert "More than a third of members" in how_decided(b.closed(outcome=outcome))

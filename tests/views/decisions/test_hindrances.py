@@ -190,4 +190,4 @@ def test_card_and_result_say_that_the_matter_was_opened_again_since(draw):
     drawn = draw(b.closed(dispute=again), SAY)
     for said in (drawn.text, "\n".join(read(drawn.blocks))):
         assert "Replaced by a later vote" in said
-        assert "cluster-2026-4 counts, and nothing more follows from this decision." in said
+        assert ("has been replaced by cluster-2026-4." in said) is (draw is result)

@@ -54,7 +54,7 @@ def test_whoever_has_no_vote_is_told_to_whom_to_say_it():
 
 def test_the_signatory_reads_that_nobody_has_named_a_sum_and_what_the_member_said():
     said = " ".join(read(RENDER["signature-request"](b.closed(amount_pence=None, **SAID), {}, SAY).blocks))
-    assert "Nobody has named a sum. @U0DENTAL says: “The hub charges rent.” If you need a sum first, decline" in said
+    assert "“The hub charges rent.” The cost is not known. If you need the cost first, decline" in said
     known = {**SAID, "money": b.money_said(amount_pence=4_000_000)}
     said = " ".join(read(RENDER["signature-request"](b.closed(amount_pence=None, **known), {}, SAY).blocks))
     assert "At most £40,000." in said
@@ -133,7 +133,7 @@ def test_a_message_that_is_drawn_anew_still_tells_what_it_told_and_offers_no_sec
     brief = b.opened(reader=b.reader(), **HIDDEN, money=money)
     told = RENDER["rule-changed"](brief, {"word": first.id}, SAY)
     check_message(list(told.blocks))
-    assert "commits money:" in told.text
+    assert "involves spending." in told.text
     assert WHY in told.text
     assert "It is free." not in told.text
     assert buttons(told.blocks) == []
@@ -186,7 +186,7 @@ def test_what_whoever_presides_rules_is_told_as_a_ruling_and_the_form_shows_what
     ruled = dataclasses.replace(first, id="M000000002", person="U0LEAD", seat="lead", commits=False, words="Free.")
     money = MoneyBrief(word=ruled, takes_back=frozenset(), earlier=(first,))
     said = RENDER["money-said"](b.opened(**HIDDEN, money=money), {"word": ruled.id}, SAY).text
-    assert "<@U0LEAD> has ruled that “Wound-care clinic” (cluster-2026-3) commits no money:" in said
+    assert "<@U0LEAD> has ruled that this involves no spending." in said
     presides = MoneyBrief(word=first, takes_back=frozenset({"U0LEAD"}))
     form = statement_forms.money_back(b.opened(**{**SAID, "money": presides}, reader=b.reader("lead")), SAY)
     check_view(form, kind="modal")
@@ -204,7 +204,8 @@ def test_the_channel_and_those_who_voted_hear_what_changed_and_until_when(moved)
     assert ("Voting now closes later" in told.text) is moved
     mine = RENDER["rule-changed"](brief, {"moved": moved}, SAY)
     check_message(list(mine.blocks))
-    assert "You voted: For. Your receipt is 7Q3F-2K. You can change your vote" in mine.text
+    assert "You voted For" in " ".join(read(mine.blocks))
+    assert "You voted" not in mine.text
     assert [one["action_id"] for one in buttons(mine.blocks)][:3] == ["vote.for", "vote.against", "vote.abstain"]
     owing = dataclasses.replace(brief, reader=b.reader())
     assert "You have not voted yet." in RENDER["rule-changed"](owing, {}, SAY).text
@@ -222,7 +223,7 @@ def test_whoever_reads_that_the_deadline_moved_past_a_meeting_reads_which_one_ra
     ):
         for kind in ("money-said", "rule-changed"):
             told = RENDER[kind](secretary, {**passed, "next": later}, SAY)
-            assert "after the meeting on Wednesday 2 December 2026, which was to ratify it" in told.text
+            assert "after the meeting on Wed 2 Dec 2026." in told.text
             assert f"is asked instead (clause 3.2.6). {then}" in told.text
             assert buttons(told.blocks) == []
     assert "now cannot" not in RENDER["money-said"](secretary, {"moved": True}, SAY).text

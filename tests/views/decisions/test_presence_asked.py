@@ -26,7 +26,7 @@ def test_the_member_is_asked_whether_they_were_there_while_the_result_waits_for_
     brief = b.closed(reader=b.reader(), **({"outcome": outcome, "announced": outcome} if waits else {}))
     asked = RENDER["counted"](brief, ASKED, SAY)
     assert "You had given a proxy, and you’re recorded as present but not voting" in asked.text
-    assert ("your proxy counts only if you were not" in asked.text) is waits
+    assert ("Your proxy counts only if you were absent" in asked.text) is waits
     (one,) = buttons(asked.blocks)
     assert (one["action_id"], one["text"]["text"]) == (
         "vote.object",
