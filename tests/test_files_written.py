@@ -110,7 +110,7 @@ def test_what_is_not_there_is_said_plainly_and_nothing_is_written(closed, tmp_pa
     assert (status, err) == (1, "The minutes aren’t ready until the meeting has closed.\n")
     assert _run(capsys, "minutes", "--body", "cluster", "--meeting", "2026-12-04", *there)[0] == 1
     status, _, err = _run(capsys, "minutes", "--body", "cluster", "--form", "csv", *there)
-    assert (status, err) == (2, "--form csv: this document comes as word, pdf\n")
+    assert (status, err) == (2, "--form csv: this document is available as word, pdf\n")
     assert not (tmp_path / "out").exists()
 
 
@@ -185,7 +185,7 @@ async def test_where_slack_takes_no_files_the_command_that_is_told_writes_the_sa
 def test_another_word_is_answered_with_the_documents_that_there_are(capsys):
     status, _, err = _run(capsys, "minuets", "--body", "cluster")
     assert status == 2
-    assert err.startswith("minuets: no such document; there are ")
+    assert err.startswith("minuets: no such document; choose from ")
     assert "agenda, " in err
 
 

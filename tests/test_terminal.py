@@ -76,9 +76,9 @@ def own_file(tmp_path, **changes):
     ("old", "new", "line", "said"),
     [
         ("C0ALLOTMENTS", '"#allotments"', 5, "must be the channel's id, such as C0123ABCD"),
-        ("U0SECRETARY", "Mair Hopkin", 9, "must be a member's id, such as U0123ABCD"),
+        ("U0SECRETARY", "Mair Hopkin", 9, "must be a member ID, such as U0123ABCD"),
         ("[U0SECRETARY]", "[Mair]", 15, "must be a member's id"),
-        ('"2027-01-14T19:00"', "next Thursday", 17, "must be a day and a time, such as 2027-01-14T19:00"),
+        ('"2027-01-14T19:00"', "next Thursday", 17, "must be a date and time, such as 2027-01-14T19:00"),
         ("channel: C0ALLOTMENTS", "channel: C0ALLOTMENTS\n    language: Cymraeg", 6, "did you mean 'cy'?"),
         ("terms: ", "terms: Cluster #", 6, "did you mean 'cluster'?"),
         ("terms: ", "terms: nowhere.yaml #", 6, "nowhere.yaml"),

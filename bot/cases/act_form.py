@@ -33,7 +33,7 @@ def _actor(value: object) -> str:
     if role is not None and role not in ROLES:
         raise ValueError("must be one of the roles: " + ", ".join(ROLES))
     if role is None and not isinstance(value, str):
-        raise ValueError("must be a seat, a place in attendance, or role: secretariat")
+        raise ValueError("must be a member's or attendee's ID, or role: secretariat")
     return f"role:{role}" if role is not None else str(value)
 
 
@@ -81,7 +81,7 @@ class CallWith(Form):
     @model_validator(mode="after")
     def _dated(self) -> Self:
         if self.asked_by and (self.asked is None or self.called is None):
-            raise ValueError("asked_by goes with the days on which it was asked and called")
+            raise ValueError("asked_by needs the dates of the request and of the call")
         return self
 
 

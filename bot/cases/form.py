@@ -20,7 +20,7 @@ def read_clause(value: object) -> str:
         return value
     if isinstance(value, int) and not isinstance(value, bool):
         return str(value)
-    raise ValueError("must be a clause's number")
+    raise ValueError("must be a clause number")
 
 
 def read_moment(value: object) -> datetime:
@@ -28,14 +28,14 @@ def read_moment(value: object) -> datetime:
     try:
         return datetime.fromisoformat(value if isinstance(value, str) and LOCAL.fullmatch(value) else "")
     except ValueError:
-        raise ValueError("must be a local moment such as 2026-03-02T10:00") from None
+        raise ValueError("must be a local date and time such as 2026-03-02T10:00") from None
 
 
 def read_day(value: object) -> date:
     try:
         return date.fromisoformat(value if isinstance(value, str) and DAY.fullmatch(value) else "")
     except ValueError:
-        raise ValueError("must be a day such as 2026-03-02") from None
+        raise ValueError("must be a date such as 2026-03-02") from None
 
 
 Why = Literal[
@@ -194,7 +194,7 @@ class YearFacts(Form):
     @model_validator(mode="after")
     def _in_order(self) -> Self:
         if self.to < self.from_:
-            raise ValueError("must not end before it begins")
+            raise ValueError("must not end before it starts")
         return self
 
 

@@ -62,12 +62,12 @@ def _raise(document: Document, problems: Iterable[Problem]) -> None:
 def _file_problems(data: Mapping[str, Any]) -> Iterator[Problem]:
     for key in data:
         if key not in FILE_KEYS:
-            told = "cannot be used here; these can be: " + ", ".join(FILE_KEYS)
+            told = "cannot be used here; use one of: " + ", ".join(FILE_KEYS)
             yield Problem((key,), told, "", near(key, FILE_KEYS))
     if not isinstance(data.get("terms"), str):
         yield Problem(("terms",), "must name shipped terms, or a path to terms")
     if not isinstance(data.get("fill", {}), Mapping):
-        yield Problem(("fill",), "must be a list of names with values")
+        yield Problem(("fill",), "must be a mapping of names to values")
     if not isinstance(data.get("cases"), list) or not data["cases"]:
         yield Problem(("cases",), "must be a list of at least one case")
 
@@ -124,7 +124,7 @@ def _names(terms: Terms, case: Case) -> Iterator[Problem]:
     for path, words, known, what in _uses(terms, case, seats, people):
         for word in words:
             if word not in known:
-                yield Problem(path, f"names no {what} of these terms", word, near(word, known))
+                yield Problem(path, f"is not a known {what}", word, near(word, known))
 
 
 Uses = Iterator[tuple[Way, Iterable[str], Sequence[str], str]]
@@ -135,7 +135,7 @@ def _uses(terms: Terms, case: Case, seats: Sequence[str], people: Sequence[str])
         yield from _decision_uses(terms, case, seats, people)
     elif isinstance(case, ActCase):
         by = [case.by] if not case.by.startswith("role:") else []
-        yield ("by",), by, (*people, *ROLES), "seat, place in attendance or role"
+        yield ("by",), by, (*people, *ROLES), "member, attendee or role"
         if isinstance(case.with_, OpenWith):
             yield ("with", "class"), [case.with_.class_], tuple(terms.classes), "decision class"
             yield ("with", "lost"), case.with_.lost, tuple(terms.classes), "decision class"
@@ -170,12 +170,12 @@ def _decision_uses(terms: Terms, case: DecisionCase, seats: Sequence[str], peopl
     for key in ("vacant", "missed", "alternates", "proxies", "lacks_authority", "without_reason"):
         yield (key,), getattr(case, key), seats, "seat"
     for key in ("present", "conflicts", "unruled", "objects"):
-        yield (key,), getattr(case, key) or (), people, "seat or place in attendance"
+        yield (key,), getattr(case, key) or (), people, "member or attendee"
     yield ("presiding",), [case.presiding] if case.presiding else [], seats, "seat"
     yield ("proxies",), [proxy.holder for proxy in case.proxies.values()], people, "seat"
     yield ("positions",), case.positions, tuple(terms.organisations), "organisation"
     refused = case.expect.refused or {}
     # Somebody without any seat may hand in a ballot, where the case says that this is why it is refused.
     strangers = {name for name, why in refused.items() if why == "no-seat" and name in case.ballots}
-    yield ("ballots",), [name for name in case.ballots if name not in strangers], people, "seat or place in attendance"
-    yield ("expect", "refused"), refused.keys() - strangers, people, "seat or place in attendance"
+    yield ("ballots",), [name for name in case.ballots if name not in strangers], people, "member or attendee"
+    yield ("expect", "refused"), refused.keys() - strangers, people, "member or attendee"

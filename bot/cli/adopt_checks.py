@@ -39,10 +39,10 @@ _LANGUAGES = {
 
 
 _WHY = {
-    "old": "is an old workbook, or has a password: save it as .xlsx without one",
-    "too-large": "is larger than 2 MB: leave out what is not needed",
-    "no-rows": "has a heading, and nobody below it",
-    "no-table": "is no table that can be read: save it as .xlsx, or a list of people as .csv",
+    "old": "is an old or password-protected workbook: save it as .xlsx without a password",
+    "too-large": "is larger than 2 MB: remove what is not needed",
+    "no-rows": "has a heading but no rows",
+    "no-table": "is not a readable table: save it as .xlsx, or as .csv for a list of people",
 }
 
 
@@ -51,7 +51,7 @@ def problems_in(bodies: tuple[BodyEntry, ...], beside: Path) -> Iterator[Problem
     for number, body in enumerate(bodies):
         here = ("bodies", number)
         if not _CHANNEL.fullmatch(body.channel):
-            message = "must be the channel's id, such as C0123ABCD: Slack shows it below the channel's details"
+            message = "must be a channel ID, such as C0123ABCD (Slack shows it in the channel's details)"
             yield Problem((*here, "channel"), message, body.channel)
         if body.language not in set(ChannelLanguage):
             near = _LANGUAGES.get(body.language.casefold(), "")
@@ -59,7 +59,7 @@ def problems_in(bodies: tuple[BodyEntry, ...], beside: Path) -> Iterator[Problem
         yield from _people(body, here)
         for place, meeting in enumerate(body.meetings):
             if wall_time(meeting.held) is None:
-                message = "must be a day and a time, such as 2027-01-14T19:00"
+                message = "must be a date and time, such as 2027-01-14T19:00"
                 yield Problem((*here, "meetings", place, "held"), message, meeting.held)
         yield from _terms(body.terms, (*here, "terms"), beside)
         if body.people is not None and (why := _unread(beside / body.people, _listed)):
@@ -112,12 +112,12 @@ def _people(body: BodyEntry, here: tuple[str | int, ...]) -> Iterator[Problem]:
     ]
     for path, person in named:
         if not _MEMBER.fullmatch(person):
-            message = "must be a member's id, such as U0123ABCD (Slack: profile, then Copy member ID), or vacant"
+            message = "must be a member ID, such as U0123ABCD (Slack: profile, then Copy member ID), or vacant"
             yield Problem((*here, *path), message, person)
     for office, contacts in body.outside.items():
         for at, contact in enumerate(contacts):
             if not EMAIL.fullmatch(contact.email):
-                message = "must be an e-mail address, such as name@example.org"
+                message = "must be an email address, such as name@example.org"
                 yield Problem((*here, "outside", office, at, "email"), message, contact.email)
 
 

@@ -16,7 +16,7 @@ def backup(target: Path, *, database: str, out: TextIO, err: TextIO) -> int:
     """`quorate backup`: 0 the copy is there and whole; 2 it could not be made."""
     source = sqlite_file(database)
     if source is None:
-        print("This database is no SQLite file. For PostgreSQL: pg_dump --format=custom --file=FILE", file=err)
+        print("This is not a SQLite database. For PostgreSQL, use pg_dump --format=custom --file=FILE", file=err)
         return 2
     if not source.is_file():
         print(f"{source}: there is no such database", file=err)
@@ -43,7 +43,7 @@ def backup(target: Path, *, database: str, out: TextIO, err: TextIO) -> int:
 
 
 def _there_already(target: Path, err: TextIO) -> int:
-    print(f"{target} is there already; a backup is never written over another", file=err)
+    print(f"{target} already exists, and a backup never overwrites a file", file=err)
     return 2
 
 

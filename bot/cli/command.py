@@ -16,8 +16,8 @@ from bot.settings import port, read_database_url
 from bot.shutdown import escape_unprintable_output, run_until_pipe_closes
 
 COULD_NOT = 2
-_TARGET_HELP = "a reference (cluster-2026-1) or id; or a file of cases, and a case's name or number"
-_BALLOTS_HELP = "for, against, abstain, or none to take a vote away"
+_TARGET_HELP = "a decision's reference (cluster-2026-1) or ID, or a file of cases and a case's name or number"
+_BALLOTS_HELP = "for, against, abstain, or none to remove a vote"
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -46,7 +46,9 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def _build_parser() -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(prog="quorate", description="Enforces a body's own terms of reference, in Slack.")
+    parser = argparse.ArgumentParser(
+        prog="quorate", description="Runs a committee in Slack under its terms of reference."
+    )
     parser.add_argument("--version", action="version", version=f"quorate {version('quorate')}")
     commands = parser.add_subparsers(title="commands", metavar="COMMAND")
     parser.set_defaults(run=None)
@@ -60,26 +62,24 @@ def _build_parser() -> argparse.ArgumentParser:
 
 
 def _add_run_commands(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    serve = commands.add_parser("serve", help="run against Slack, with the settings from the environment")
+    serve = commands.add_parser("serve", help="connect to Slack, using settings from the environment")
     serve.set_defaults(run=run_bot)
 
-    demo = commands.add_parser("demo", help="run a rehearsal workspace and the bot in it, on this machine only")
-    demo.add_argument("--port", type=port, default=3977, help="of the workspace's page (default 3977)")
-    demo.add_argument("--bot-port", type=port, default=3978, help="of the bot (default 3978)")
-    demo.add_argument("--socket", action="store_true", help="let the bot come by Socket Mode instead of HTTP")
+    demo = commands.add_parser("demo", help="run the bot in a demo workspace on this machine")
+    demo.add_argument("--port", type=port, default=3977, help="port for the demo's page (default 3977)")
+    demo.add_argument("--bot-port", type=port, default=3978, help="port for the bot (default 3978)")
+    demo.add_argument("--socket", action="store_true", help="connect the bot by Socket Mode instead of HTTP")
     demo.add_argument("--database", default="", help="a database URL (default: a fresh SQLite file)")
     demo.set_defaults(run=_run_demo)
 
-    adopt = commands.add_parser("adopt", help="set up bodies from a file: terms, seats and who holds them")
+    adopt = commands.add_parser("adopt", help="set up committees and their members from a file")
     adopt.add_argument("file", type=Path)
-    adopt.add_argument("--team", default="", help="the workspace's id, T...")
-    adopt.add_argument("--workbook", action="store_true", help="only write the empty workbooks that the file names")
+    adopt.add_argument("--team", default="", help="the workspace ID, such as T0123ABCD")
+    adopt.add_argument("--workbook", action="store_true", help="only create the empty workbooks that the file names")
     adopt.set_defaults(run=_run_adopt)
 
-    migrate = commands.add_parser("migrate", help="bring the database up to this version")
-    migrate.add_argument(
-        "--role", default="", help="of PostgreSQL: who runs the program, where another owns the tables"
-    )
+    migrate = commands.add_parser("migrate", help="upgrade the database to this version")
+    migrate.add_argument("--role", default="", help="the PostgreSQL role that runs Quorate, if another owns the tables")
     _add_database_option(migrate).set_defaults(run=_run_migrate)
 
 
@@ -89,62 +89,62 @@ def _add_terms_commands(commands: argparse._SubParsersAction[argparse.ArgumentPa
     check.add_argument("--json", action="store_true", help="one JSON object a line")
     check.set_defaults(run=_run_check)
 
-    lint = commands.add_parser("lint", help="tell what is wrong or surprising in terms of reference")
-    lint.add_argument("file", metavar="FILE", help="terms, shipped terms by name, or a file of cases")
+    lint = commands.add_parser("lint", help="check terms of reference for mistakes")
+    lint.add_argument("file", metavar="FILE", help="a terms file, a shipped name, or a file of cases")
     lint.add_argument("cases", nargs="*", type=Path, metavar="CASES", help="files of cases (default: those beside it)")
     lint.add_argument("--fill", action="append", default=[], metavar="NAME=VALUE", help="a value for a blank")
-    lint.add_argument("--alternates", default=None, metavar="SEAT,...", help="seats that have a named alternate")
+    lint.add_argument("--alternates", default=None, metavar="SEAT,...", help="roles that already have a deputy")
     lint.add_argument("--json", action="store_true", help="one JSON object a line")
-    lint.add_argument("--all", action="store_true", help="also what is so in many bodies")
+    lint.add_argument("--all", action="store_true", help="include notes that apply to most committees")
     lint.set_defaults(run=_run_lint)
 
-    schema = commands.add_parser("schema", help="print the form of terms of reference as a JSON Schema, for editors")
-    schema.add_argument("--cases", action="store_true", help="the form of a file of cases")
+    schema = commands.add_parser("schema", help="print the JSON Schema for terms of reference")
+    schema.add_argument("--cases", action="store_true", help="print the schema for cases instead")
     schema.set_defaults(run=_run_schema)
 
 
 def _add_new_terms_command(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    new = commands.add_parser("new-terms", help="ask ten questions, and write a body's first terms and cases")
-    new.add_argument("file", nargs="?", type=Path, metavar="FILE", help="to write (default: called after the body)")
-    new.add_argument("--answers", type=Path, metavar="FILE", help="answers by name, for scripts")
+    new = commands.add_parser("new-terms", help="create terms of reference and cases from ten questions")
+    new.add_argument("file", nargs="?", type=Path, metavar="FILE", help="output (default: named after the committee)")
+    new.add_argument("--answers", type=Path, metavar="FILE", help="read the answers from a file")
     for flag, help_text in _ANSWER_FLAGS.items():
         new.add_argument(f"--{flag}", metavar="ANSWER", help=help_text)
     new.set_defaults(run=_run_new_terms)
 
 
 _ANSWER_FLAGS = {
-    "name": "of the body",
-    "members": 'their posts: "Chair, Treasurer, Councillor x7, Clerk (no vote)"',
-    "chair": 'who takes the chair, and who stands in: "Chair, Treasurer"',
+    "name": "the committee's name",
+    "members": 'the roles: "Chair, Treasurer, Councillor x7, Clerk (no vote)"',
+    "chair": 'the roles of Chair and Vice-Chair: "Chair, Treasurer"',
     "quorum": "majority, half, third, quarter, two-thirds, or a number of members",
-    "vote": "what carries one: majority, two-thirds, three-quarters or all; with -members or -present: of those",
-    "money": "what carries spending: same, or as --vote",
-    "money-from": 'from which sum, or for what: "£500"',
+    "vote": "majority, two-thirds, three-quarters or all; add -members (or -present to majority) to change the base",
+    "money": "the majority for spending: same (the default), or a value as for --vote",
+    "money-from": 'the amount or type of spending that --money applies to: "£500"',
     "tie": "casting (a casting vote), or lost",
     "between": "how many days a vote between meetings is open, or no",
-    "notice": "of a meeting, in clear days, or no",
-    "conflicts": "away (counts to nothing), or counted (towards the quorum)",
+    "notice": "clear days' notice of a meeting, or no",
+    "conflicts": "whether a barred member counts towards the quorum: counted or away",
     "time-zone": "(default: Europe/London)",
-    "holidays": "of which country (default: Wales)",
+    "holidays": "the country whose bank holidays apply (default: Wales)",
 }
 """The `new-terms` flags that answer its questions, with their help text."""
 
 
 def _add_record_commands(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
-    explain = commands.add_parser("explain", help="print how a decision, or a case, is reached, clause by clause")
+    explain = commands.add_parser("explain", help="explain a decision or case, clause by clause")
     explain.add_argument("what", nargs="+", metavar="DECISION | FILE CASE", help=_TARGET_HELP)
     _add_database_option(explain).set_defaults(run=_run_explain, error=explain.error)
 
-    whatif = commands.add_parser("whatif", help="show how a decision, or a case, would end with other votes")
+    whatif = commands.add_parser("whatif", help="show a decision or case with different votes")
     whatif.add_argument("what", nargs="+", metavar="DECISION | FILE CASE", help=_TARGET_HELP)
     whatif.add_argument("--ballots", action="append", default=[], metavar="SEAT=CHOICE,...", help=_BALLOTS_HELP)
-    whatif.add_argument("--conflicts", action="append", default=[], metavar="SEAT,...", help="recused besides")
-    whatif.add_argument("--alone", action="store_true", help="count these ballots only, and no other that was given")
+    whatif.add_argument("--conflicts", action="append", default=[], metavar="SEAT,...", help="also bar these roles")
+    whatif.add_argument("--alone", action="store_true", help="count only the votes given here")
     _add_database_option(whatif).set_defaults(run=_run_whatif, error=whatif.error)
 
-    replay = commands.add_parser("replay", help="list what draft terms would have made of a body's past decisions")
-    replay.add_argument("--terms", required=True, metavar="DRAFT", help="a file, or shipped terms by name")
-    replay.add_argument("--body", required=True, metavar="KEY", help="the body whose decisions they are")
+    replay = commands.add_parser("replay", help="recount a committee's past decisions under draft rules")
+    replay.add_argument("--terms", required=True, metavar="DRAFT", help="a terms file or a shipped name")
+    replay.add_argument("--body", required=True, metavar="KEY", help="the committee's short name")
     replay.add_argument("--fill", action="append", default=[], metavar="NAME=VALUE", help="a value for a blank")
     _add_database_option(replay).set_defaults(run=_run_replay, error=replay.error)
 
@@ -250,5 +250,5 @@ def _run_migrate(args: argparse.Namespace) -> int:
     from storage.store import open_store  # noqa: PLC0415
 
     open_store(_read_database_option(args)).migrate(args.role)
-    print("The database is at this version.")
+    print("The database is up to date.")
     return 0

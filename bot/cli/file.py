@@ -44,14 +44,14 @@ class Wanted:
 def write_file(wanted: Wanted, *, database: str, out: TextIO, err: TextIO) -> int:
     """`quorate file`: 0 written, and its name is printed; 1 there is no such document yet; 2 no such body or form."""
     if wanted.what not in DOCUMENTS:
-        print(f"{wanted.what}: no such document; there are {', '.join(sorted(DOCUMENTS))}", file=err)
+        print(f"{wanted.what}: no such document; choose from {', '.join(sorted(DOCUMENTS))}", file=err)
         return COULD_NOT
     if misfit := _misfit(wanted):
         print(misfit, file=err)
         return COULD_NOT
     forms = DOCUMENTS[Document(wanted.what)].forms
     if wanted.form is not None and wanted.form not in forms:
-        print(f"--form {wanted.form}: this document comes as {', '.join(forms)}", file=err)
+        print(f"--form {wanted.form}: this document is available as {', '.join(forms)}", file=err)
         return COULD_NOT
     return asyncio.run(_written(wanted, database, out, err))
 

@@ -17,62 +17,60 @@ Parser = argparse.ArgumentParser
 def add_leaving(verbs: argparse._SubParsersAction[Parser], with_database: Callable[[Parser], Parser]) -> None:
     """Their sub-commands."""
     _add_file(verbs, with_database)
-    letterhead = verbs.add_parser("letterhead", help="have a body's documents written into its own Word file")
-    letterhead.add_argument("file", nargs="?", type=Path, metavar="FILE", help="a .docx in which {{paper}} stands")
-    letterhead.add_argument("--body", required=True, metavar="KEY", help="whose letterhead it is")
-    letterhead.add_argument("--remove", action="store_true", help="write them without one again")
-    letterhead.add_argument("--out", type=Path, default=Path(), metavar="FOLDER", help="for the last minutes in it")
+    letterhead = verbs.add_parser("letterhead", help="use a committee's own letterhead")
+    letterhead.add_argument("file", nargs="?", type=Path, metavar="FILE", help="a .docx that contains {{paper}}")
+    letterhead.add_argument("--body", required=True, metavar="KEY", help="the committee's short name")
+    letterhead.add_argument("--remove", action="store_true", help="stop using the letterhead")
+    letterhead.add_argument("--out", type=Path, default=Path(), metavar="FOLDER", help="where to save a sample")
     with_database(letterhead).set_defaults(run=_letterhead, error=letterhead.error)
 
-    verify = verbs.add_parser(
-        "verify", help="check the audit log and replay every outcome; or check a file of evidence"
-    )
-    verify.add_argument("file", nargs="?", default="", metavar="FILE", help="what `export` wrote; no database is asked")
-    verify.add_argument("--words", action="append", default=[], help="four words that somebody noted of the record")
+    verify = verbs.add_parser("verify", help="check the audit log and recount every result, or check an evidence file")
+    verify.add_argument("file", nargs="?", default="", metavar="FILE", help="a file from `export`; needs no database")
+    verify.add_argument("--words", action="append", default=[], help="a verification code to check")
+    verify.add_argument("--against", default=None, metavar="OLDER", help="an earlier export that this one must extend")
     verify.add_argument(
-        "--against", default=None, metavar="OLDER", help="an older file, with which this one must begin"
+        "--file", dest="papers", action="append", default=[], help="a document to check against the record"
     )
-    verify.add_argument("--file", dest="papers", action="append", default=[], help="a paper: did it go out so?")
-    verify.add_argument("--body", default="", help="only this body")
+    verify.add_argument("--body", default="", help="only this committee")
     with_database(verify).set_defaults(run=_verify, error=verify.error)
 
-    export = verbs.add_parser("export", help="write the evidence of a body's record, for an auditor")
+    export = verbs.add_parser("export", help="export a committee's record for an auditor")
     export.add_argument("--body", default="", metavar="KEY", help="(default: all, each workspace in its own folder)")
-    export.add_argument("--out", type=Path, default=Path(), metavar="FOLDER", help="where to (default: here)")
+    export.add_argument("--out", type=Path, default=Path(), metavar="FOLDER", help="output folder (default: here)")
     with_database(export).set_defaults(run=_export)
 
-    erase = verbs.add_parser("erase", help="erase words, or a person's data, from a body's record for good")
-    erase.add_argument("words", nargs="?", default="", metavar="WORDS", help="as they are shown; - reads them as input")
-    erase.add_argument("--person", default="", metavar="ID", help="somebody who has left, by their id in Slack")
-    erase.add_argument("--reason", required=True, metavar="WHY", help="stands in their place, and stays on record")
+    erase = verbs.add_parser("erase", help="permanently erase text or a person's data from a record")
+    erase.add_argument("words", nargs="?", default="", metavar="WORDS", help="the exact text, or - to read stdin")
+    erase.add_argument("--person", default="", metavar="ID", help="the Slack ID of someone who has left")
+    erase.add_argument("--reason", required=True, metavar="WHY", help="replaces the text, and stays on record")
     erase.add_argument("--body", required=True, metavar="KEY")
     with_database(erase).set_defaults(run=_erase, error=erase.error)
 
-    publish = verbs.add_parser("publish", help="write the pages that a body publishes, for any web server")
+    publish = verbs.add_parser("publish", help="build a committee's public pages as a static site")
     publish.add_argument("--body", required=True, metavar="KEY")
-    publish.add_argument("--out", type=Path, required=True, metavar="FOLDER", help="its own; written anew each time")
+    publish.add_argument("--out", type=Path, required=True, metavar="FOLDER", help="output folder, replaced each time")
     with_database(publish).set_defaults(run=_publish)
 
 
 def _add_file(verbs: argparse._SubParsersAction[Parser], with_database: Callable[[Parser], Parser]) -> None:
-    file = verbs.add_parser("file", help="write a document of a body, such as minutes, into a folder")
-    file.add_argument("what", metavar="WHAT", help="minutes, agenda ...; another word lists all that there are")
-    file.add_argument("--body", required=True, metavar="KEY", help="whose document it is")
+    file = verbs.add_parser("file", help="save a committee's document, such as minutes")
+    file.add_argument("what", metavar="WHAT", help="minutes, agenda, ...; an unknown name lists them all")
+    file.add_argument("--body", required=True, metavar="KEY", help="the committee's short name")
     file.add_argument(
-        "--meeting", type=_day, metavar="DAY", help="its day, 2027-01-14 (default: the last, or the next)"
+        "--meeting", type=_day, metavar="DAY", help="its date, such as 2027-01-14 (default: the last or next)"
     )
-    file.add_argument("--decision", default="", metavar="REF", help="of a notice: cluster-2027-1 (default: the last)")
-    file.add_argument("--from", dest="since", type=_day, metavar="DAY", help="of registers: nothing earlier")
-    file.add_argument("--until", type=_day, metavar="DAY", help="of registers: nothing later")
+    file.add_argument("--decision", default="", metavar="REF", help="for a notice: cluster-2027-1 (default: latest)")
+    file.add_argument("--from", dest="since", type=_day, metavar="DAY", help="for registers: first date")
+    file.add_argument("--until", type=_day, metavar="DAY", help="for registers: last date")
     file.add_argument("--language", choices=("en", "cy"), default="en", help="(default: en)")
-    file.add_argument("--form", choices=("word", "pdf", "workbook", "csv", "json"), help="(default: the usual one)")
-    file.add_argument("--out", type=Path, default=Path(), metavar="FOLDER", help="where to (default: here)")
+    file.add_argument("--form", choices=("word", "pdf", "workbook", "csv", "json"), help="file format")
+    file.add_argument("--out", type=Path, default=Path(), metavar="FOLDER", help="output folder (default: here)")
     with_database(file).set_defaults(run=_file)
 
 
 def _day(typed: str) -> date:
     if (day := day_typed(typed)) is None:
-        raise argparse.ArgumentTypeError(f"{typed} is no day: expected one such as 2027-01-14")
+        raise argparse.ArgumentTypeError(f"{typed} is not a date such as 2027-01-14")
     return day
 
 
@@ -123,7 +121,7 @@ def _verify(given: argparse.Namespace) -> int:
 
         return evidence.verify(given.file, given.words, given.against, given.papers, sys.stdout)
     if given.words or given.against or given.papers:
-        given.error("--words, --against and --file go with a file of evidence: quorate verify FILE")
+        given.error("--words, --against and --file need an evidence file: quorate verify FILE")
     from bot.cli.records import verify  # noqa: PLC0415
 
     return verify(given.body, database=read_database_url(given.database), out=sys.stdout, err=sys.stderr)

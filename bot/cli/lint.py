@@ -46,7 +46,7 @@ def run_lint(
 ) -> int:
     """The remarks on the terms in `file` (a path, shipped terms by name, or a file of cases), line by line.
 
-    `notes`: also what is so in many bodies, and as it should be. Without `cases`, those named after the terms and
+    `notes`: include notes that apply to most committees, and as it should be. Without `cases`, those named after the terms and
     standing beside them are read. `fill`: NAME=VALUE for blanks.
     0: no errors, 1: errors, 2: a file cannot be read.
     """

@@ -96,7 +96,7 @@ def _free(path: Path) -> None:
     if path.suffix.lower() not in {".yaml", ".yml"}:
         raise ReadingError(str(path), [(0, Problem((), "must end in .yaml"))])
     if path.exists():
-        raise ReadingError(str(path), [(0, Problem((), "is there already: name another file"))])
+        raise ReadingError(str(path), [(0, Problem((), "already exists: choose another name"))])
 
 
 def _from_file(path: Path) -> Iterator[tuple[str, str]]:
@@ -104,7 +104,7 @@ def _from_file(path: Path) -> Iterator[tuple[str, str]]:
     data = document.data if isinstance(document.data, Mapping) else {}
     known = (*ASKED, *PLACE)
     if wrong := [name for name in data if name not in known]:
-        told = "is no question; there are: " + ", ".join(known)
+        told = "is not a question; use one of: " + ", ".join(known)
         raise document.error(Problem((name,), told, "", near(name, known)) for name in wrong)
     for name, value in data.items():
         yield name, _text(value)

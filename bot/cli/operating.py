@@ -14,20 +14,20 @@ Parser = argparse.ArgumentParser
 
 def add_operating(verbs: argparse._SubParsersAction[Parser], with_database: Callable[[Parser], Parser]) -> None:
     """Their sub-commands."""
-    manifest = verbs.add_parser("manifest", help="print the manifest from which the Slack app is made")
-    manifest.add_argument("--url", type=site_address, help="the site's address, where Slack comes by HTTP")
-    manifest.add_argument("--quiet", action="store_true", help="without the messages that people write in channels")
+    manifest = verbs.add_parser("manifest", help="print the Slack app's manifest")
+    manifest.add_argument("--url", type=site_address, help="the public address, if Slack connects by HTTP")
+    manifest.add_argument("--quiet", action="store_true", help="do not subscribe to messages in channels")
     manifest.set_defaults(run=_manifest)
 
-    backup = verbs.add_parser("backup", help="copy a SQLite database, also while the program runs")
-    backup.add_argument("file", type=Path, metavar="FILE", help="where to; nothing is written over")
+    backup = verbs.add_parser("backup", help="back up a SQLite database, even while Quorate is running")
+    backup.add_argument("file", type=Path, metavar="FILE", help="the backup to create; must not exist")
     with_database(backup).set_defaults(run=_backup)
 
-    restore = verbs.add_parser("restore", help="put a backup in the place of a SQLite database")
+    restore = verbs.add_parser("restore", help="restore a SQLite database from a backup")
     restore.add_argument("file", type=Path, metavar="FILE", help="what `backup` wrote")
     with_database(restore).set_defaults(run=_restore)
 
-    doctor = verbs.add_parser("doctor", help="look at settings, Slack, database and address, and say what to mend")
+    doctor = verbs.add_parser("doctor", help="check the settings, Slack, the database and the public address")
     doctor.set_defaults(run=_doctor)
 
 

@@ -42,7 +42,7 @@ def publish(body: str, folder: Path, *, database: str, out: TextIO, err: TextIO)
 async def _publish(body: str, folder: Path, database: str, to: tuple[TextIO, TextIO]) -> int:
     site_folder = SiteFolder(folder)
     if site_folder.strange:
-        print(f"{folder} holds other files: name a folder of its own, which is written anew each time", file=to[1])
+        print(f"{folder} contains other files: choose a separate folder, because it is replaced each time", file=to[1])
         return COULD_NOT
     store = open_store(database)
     await store.start()

@@ -31,7 +31,7 @@ def restore(backup: Path, *, database: str, out: TextIO, err: TextIO) -> int:
     """`quorate restore`: 0 the backup is in use; 2 it could not be, and nothing was changed."""
     target = sqlite_file(database)
     if target is None:
-        print("This database is no SQLite file. For PostgreSQL: pg_restore; docs/running.md says how", file=err)
+        print("This is not a SQLite database. For PostgreSQL, use pg_restore (see docs/running.md)", file=err)
         return 2
     part = target.with_name(f".{target.name}.{uuid.uuid4().hex[:8]}")
     try:
@@ -43,10 +43,10 @@ def restore(backup: Path, *, database: str, out: TextIO, err: TextIO) -> int:
             _own_as(target, part)
             kept = _aside(target)
             target.replace(kept)
-            print(f"What was there before is kept as {kept}", file=out)
+            print(f"The previous database is kept as {kept}", file=out)
         part.replace(target)
     except InUseError:
-        print("Quorate still uses the database: end it first", file=err)
+        print("Quorate is still using the database: stop it first", file=err)
         return 2
     except (OSError, sqlite3.Error, DamagedError) as error:
         print(f"nothing was restored: {error}", file=err)
@@ -54,9 +54,9 @@ def restore(backup: Path, *, database: str, out: TextIO, err: TextIO) -> int:
     finally:
         part.unlink(missing_ok=True)
     held = asyncio.run(_hold(database, there, before))
-    print(f"{target} is as it was when the backup was made", file=out)
+    print(f"{target} has been restored from the backup", file=out)
     for name in held:
-        print(f"{name} is held: an officer has to accept in Slack that what came later is lost", file=out)
+        print(f"{name} is on hold until an officer confirms in Slack that later changes are missing", file=out)
     return 0
 
 

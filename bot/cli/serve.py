@@ -46,7 +46,7 @@ def run_demo(given: argparse.Namespace, *, database: str) -> int:
         shutdown = ShutdownSignal()
         while not shutdown.to_end:
             await _run_one_demo(given, database, shutdown)
-        print("The rehearsal is over.", flush=True)
+        print("The demo has stopped.", flush=True)
 
     asyncio.run(run())
     return 0
@@ -63,7 +63,7 @@ async def _run_one_demo(given: argparse.Namespace, database: str, shutdown: Shut
         given.port = demo.rehearsal.port  # A restart must use the port that the open page knows.
         demo.rehearsal.guide.begin_anew = None if database else restart.set
         print(
-            f"\n  The rehearsal workspace is open: {demo.url}\n  Ctrl-C ends it. Its record, from elsewhere:\n"
+            f"\n  The demo workspace is open: {demo.url}\n  Press Ctrl-C to stop. To read its record from another terminal:\n"
             f"  {_get_command_name()} explain {demo.opened or 'REF'} --database {demo.database}\n",
             flush=True,
         )

@@ -23,42 +23,42 @@ def look_at_database(url: str) -> list[Remark]:
     """All that is to be said of it; nothing in it is changed."""
     sqlite = make_url(url).get_backend_name() == "sqlite"
     if sqlite and not Path(str(make_url(url).database)).exists():
-        return [note("There is no database yet.", "`quorate serve` makes it at its first start.")]
+        return [note("There is no database yet.", "`quorate serve` creates it on first start.")]
     try:
         state = inspect_database(url)
     except Exception as error:  # noqa: BLE001  whatever it is, it is what they want to know
         said = in_plain_words(error) or f"The database cannot be read: {type(error).__name__}."
-        return [trouble(said, "Check DATABASE_URL, and that the server runs.")]
+        return [trouble(said, "Check DATABASE_URL, and that the server is running.")]
     return list(_of_sqlite(state) if sqlite else _of_server(state))
 
 
 def _of_sqlite(state: DatabaseHealth) -> Iterator[Remark]:
     if not state.current:
         yield note(
-            "The database is of another version.", "`quorate serve` brings an older one up to date; back it up first."
+            "The database version does not match Quorate's.", "Back it up. `quorate serve` upgrades an older one."
         )
     if state.remote:
-        mend = "Put the file on a disk of this machine, or use PostgreSQL."
-        yield trouble(f"The database lies on a network drive ({state.remote}), where SQLite can lose votes.", mend)
+        mend = "Move the file to a local disk, or use PostgreSQL."
+        yield trouble(f"The database is on a network drive ({state.remote}), where SQLite can lose votes.", mend)
     if may_lose_pages():
-        said = f"SQLite {sqlite3.sqlite_version} can, very rarely, lose pages while somebody writes."
-        yield note(said, "Use Python with SQLite 3.51.3, 3.50.7 or 3.44.6, or later ones of these lines.")
-    yield well("The database is reached: SQLite.")
+        said = f"SQLite {sqlite3.sqlite_version} has a rare bug that can lose data during a write."
+        yield note(said, "Use Python with SQLite 3.51.3, 3.50.7 or 3.44.6, or a later patch release.")
+    yield well("Connected to the database: SQLite.")
 
 
 def _of_server(state: DatabaseHealth) -> Iterator[Remark]:
     if not state.current:
-        yield trouble("The database is of another version than the program.", "Back it up, then run `quorate migrate`.")
+        yield trouble("The database version does not match Quorate's.", "Back it up, then run `quorate migrate`.")
     if not state.fsync:
         mend = "Set fsync = on in postgresql.conf, and restart the server."
-        yield trouble("PostgreSQL runs with fsync off, so that a power cut loses votes.", mend)
+        yield trouble("PostgreSQL has fsync off, so a power cut can lose votes.", mend)
     if state.unwaited:
-        said = f"No vote waits for the {state.unwaited} standby servers: if one takes over, the latest votes are gone."
-        yield note(said, "Set synchronous_standby_names on the main server.")
+        said = f"Replication to {state.unwaited} standby servers is asynchronous, so a failover can lose recent votes."
+        yield note(said, "Set synchronous_standby_names on the primary.")
     if state.pooler:
         mend = "Connect directly, or set pool_mode = session there."
-        yield note("A pooler such as PgBouncer stands before the database.", mend)
+        yield note("The connection goes through a pooler such as PgBouncer.", mend)
     if (apart := abs(state.clock - Clock().now())) > APART:
         said = f"The clocks of this machine and of the database are {apart.total_seconds():.0f} seconds apart."
-        yield trouble(said, "Let both keep time by NTP, for example with chrony.")
-    yield well("The database is reached: PostgreSQL.")
+        yield trouble(said, "Synchronise both with NTP, for example with chrony.")
+    yield well("Connected to the database: PostgreSQL.")

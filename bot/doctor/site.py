@@ -21,29 +21,27 @@ async def look_at_site(settings: Settings) -> list[Remark]:
     by_http = not settings.socket_mode
     if not settings.quorate_url:
         if by_http:
-            mend = "Set QUORATE_URL to the address that stands in the app's settings, without /slack/events."
-            return [note("Whether Slack reaches this program was not tried: QUORATE_URL is not set.", mend)]
-        return [
-            note("QUORATE_URL is not set, so nobody can subscribe to a calendar.", "Nothing need be done without them.")
-        ]
+            mend = "Set QUORATE_URL to the address in the app's settings, without /slack/events."
+            return [note("QUORATE_URL is not set, so Slack's route to Quorate was not checked.", mend)]
+        return [note("QUORATE_URL is not set, so calendar links are off.", "Set it only if you want them.")]
     async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)) as session:
         if (away := await _away(session, settings.quorate_url)) is not None:
             return [away]
-        found = [well(f"{settings.quorate_url} leads to Quorate.")]
+        found = [well(f"{settings.quorate_url} reaches Quorate.")]
         if by_http and settings.slack_signing_secret is not None:
             found.append(await _knocked(session, settings, settings.slack_signing_secret.get_secret_value()))
         return found
 
 
 async def _away(session: aiohttp.ClientSession, url: str) -> Remark | None:
-    mend = "Start `quorate serve`, and let the proxy lead to QUORATE_HOST and QUORATE_PORT."
+    mend = "Start `quorate serve`, and point the proxy at QUORATE_HOST and QUORATE_PORT."
     try:
         async with session.get(f"{url}/healthz") as answer:
             if answer.status == HTTPStatus.OK:
                 return None
             return trouble(f"{url} answers {answer.status}.", mend)
     except (aiohttp.ClientError, TimeoutError) as error:
-        return trouble(f"{url} is not reached: {type(error).__name__}.", mend)
+        return trouble(f"{url} cannot be reached: {type(error).__name__}.", mend)
 
 
 async def _knocked(session: aiohttp.ClientSession, settings: Settings, secret: str) -> Remark:
@@ -61,8 +59,8 @@ async def _knocked(session: aiohttp.ClientSession, settings: Settings, secret: s
         async with session.post(url, data=body, headers=headers) as answer:
             said, status = await answer.text(), answer.status
     except (aiohttp.ClientError, TimeoutError) as error:
-        return trouble(f"{url} is not reached: {type(error).__name__}.", "Let the proxy pass POST requests on.")
+        return trouble(f"{url} cannot be reached: {type(error).__name__}.", "Make the proxy forward POST requests.")
     if _TRIED in said:
-        return well("What Slack sends would be believed. In the app's settings Socket Mode has to be off.")
-    mend = "Give the running program the same SLACK_SIGNING_SECRET, and let the proxy change neither body nor headers."
-    return trouble(f"A request signed as Slack signs it is refused ({status}).", mend)
+        return well("Signed requests are accepted. Socket Mode must be off in the app's settings.")
+    mend = "Give the running server the same SLACK_SIGNING_SECRET. The proxy must not alter bodies or headers."
+    return trouble(f"A correctly signed request was refused ({status}).", mend)

@@ -19,5 +19,5 @@ async def check_shipped_terms(store: Store, bodies: Iterable[Body]) -> list[Rema
         if clauses is not None:
             where = f" (clause {', '.join(clauses)})" if clauses else ""
             problem = f"{body.name} has not adopted the corrected terms of reference{where}, so results may be wrong."
-            remarks.append(note(problem, "Ask its secretary to open the offer in Slack, or to run `/quorate setup`."))
+            remarks.append(note(problem, "Ask its secretary to open the offer in Slack, or to type `/quorate terms`."))
     return remarks

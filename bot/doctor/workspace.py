@@ -25,10 +25,10 @@ MAX_CHANNELS = 40
 """Asked about at a time: Slack allows some fifty such questions a minute."""
 _HISTORY = frozenset({"channels:history", "groups:history", "im:history"})
 _KINDS = {
-    "not_allowed_token_type": "It is another kind of token; “OAuth & Permissions” has the bot token, xoxb-...",
+    "not_allowed_token_type": "This is the wrong type of token. Copy the bot token (xoxb-...) from “OAuth & Permissions”.",
     "token_revoked": "Install the app again, and set the new token.",
     "token_expired": "Turn token rotation off in the app's settings, install it again, and set the new token.",
-    "account_inactive": "The app was taken out of the workspace. Install it again, and set the new token.",
+    "account_inactive": "The app was removed from the workspace. Install it again, and set the new token.",
 }
 
 
@@ -45,9 +45,9 @@ async def look_at_slack(settings: Settings, bodies: Iterable[Body]) -> list[Rema
             known = await client.auth_test()
         except SlackApiError as error:
             code = code_of(error) or str(status_of(error))
-            return [trouble(f"Slack refuses SLACK_BOT_TOKEN: {code}.", _KINDS.get(code, "Copy the bot token anew."))]
+            return [trouble(f"Slack refuses SLACK_BOT_TOKEN: {code}.", _KINDS.get(code, "Copy the bot token again."))]
         except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
-            mend = "Let this machine reach slack.com by HTTPS; a firewall or a proxy may be in the way."
+            mend = "Allow HTTPS to slack.com. A firewall or proxy may be blocking it."
             return [trouble(f"Slack cannot be reached: {type(error).__name__}.", mend)]
         found = [well(f"SLACK_BOT_TOKEN belongs to the workspace {known['team']} ({known['team_id']}).")]
         found += _clock(known)
@@ -70,10 +70,10 @@ def _clock(known: AsyncSlackResponse) -> list[Remark]:
     apart = abs((parsedate_to_datetime(said).astimezone(UTC) - _now()).total_seconds())
     if apart < APART_SECONDS:
         return [well("The clock of this machine agrees with Slack's.")]
-    mend = "Let this machine keep time by NTP, for example with chrony."
+    mend = "Synchronise this machine with NTP, for example with chrony."
     words = f"The clock of this machine is {apart:.0f} seconds from Slack's."
     if apart >= SIGNED_SECONDS:
-        return [trouble(f"{words} By HTTP nothing that people tap is believed.", mend)]
+        return [trouble(f"{words} Every HTTP request from Slack will be rejected.", mend)]
     return [trouble(words, mend)]
 
 
@@ -89,10 +89,13 @@ def _scopes(known: AsyncSlackResponse, *, history: bool) -> list[Remark]:
     lacking = sorted(scopes() - optional - given - (frozenset() if history else _HISTORY))
     if lacking:
         mend = "Add them under “OAuth & Permissions”, and install the app again."
-        return [trouble(f"The app lacks scopes that it needs: {', '.join(lacking)}.", mend)]
+        return [trouble(f"The app is missing required scopes: {', '.join(lacking)}.", mend)]
     if left := sorted(optional - given):
-        mend = "Nothing need be done; docs/slack.md says what each is for."
-        return [well("The app has the scopes that it needs."), note(f"Left out at will: {', '.join(left)}.", mend)]
+        mend = "No action needed. docs/slack.md explains each scope."
+        return [
+            well("The app has the scopes that it needs."),
+            note(f"Optional scopes not granted: {', '.join(left)}.", mend),
+        ]
     return [well("The app has every scope that it can use.")]
 
 
@@ -103,12 +106,12 @@ async def _line(client: AsyncWebClient, token: str) -> Remark:
     except SlackApiError as error:
         code = code_of(error) or str(status_of(error))
         mend = (
-            "Make an app-level token with the scope connections:write, and turn Socket Mode on in the app's settings."
+            "Create an app-level token with the scope connections:write, and turn Socket Mode on in the app's settings."
         )
-        return trouble(f"Slack opens no line for SLACK_APP_TOKEN: {code}.", mend)
+        return trouble(f"Slack refused a Socket Mode connection for SLACK_APP_TOKEN: {code}.", mend)
     except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
-        return trouble(f"Slack opens no line: {type(error).__name__}.", "Try again in a minute.")
-    return well("Slack opens a line for Socket Mode.")
+        return trouble(f"The Socket Mode connection failed: {type(error).__name__}.", "Try again in a minute.")
+    return well("Socket Mode can connect.")
 
 
 async def _channels(client: AsyncWebClient, bodies: list[Body]) -> AsyncIterator[Remark]:
@@ -117,25 +120,21 @@ async def _channels(client: AsyncWebClient, bodies: list[Body]) -> AsyncIterator
             answer = await client.conversations_info(channel=body.channel)
         except SlackApiError as error:
             code = code_of(error) or str(status_of(error))
-            mend = "Invite Quorate there with /invite; if the channel is gone, give the body another by /quorate move."
+            mend = "Invite Quorate with /invite. If the channel was deleted, choose another with /quorate move."
             yield trouble(f"The channel of {body.name} is not found ({code}).", mend)
             continue
         except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
-            yield trouble(f"Slack did not answer about channels: {type(error).__name__}.", "Try again in a minute.")
+            yield trouble(f"The channels could not be checked: {type(error).__name__}.", "Try again in a minute.")
             return
         channel = answer["channel"]
         if channel.get("is_archived"):
-            yield trouble(
-                f"The channel of {body.name} is archived.", "Take it out of the archive, or use /quorate move."
-            )
+            yield trouble(f"The channel of {body.name} is archived.", "Unarchive it, or use /quorate move.")
         elif not channel.get("is_member"):
             yield trouble(
                 f"Quorate is not in the channel of {body.name}.", f"Type /invite @Quorate in #{channel['name']}."
             )
     if len(bodies) > MAX_CHANNELS:
         left = len(bodies) - MAX_CHANNELS
-        yield note(
-            f"The channels of {left} more bodies were not looked at.", "Slack allows only so many questions a minute."
-        )
+        yield note(f"The channels of {left} more committees were not checked.", "Slack limits the rate of requests.")
     elif bodies:
-        yield well(f"Channels looked at: {len(bodies)}.")
+        yield well(f"Channels checked: {len(bodies)}.")

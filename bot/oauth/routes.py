@@ -22,9 +22,9 @@ from bot.oauth.vault import Tokens
 
 INSTALL, REDIRECT = "/slack/install", "/slack/oauth_redirect"
 _WHY = {
-    "access_denied": "You did not allow it, so nothing was installed.",
-    "invalid_browser": "This began in another browser, or too long ago.",
-    "invalid_state": "This began too long ago, or was ended already.",
+    "access_denied": "You did not give permission, so nothing was installed.",
+    "invalid_browser": "The installation has expired, or was started in another browser.",
+    "invalid_state": "The installation link has expired or has already been used.",
 }
 
 
@@ -93,17 +93,17 @@ async def _succeeded(args: AsyncSuccessArgs) -> BoltResponse:
     where = installed.enterprise_name if installed.is_enterprise_install else installed.team_name
     link = f"slack://app?team={installed.team_id or ''}&id={installed.app_id or ''}"
     said = (
-        f"<p>Quorate is in {escape(where or 'your workspace')}.</p>"
-        "<p>Invite it into the channel of your body with <code>/invite @Quorate</code>.</p>"
+        f"<p>Quorate has been added to {escape(where or 'your workspace')}.</p>"
+        "<p>In your committee's channel, type <code>/invite @Quorate</code>.</p>"
         "<p>Then type <code>/quorate setup</code> there.</p>"
-        f'<p><a href="{escape(link)}">Open it in Slack</a></p>'
+        f'<p><a href="{escape(link)}">Open Slack</a></p>'
     )
     return _page(200, "Quorate is installed", said)
 
 
 async def _failed(args: AsyncFailureArgs) -> BoltResponse:
-    why = _WHY.get(args.reason, "Slack did not let it through. Nothing was installed.")
-    said = f'<p>{escape(why)}</p><p><a href="{INSTALL}">Begin again</a></p>'
+    why = _WHY.get(args.reason, "Slack refused the request, so nothing was installed.")
+    said = f'<p>{escape(why)}</p><p><a href="{INSTALL}">Try again</a></p>'
     return _page(args.suggested_status_code, "Quorate is not installed", said)
 
 

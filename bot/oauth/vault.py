@@ -37,5 +37,5 @@ class Vault:
         try:
             access, refresh = json.loads(self._lock.decrypt(sealed.encode()))
         except InvalidToken:
-            raise WrongKeyError("QUORATE_KEY does not open the tokens of the workspaces") from None
+            raise WrongKeyError("QUORATE_KEY cannot decrypt the workspace tokens") from None
         return Tokens(access, refresh)

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=schema.json
-# The model terms of reference of a cluster in Wales. Every rule stands under the words of its clause. Where the words
-# leave a doubt, `reading` names how it is read; the readings are listed below, each with the setting that would change it.
+# The model terms of reference of a cluster in Wales. Each rule quotes its clause. Where a clause is ambiguous,
+# `reading` names the interpretation. Each reading is listed below with the setting that would change it.
 id: cluster
 title: Cluster meeting
 source: "Cluster Meetings Terms of Reference (model, Accelerated Cluster Development)"
@@ -14,184 +14,184 @@ readings:
   - name: majority-is-more-than-half
     number: 1
     clause: "3.2.4"
-    words: "“50% + 1” is more than half: 6 of 11, 7 of 12. Read literally, 6.5 would be 7 of 11 (`at_least: 1/2, plus: 1`)."
+    words: "“50% + 1” means more than half: 6 of 11, or 7 of 12. Read literally, it would be 7 of 11."
     setting: classes.ordinary.vote.rule.more_than
   - name: base-is-members-in-post
     number: 2
     clause: "3.2.4"
-    words: The share is taken of the members in post who are not recused, in meetings and remotely, not of the votes cast.
+    words: The majority is based on the members in post who are not barred by an interest, not on the votes cast. This applies at and between meetings.
     setting: classes.ordinary.vote.rule.of
   - name: base-is-votes-cast
     number: 2
     clause: "3.2.4"
-    words: More than half of the votes for and against carry it, at a quorate meeting; members who are away or abstain are not counted.
+    words: At a quorate meeting, more than half of the votes for and against carry a proposal. Absences and abstentions are not counted.
     setting: classes.ordinary.vote.rule.of
   - name: recusal-leaves-count-and-base
     number: 3
     clause: "3.2.7"
-    words: A recused member leaves the head count and the base; the quorum that is needed does not shrink.
+    words: A member barred by an interest counts towards neither the quorum nor the total for a majority. The quorum is not reduced.
     setting: conflicts
   - name: recusal-leaves-the-base-alone
     number: 3
     clause: "3.2.7"
-    words: A recused member has no vote and leaves the base, but whoever is in the room still counts to the quorum.
+    words: A member barred by an interest is left out of the total for a majority, but counts towards the quorum if present.
     setting: conflicts
   - name: proxy-is-no-presence
     number: 4
     clause: "3.2.2"
-    words: A lodged proxy is a vote and not presence, and a holder carries one.
+    words: A proxy counts as a vote but not towards the quorum. A member can hold 1 proxy.
     setting: proxies.per_holder
   - name: presence-is-an-answer
     number: 6
     clause: "3.2.6"
-    words: In a remote decision, whoever answers (for, against or abstain) is present. Silence is not presence.
+    words: In a vote between meetings, a member counts as present by voting For, Against or Abstain.
   - name: clear-days
     number: 8
     clause: "5.1"
-    words: "“A week” and “5 days” are clear calendar days: neither the day of the notice nor the day of the meeting counts."
+    words: “A week” and “5 days” mean clear calendar days, excluding the day of the notice and the day of the meeting.
     setting: meetings.clear_days
   - name: called-before-its-papers
     number: 8
     clause: "5.5"
-    words: A regular meeting is called no later than its agenda and papers go out, 5 clear days before. What cannot wait so long is decided remotely, or by the Lead if it is urgent.
+    words: A regular meeting must be called by the time its papers are due, 5 clear days ahead. Anything sooner needs a vote between meetings or chair’s action.
     setting: meetings.kinds.ordinary.clear_days
   - name: days-after-a-meeting
     number: 8
     clause: "5.6"
-    words: Day one is the day after the meeting; the last day ends at midnight, and is not moved for weekends.
+    words: Day 1 is the day after the meeting. The last day ends at midnight, even at a weekend.
   - name: tie-is-lost
     number: 12
-    words: A tie is not carried. The terms give nobody a casting vote.
+    words: A tied vote is not carried. No clause gives anyone a casting vote.
     setting: tie.casting_vote
   - name: alternate-is-notified
     number: 13
     clause: "3.1.1"
-    words: A deputy is named before the meeting starts, or seated there and confirmed by the member; acts for one seat only, and sends no deputy in turn.
+    words: A deputy is named before the meeting, or added during it and confirmed by the member. A deputy covers 1 member and cannot send a deputy.
     setting: alternates.must_be_notified
   - name: alternate-is-named-before
     number: 13
     clause: "3.1.1"
-    words: Only a deputy who was named before the meeting started can act there.
+    words: Only a deputy named before the meeting starts can act there.
     setting: alternates
   - name: a-member-stands-in
     number: 27
     clause: "3.1.1"
-    words: The deputy whom the Lead nominates can be another member. They take the chair at that meeting, count once, and vote once, in their own seat.
+    words: The Lead can nominate another member as deputy. That member chairs the meeting, counts once and has only their own vote.
     setting: stand_in
   - name: no-member-stands-in
     number: 27
     clause: "3.1.1"
-    words: The Lead's deputy is somebody who holds no seat of their own.
+    words: The Lead’s deputy must not be a member.
     setting: stand_in
   - name: vacant-seats-leave-the-base
     number: 20
     clause: "3.1.1"
-    words: Shares of the members are shares of the members in post; vacant seats are left out.
+    words: A share of the members means a share of those in post. Vacancies are not counted.
     setting: quorum.to_meet.rule
   - name: vacant-seats-are-counted
     number: 20
     clause: "3.1.1"
-    words: Shares of the members are shares of all seats, vacant ones too.
+    words: A share of the members means a share of all roles, including vacancies.
     setting: vacancies
   - name: ratified-by-the-next-meeting
     number: 22
     clause: "3.2.6"
-    words: A remote decision stands from the day it is carried, provisionally. If the next meeting refuses, it ends.
+    words: A decision between meetings applies provisionally once carried. It falls if the next meeting does not ratify it.
     setting: channels.remote.needs_ratification
   - name: urgent-is-the-lead-in-person
     number: 30
     clause: "3.2.8"
-    words: The power to decide alone is the Lead's own; a deputy does not have it.
+    words: Only the Lead can take chair’s action. A deputy cannot.
     setting: channels.urgent.in_person
   - name: ratification-only
     number: 23
     clause: "3.2.3"
-    words: What is agreed in the IMTP needs no new vote, but the next meeting's ratification, and the signatory as all money does. Any member can call a vote, which then needs 75%, as does a vote on its ratification.
+    words: Spending agreed in the IMTP needs a signature and ratification at the next meeting, but no new vote. Any member can call a vote on it or on its ratification, which then needs 75%.
     setting: classes.planned.ratification_only
   - name: money-if-a-member-says-so
     number: 25
     clause: "3.2.4"
-    words: Whether there is a financial implication is asked when a decision is opened; where nobody knows, there is one. Until the close any voting member can say that there is, and it is then decided as financial.
+    words: The proposer says whether there is a financial implication. If unsure, assume there is. While voting is open, any voting member can have a proposal treated as spending.
     setting: classes.financial.financial
   - name: signatory-is-somebody-else
     number: 26
     clause: "3.2.8"
-    words: The signatory is on the PCPG's register, signs after the decision, and neither decided alone nor voted on it.
+    words: The signatory is on the PCPG’s register and signs after the decision. The signatory must not have made the decision or voted on it.
     setting: signature
   - name: signatory-agrees-first
     number: 26
     clause: "3.2.8"
-    words: “In conjunction” is together, so what the Lead decides alone on money counts only once the signatory has signed. The signatory is on the PCPG's register, and decided nothing of it.
+    words: “In conjunction” means together, so a chair’s action on spending counts only once signed. The signatory is on the PCPG’s register and took no part in the decision.
     setting: signature.alone
   - name: representative-members
     number: 27
     clause: "3.1.1"
-    words: The representative members are all the members in core seats, the Lead among them.
+    words: “Representative members” means all core members, including the Lead.
     setting: quorum.to_decide.rule
   - name: consensus-in-meetings
     number: 28
     clause: "3.2.4"
-    words: A vote in a meeting comes after consensus was tried. Remotely silence is no assent, so there a vote is held at once.
+    words: A meeting tries for consensus before it votes. Between meetings, silence is not agreement, so members vote straight away.
     setting: consensus.before_a_vote
   - name: consensus-everywhere
     number: 28
     clause: "3.2.6"
-    words: Remote decisions are in line with 3.2.1 too, so members are first asked whether they agree, and vote only if not all do.
+    words: Clause 3.2.1 also applies between meetings. Members are first asked whether they agree, and vote only if some do not.
     setting: consensus.before_a_vote
   - name: remote-open-for
     number: 17
     clause: "3.2.6"
-    words: The terms name no period; a remote decision stays open for a day at the least.
+    words: No clause sets a voting period. A vote between meetings stays open for at least 1 day.
     setting: channels.remote.open_for.at_least_days
   - name: who-opens-in-a-meeting
     number: 30
-    words: The terms do not say who puts a matter to a meeting; any member may, and the secretariat.
+    words: No clause says who can put a motion. Any member or the secretary can.
     setting: channels.meeting.opened_by
   - name: declarations-every-year
     number: 32
     clause: "3.2.7"
-    words: Declarations are asked for at every meeting and confirmed once a year; an interest is declared within 28 days of its beginning or change.
+    words: Members declare interests at every meeting and confirm them annually. A new or changed interest must be declared within 28 days.
     setting: duties.declarations-refresh.due
   - name: yearly-from-adoption
     number: 8
-    words: What is due every year is due on the anniversary of the day on which the terms were agreed.
+    words: Annual tasks are due on the anniversary of the date the terms of reference were agreed.
     setting: agreed
   - name: plans-once-a-year
     number: 8
     clause: "6.2"
-    words: The terms name no day for costed improvement plans. They are asked for once a year; one that is ready sooner can be sent at any time.
+    words: No clause sets a date for costed improvement plans. They are due annually, and can be sent earlier.
     setting: duties.improvement-plans.due
   - name: plans-before-the-year
     number: 8
     clause: "3.3.5"
-    words: A spending plan is for a financial year, from 1 April, and is due on the day before it begins.
+    words: A spending plan covers the financial year from 1 April, and is due on 31 March.
     setting: duties.spending-plan.due
 
   - name: the-date-of-review
     number: 8
-    words: The date of review that stands at the end of the terms is a day of its own, besides the yearly review.
+    words: The “Date of Review” is a separate deadline from the annual review.
     setting: duties.date-of-review.due
   - name: items-are-called-for
     number: 8
     clause: "5.4"
-    words: The terms name no day by which items come; they are called for a week before the papers go out.
+    words: No clause sets a deadline for agenda items. They are requested a week before the papers go out.
     setting: duties.call-for-items.due
   - name: a-month-for-people
     number: 20
-    words: The terms name no day by which a vacant seat is filled; after four weeks it is late, and nothing else follows.
+    words: No clause sets a deadline for filling a vacancy. It shows as overdue after 4 weeks, with no other effect.
     setting: duties.vacancy.due
   - name: twice-running
     number: 30
     clause: "4"
-    words: Whoever is in attendance and comes to neither of two meetings running is taken up with the managerial lead.
+    words: If an attendee is absent from 2 meetings in a row, this is raised with the managerial lead.
     setting: duties.missed-meetings.due
   - name: regular-is-quarterly
     number: 8
-    words: The terms name no rhythm for financial reviews and programme updates; they are due every three months.
+    words: No clause says how often financial reviews and programme updates are due. They are due every 3 months.
     setting: duties.programme-update.due
   - name: from-the-overview
     number: 8
-    words: Annual plans and cycles of peer review stand in the published overview of clusters, not in the terms; they are due once a year.
+    words: Annual plans and peer reviews come from the published overview of clusters, not from a clause. They are due annually.
     setting: duties.peer-review.due
 
 blanks:
@@ -200,33 +200,33 @@ blanks:
     clause: "2.2"
     kind: names
     optional: true
-    question: "“Other members may be included as required.” Who, besides the twelve? One a line: title, organisation."
+    question: "“Other members may be included as required.” Who else is a member? One per line: title, organisation."
   - {name: members, clause: "3.1.1", kind: number, confirms: members, question: "“There is a total of xx members.” How many?"}
   - name: quorum
     clause: "3.1.1"
     kind: number
     confirms: quorum
     while_open: not-asked
-    question: "“No less than a third (xx representatives).” How many, at full strength? It may be more than a third."
+    question: "“No less than a third (xx representatives).” How many, with no vacancies? It can be more than a third."
   - name: majority
     clause: "3.2.4"
     kind: number
     confirms: ordinary
-    question: "“A majority vote (50% + 1) … (xx representatives).” How many, at full strength?"
+    question: "“A majority vote (50% + 1) … (xx representatives).” How many, with no vacancies?"
   - name: three_quarters
     clause: "3.2.4"
     kind: number
     confirms: financial
-    question: "“No less than 75% of members … (xx representatives).” How many, at full strength?"
-  # How doubtful words are read: the first answer holds unless the body chooses another.
+    question: "“No less than 75% of members … (xx representatives).” How many, with no vacancies?"
+  # Interpretations. The first answer is the default.
   - name: majority_of
     clause: "3.2.4"
     kind: choice
     question: "“A majority vote (50% + 1) will secure the decision.” A majority of whom?"
     answers:
-      - {name: members, title: "Of all members, whether they vote or not", reading: base-is-members-in-post}
+      - {name: members, title: "All members, whether or not they vote", reading: base-is-members-in-post}
       - name: votes
-        title: Of those who vote, at a quorate meeting
+        title: Those who vote at a quorate meeting
         reading: base-is-votes-cast
         instead:
           classes.ordinary.vote.rule.of: votes_cast
@@ -236,14 +236,14 @@ blanks:
     kind: choice
     question: "“Cluster Lead or nominated deputy.” Can the deputy be another member?"
     answers:
-      - {name: anybody, title: "Yes, and they keep their own seat and vote", reading: a-member-stands-in}
-      - {name: outsider, title: "No, only somebody without a seat", reading: no-member-stands-in, instead: {stand_in: null}}
+      - {name: anybody, title: "Yes, and they keep their own vote", reading: a-member-stands-in}
+      - {name: outsider, title: "No, only someone who is not a member", reading: no-member-stands-in, instead: {stand_in: null}}
   - name: deputy_named
     clause: "3.2.2"
     kind: choice
-    question: "“Attendance by nominated deputy.” Until when can a member name one?"
+    question: "“Attendance by nominated deputy.” When can a member name one?"
     answers:
-      - {name: later, title: "Also at the meeting, if the member confirms it", reading: alternate-is-notified}
+      - {name: later, title: "Before or during the meeting, if the member confirms", reading: alternate-is-notified}
       - name: before
         title: Only before the meeting starts
         reading: alternate-is-named-before
@@ -251,31 +251,31 @@ blanks:
   - name: remote_consensus
     clause: "3.2.6"
     kind: choice
-    question: "Remote decisions “in line with 3.2.1 to 3.2.6”: is agreement sought before there is a vote?"
+    question: "Remote decisions “in line with 3.2.1 to 3.2.6”: is there a consensus stage before the vote?"
     answers:
-      - {name: vote, title: "No, members vote at once", reading: consensus-in-meetings}
+      - {name: vote, title: "No, members vote straight away", reading: consensus-in-meetings}
       - name: agreement
-        title: "Yes, and members vote only if not all agree"
+        title: "Yes, and members vote only if some disagree"
         reading: consensus-everywhere
         instead: {consensus.before_a_vote: [meeting, remote], consensus.reading: consensus-everywhere}
   - name: signatory_asked
     clause: "3.2.8"
     kind: choice
-    question: "“In conjunction with an authorised signatory”: when is the signatory asked, if the Lead decides alone on money?"
+    question: "“In conjunction with an authorised signatory”: when does the signatory sign a chair’s action on spending?"
     answers:
-      - {name: after, title: "Afterwards: the decision holds, and is signed", reading: signatory-is-somebody-else}
+      - {name: after, title: "After the decision is made", reading: signatory-is-somebody-else}
       - name: first
-        title: "First: nothing is decided until it is signed"
+        title: "First: nothing is decided until signed"
         reading: signatory-agrees-first
         instead: {signature.alone.first: true, signature.reading: signatory-agrees-first}
   - name: vacant_seats
     clause: "3.1.1"
     kind: choice
-    question: "“50% of the representative members”: do vacant seats count as members?"
+    question: "“50% of the representative members”: do vacancies count?"
     answers:
       - {name: left-out, title: "No, only members in post", reading: vacant-seats-leave-the-base}
       - name: counted
-        title: "Yes, all seats"
+        title: "Yes, all roles count"
         reading: vacant-seats-are-counted
         instead:
           quorum.to_meet.rule.all.0.of: seats
@@ -285,15 +285,15 @@ blanks:
   - name: recused_present
     clause: "3.2.7"
     kind: choice
-    question: "Does a member who is asked to abstain still count to the quorum?"
+    question: "Does a member who is asked to abstain still count towards the quorum?"
     answers:
       - {name: left-out, title: "No", reading: recusal-leaves-count-and-base}
       - name: counted
-        title: "Yes, if they are in the room"
+        title: "Yes, if present"
         reading: recusal-leaves-the-base-alone
         instead: {conflicts.counts_as_present: true, conflicts.reading: recusal-leaves-the-base-alone}
-  - {name: agreed_on, clause: end, kind: date, question: "“Date Agreed:” On which day were the terms agreed?"}
-  - {name: review_on, clause: end, kind: date, question: "“Date of Review:” By which day are they reviewed?"}
+  - {name: agreed_on, clause: end, kind: date, question: "“Date Agreed:” When were the terms of reference agreed?"}
+  - {name: review_on, clause: end, kind: date, question: "“Date of Review:” When is the review due?"}
 
 # 2.2 "The core membership of the Cluster shall comprise of representation from all local services"
 seats:
@@ -554,7 +554,7 @@ duties:
     due: {every_years: 1, since: adopted}
     ladder: {before: [28, 7, 1]}
   - name: date-of-review
-    title: Review of the terms by the date that they name
+    title: Terms of reference due for review
     words: "Date of Review:"
     reading: the-date-of-review
     owner: chair
@@ -566,7 +566,7 @@ duties:
     reading: a-month-for-people
     due: {days_vacant: 28}
   - name: public-engagement
-    title: Note on how the public was engaged this year
+    title: Annual note on public engagement
     clause: "2.2"
     words: Clusters will secure public engagement to inform the planning and development of local plans and services.
     reading: yearly-from-adoption
@@ -578,14 +578,14 @@ duties:
     owner: senior-manager
     due: {meetings_missed: 2}
   - name: needs-assessment
-    title: Look at the assessment of needs, the priorities and the Cluster's own arrangements
+    title: Review the needs assessment, priorities and Cluster arrangements
     clause: "4"
     words: maintain a comprehensive and current assessment of the needs of the population served
     reading: yearly-from-adoption
     owner: chair
     due: {every_years: 1, since: adopted}
   - name: financial-review
-    title: Review of financial performance, reported to the PCPG
+    title: Financial review for the PCPG
     clause: "3.3.4"
     words: The Chair of the Cluster will review financial performance, identify and act on any areas of financial concern, and report to the PCPG
     reading: regular-is-quarterly
@@ -635,19 +635,19 @@ duties:
     to: pcpg
     due: {each_year: 03-31}
 
-# What is late is said again every two weeks. A remark on draft minutes is wanted once.
+# Overdue tasks are chased every two weeks. Members are asked once to check draft minutes.
 ladder:
   again: 14
   of:
     accuracy: {before: [2]}
     minutes-approval: {before: [0]}
 
-# Named by the terms and by the published overview; the body enters where each can be read.
+# Named in the terms of reference or the published overview. The committee adds a link to each.
 guidance:
   - {title: Financial Guide, clause: "3.3.5"}
   - {title: Standing Financial Instructions}
 
-# What stands above in English, as Welsh readers know it; a title that is not here is shown as it stands.
+# Welsh translations of the titles above. A title that is not listed is shown in English.
 titles:
   cy:
     Financial Guide: Canllaw Ariannol
@@ -674,26 +674,26 @@ titles:
     Financial: Ariannol
     Agreed in the plan (IMTP): Cytunwyd yn y cynllun (IMTP)
     Call for agenda items: Galw am eitemau ar gyfer yr agenda
-    Review of the terms by the date that they name: Adolygu’r cylch gorchwyl erbyn y dyddiad y mae’n ei enwi
-    Note on how the public was engaged this year: Nodyn ar sut yr ymgysylltwyd â’r cyhoedd eleni
-    Look at the assessment of needs, the priorities and the Cluster's own arrangements: Edrych ar yr asesiad o anghenion, y blaenoriaethau a threfniadau’r Clwstwr ei hun
-    Review of financial performance, reported to the PCPG: Adolygu perfformiad ariannol, ac adrodd i’r PCPG
+    Terms of reference due for review: Mae’n bryd adolygu’r cylch gorchwyl
+    Annual note on public engagement: Nodyn blynyddol ar ymgysylltu â’r cyhoedd
+    Review the needs assessment, priorities and Cluster arrangements: Adolygu’r asesiad o anghenion, y blaenoriaethau a threfniadau’r Clwstwr
+    Financial review for the PCPG: Adolygiad ariannol i’r PCPG
     Review of the Cluster's terms of reference: Adolygu cylch gorchwyl y Clwstwr
     Costed improvement plans for the PCPG to approve: Cynlluniau gwella wedi’u costio i’r PCPG eu cymeradwyo
     Programme update for the PCPG: Diweddariad ar y rhaglen i’r PCPG
     Cluster Annual Plan (IMTP): Cynllun Blynyddol y Clwstwr (IMTP)
     Peer Review of the Cluster's performance: Adolygiad gan gymheiriaid o berfformiad y Clwstwr
-    "Of all members, whether they vote or not": O’r holl aelodau, p’un a ydynt yn pleidleisio ai peidio
-    "Of those who vote, at a quorate meeting": O’r rhai sy’n pleidleisio, mewn cyfarfod â chworwm
-    "Yes, and they keep their own seat and vote": Gall, gan gadw ei sedd a’i bleidlais ei hun
-    "No, only somebody without a seat": Na, dim ond rhywun heb sedd
-    "Also at the meeting, if the member confirms it": Yn y cyfarfod hefyd, os yw’r aelod yn ei gadarnhau
+    All members, whether or not they vote: Yr holl aelodau, p’un a ydynt yn pleidleisio ai peidio
+    Those who vote at a quorate meeting: Y rhai sy’n pleidleisio mewn cyfarfod â chworwm
+    Yes, and they keep their own vote: Gall, gan gadw ei bleidlais ei hun
+    No, only someone who is not a member: Na all, dim ond rhywun nad yw’n aelod
+    Before or during the meeting, if the member confirms: Cyn neu yn ystod y cyfarfod, os yw’r aelod yn cadarnhau
     "Only before the meeting starts": Dim ond cyn i’r cyfarfod ddechrau
-    "No, members vote at once": Na, mae’r aelodau’n pleidleisio ar unwaith
-    "Yes, and members vote only if not all agree": Ie, a dim ond os nad yw pawb yn cytuno y pleidleisir
-    "Afterwards: the decision holds, and is signed": "Wedyn: mae’r penderfyniad yn sefyll, ac fe’i llofnodir"
-    "First: nothing is decided until it is signed": "Yn gyntaf: ni phenderfynir dim nes ei lofnodi"
+    No, members vote straight away: Nac oes, mae’r aelodau’n pleidleisio ar unwaith
+    Yes, and members vote only if some disagree: Oes, a dim ond os oes anghytuno y bydd pleidlais
+    After the decision is made: Ar ôl gwneud y penderfyniad
+    "First: nothing is decided until signed": "Yn gyntaf: dim penderfyniad nes ei lofnodi"
     "No, only members in post": Nac ydynt, dim ond aelodau mewn swydd
-    "Yes, all seats": Ydynt, pob sedd
+    Yes, all roles count: Ydynt, mae pob rôl yn cyfrif
     "No": Nac ydy
-    "Yes, if they are in the room": Ydy, os yw yn yr ystafell
+    Yes, if present: Ydy, os yw’n bresennol

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=schema.json
-# The draft terms of reference of a Pan Cluster Planning Group in Wales. They number their sections and not their
-# sentences, so the clauses cited are those sections. Every rule stands under the words of its clause.
+# The draft terms of reference of a Pan Cluster Planning Group in Wales. Only their sections are numbered,
+# so each rule quotes its sentence and cites the section.
 id: pcpg
 title: Pan Cluster Planning Group
 source: "[County Name] Pan Cluster Planning group, Draft Terms of Reference"
@@ -13,37 +13,37 @@ readings:
   - name: base-is-votes-cast
     number: 2
     clause: "6"
-    words: The terms name no base; a vote is carried by more than half of the organisations' votes cast. Abstentions are not votes cast.
+    words: No clause defines the majority. A proposal needs more than half of the votes cast by organisations. Abstentions are not counted.
     setting: classes.ordinary.vote.rule.of
   - name: base-is-all-organisations
     number: 2
     clause: "6"
-    words: More than half of all organisations that have a vote must be for it; one that is silent or abstains is as good as against.
+    words: More than half of all voting organisations must be in favour. Abstaining or not voting has the same effect as voting against.
     setting: classes.ordinary.vote.rule.of
   - name: recusal-leaves-count-and-base
     number: 3
     clause: "4"
-    words: A recused member leaves the head count; the quorum that is needed does not shrink.
+    words: A member barred by an interest does not count towards the quorum. The quorum is not reduced.
     setting: conflicts
   - name: joint-posts-have-no-vote
     number: 34
     clause: "6"
-    words: Joint posts of two organisations, and the Executive Sponsor while the organisation is not named, count to the quorum and have no vote of their own.
+    words: Joint posts count towards the quorum but have no vote. So does the Executive Sponsor, unless an organisation is named.
     setting: seats.senior-nurse.votes
   - name: joint-posts-with-the-health-board
     number: 34
     clause: "6"
-    words: Joint posts share the vote of the Health Board, which employs them. They cast it where its lead casts none and all agree.
+    words: Joint posts share the vote of their employer, the Health Board. They cast it if its lead does not vote and they all agree.
     setting: seats.senior-nurse.votes
   - name: joint-posts-with-the-local-authority
     number: 34
     clause: "6"
-    words: Joint posts share the vote of the Local Authority, which employs them. They cast it where its lead casts none and all agree.
+    words: Joint posts share the vote of their employer, the Local Authority. They cast it if its lead does not vote and they all agree.
     setting: seats.senior-nurse.votes
   - name: the-lead-casts-the-vote
     number: 11
     clause: "6"
-    words: An organisation's lead casts its one vote. While the lead casts none, its other members do if they agree; if not, it casts no vote. Several Cluster Leads are equals, and cast their one vote if those who vote agree.
+    words: An organisation’s lead casts its vote. If the lead does not vote, its other members cast it if they agree. Cluster Leads share 1 vote, which counts if those who vote agree.
     setting: ballots.on_split
   - name: heads-make-the-quorum
     number: 11
@@ -53,94 +53,94 @@ readings:
   - name: organisations-make-the-quorum
     number: 11
     clause: "6"
-    words: The quorum counts each organisation once, however many of its members are there.
+    words: The quorum counts each organisation once, however many of its members are present.
     setting: quorum.to_meet.rule
   - name: casting-vote-of-whoever-presides
     number: 12
     clause: "6"
-    words: The chair's organisation votes as all do; on an exact tie whoever presides has the deciding vote besides, in person, unless recused. It is one vote more, and carries what one vote more would carry. A tie needs a vote each way.
+    words: The Chair’s organisation votes like any other. On an exact tie with at least 1 vote each way, the person in the chair has 1 extra vote, unless barred by an interest. It must be cast in person.
     setting: tie.casting_vote
   - name: no-proxies
     number: 4
-    words: The terms give no proxy votes; a member sends an alternate.
+    words: No clause allows proxy votes. A member can send an alternate instead.
     setting: proxies
   - name: alternate-is-notified
     number: 13
     clause: "3"
-    words: An alternate is named before the meeting starts, or seated there and confirmed by the member; acts for one seat only, and sends no alternate in turn.
+    words: An alternate is named before the meeting, or added during it and confirmed by the member. An alternate covers 1 member and cannot send an alternate.
     setting: alternates.must_be_notified
   - name: alternate-is-named-before
     number: 13
     clause: "3"
-    words: Only an alternate who was named before the meeting started can act there.
+    words: Only an alternate named before the meeting starts can act there.
     setting: alternates
   - name: only-in-meetings
     number: 34
     clause: "5"
-    words: The terms give no power to decide outside a meeting.
+    words: No clause allows decisions between meetings.
     setting: channels.remote.allowed
   - name: consensus-in-meetings
     number: 28
     clause: "6"
-    words: A vote comes after consensus was tried.
+    words: A meeting tries for consensus before it votes.
     setting: consensus.before_a_vote
   - name: who-opens-in-a-meeting
     number: 30
-    words: The terms do not say who puts a matter to a meeting; any member may, and the secretariat.
+    words: No clause says who can put a motion. Any member or the secretary can.
     setting: channels.meeting.opened_by
   - name: who-calls-a-meeting
     number: 31
-    words: The terms do not say who calls a meeting; the chair, the vice-chair and the secretariat may. No notice is named for one.
+    words: No clause says who calls a meeting, or sets a notice period. The Chair, Vice-Chair or secretary can call one.
     setting: meetings.kinds.additional.called_by
   - name: every-second-month
     number: 8
     clause: "5"
-    words: Every two months means that no month passes between two meetings but one; a day that is a bank holiday is moved by a week.
+    words: “Every two months” means at least every other calendar month. A meeting that would fall on a bank holiday moves by a week.
     setting: meetings.rhythm.every_months
   - name: two-weeks-before
     number: 8
     clause: "5"
-    words: Two weeks before is the same weekday, two weeks earlier, at the end of the day.
+    words: “Two weeks before” means the end of the same weekday, 2 weeks earlier.
     setting: duties.agenda-items.due
   - name: friday-preceding
     number: 8
     clause: "5"
-    words: The Friday preceding is the last Friday strictly before the meeting; where that is a bank holiday, the working day before it.
+    words: “The Friday preceding” is the last Friday before the day of the meeting. If that is a bank holiday, it is the previous working day.
     setting: duties.papers.due
   - name: timely-is-seven-days
     number: 8
     clause: "5"
-    words: “In a timely manner” is within seven days of the meeting.
+    words: “In a timely manner” means within 7 days of the meeting.
     setting: duties.minutes.due
   - name: declarations-every-year
     number: 32
     clause: "4"
-    words: Declarations are asked for before every meeting and confirmed once a year; an interest is declared within 28 days of its beginning or change.
+    words: Members declare interests before every meeting and confirm them annually. A new or changed interest must be declared within 28 days.
     setting: duties.declarations-refresh.due
   - name: rotation-is-expected
     number: 8
     clause: "3"
-    words: The chair is expected to rotate two years after taking the chair; nobody is removed by it.
+    words: The Chair is expected to rotate after 2 years, but is not removed automatically.
     setting: duties.chair-rotation.due
 
   - name: a-report-follows-each-meeting
     number: 8
     clause: "7"
-    words: The terms do not say when the group reports; a report is due two weeks after each meeting.
+    words: No clause says when the group reports. A report is due 2 weeks after each meeting.
     setting: duties.report-up.due
   - name: a-month-for-people
     number: 20
     clause: "3"
-    words: The terms name no day by which a member nominates an alternate; it is asked for within four weeks of taking the seat.
+    words: No clause sets a deadline for nominating an alternate. It is due within 4 weeks of appointment.
     setting: duties.alternate.due
   - name: yearly-from-adoption
     number: 8
-    words: What is developed and monitored without a day of its own is looked at each year, on the day on which the group was set up here. These terms do not say when they were agreed.
+    words: Tasks with no date of their own are due annually, on the anniversary of set-up. These terms of reference have no date of agreement.
     setting: duties.engagement-plan.due
   - name: who-answers-for-the-plans
     number: 8
     clause: "2"
-    words: The terms name nobody who sees to the plans. The Director of Public Health answers for the assessment of needs, the Director of Planning for the integrated plan, the County Director for the workforce plan, the chair for the rest.
+    words: No clause says who is responsible for each plan. The Director of Public Health leads the needs assessment, the Director of Planning the integrated plan, the County Director the workforce plan, and the Chair the rest.
     setting: duties.needs-assessment.owner
 
 blanks:
@@ -153,43 +153,43 @@ blanks:
     clause: "3"
     kind: names
     optional: true
-    question: "“Cluster Leads”: of which clusters? One a line; each has a seat, and they share one vote."
+    question: "“Cluster Leads”: which clusters? One per line. Each Lead is a member, and they share one vote."
   - name: team_leaders
     clause: "3"
     kind: names
     optional: true
-    question: "“Integrated Team Leaders”: of which teams? One a line; each has a seat."
+    question: "“Integrated Team Leaders”: which teams? One per line. Each Leader is a member."
   - name: other_members
     clause: "3"
     kind: names
     optional: true
-    question: "Who else is a member? One a line: title, organisation. An organisation that is not here yet has a vote of its own."
+    question: "Who else is a member? One per line: title, organisation. A new organisation gets its own vote."
   - {name: delegated_budgets, clause: "2", question: "“As defined in Appendix XXX”: which budgets are delegated?"}
   - {name: executive_sponsor_organisation, clause: "3", kind: organisation, question: "The Executive Sponsor's organisation is “TBC”. Which is it (or none)?"}
-  - {name: chair, clause: "3", kind: seat, question: "Which seat holds the chair?"}
-  - {name: vice_chair, clause: "3", kind: seat, question: "Which seat holds the vice-chair?"}
+  - {name: chair, clause: "3", kind: seat, question: "Which role is the Chair?"}
+  - {name: vice_chair, clause: "3", kind: seat, question: "Which role is the Vice-Chair?"}
   - {name: meeting_day, clause: "5", question: "On which day do meetings normally take place?"}
   - {name: secretariat, clause: "5", question: "Who provides the secretariat?"}
   - {name: quorum, clause: "6", kind: number, at_least: 1, at_most: members, question: "“A meeting quorum will be XXX of members.” How many?"}
-  # How doubtful words are read: the first answer holds unless the body chooses another.
+  # Interpretations. The first answer is the default.
   - name: majority_of
     clause: "6"
     kind: choice
-    question: "“Each core organisation will hold one equal vote.” What is a majority taken of?"
+    question: "“Each core organisation will hold one equal vote.” What is the majority based on?"
     answers:
-      - {name: votes, title: "Of the votes that are cast", reading: base-is-votes-cast}
+      - {name: votes, title: "The votes cast", reading: base-is-votes-cast}
       - name: organisations
-        title: Of all organisations, whether they vote or not
+        title: All organisations, whether or not they vote
         reading: base-is-all-organisations
         instead: {classes.ordinary.vote.rule.of: eligible, classes.ordinary.vote.reading: base-is-all-organisations}
   - name: joint_posts
     clause: "6"
     kind: choice
-    question: "“HB / LA”: do joint posts share in an organisation's vote?"
+    question: "“HB / LA”: do joint posts share an organisation's vote?"
     answers:
-      - {name: none, title: "No, they count to the quorum only", reading: joint-posts-have-no-vote}
+      - {name: none, title: "No, they only count towards the quorum", reading: joint-posts-have-no-vote}
       - name: health-board
-        title: "Yes, in the Health Board's"
+        title: "Yes, the Health Board's"
         reading: joint-posts-with-the-health-board
         instead:
           membership.reading: joint-posts-with-the-health-board
@@ -200,7 +200,7 @@ blanks:
           seats.team-leader.organisations: [health-board]
           seats.team-leader.votes: true
       - name: local-authority
-        title: "Yes, in the Local Authority's"
+        title: "Yes, the Local Authority's"
         reading: joint-posts-with-the-local-authority
         instead:
           membership.reading: joint-posts-with-the-local-authority
@@ -215,22 +215,22 @@ blanks:
     kind: choice
     question: "“A meeting quorum will be XXX of members.” What is counted?"
     answers:
-      - {name: members, title: "Members, of whatever organisation", reading: heads-make-the-quorum}
+      - {name: members, title: "Individual members", reading: heads-make-the-quorum}
       - name: organisations
-        title: Organisations, each once
+        title: Organisations, counted once each
         reading: organisations-make-the-quorum
         instead: {quorum.to_meet.rule.each_organisation_at_most: 1, quorum.to_meet.reading: organisations-make-the-quorum}
   - name: alternate_named
     clause: "3"
     kind: choice
-    question: "“Nominate an alternate to attend in their absence.” Until when?"
+    question: "“Nominate an alternate to attend in their absence.” When can a member name one?"
     answers:
-      - {name: later, title: "Also at the meeting, if the member confirms it", reading: alternate-is-notified}
+      - {name: later, title: "Before or during the meeting, if the member confirms", reading: alternate-is-notified}
       - name: before
         title: Only before the meeting starts
         reading: alternate-is-named-before
         instead: {alternates.confirmed_later: false, alternates.reading: alternate-is-named-before}
-  - {name: reports_to, clause: "7", question: "To which sub-group of the Health Board does the group report?"}
+  - {name: reports_to, clause: "7", question: "Which Health Board sub-group does the group report to?"}
 
 organisations:
   - {id: local-authority, title: Local Authority}
@@ -411,7 +411,7 @@ duties:
     to: integrated-executive-group
     due: {days_after: 7}
   - name: report-up
-    title: Report of the meeting to the sub-group of the Health Board
+    title: Meeting report for the Health Board sub-group
     clause: "7"
     words: The PCPG will report to the [sub group of the Health Board TBC locally].
     reading: a-report-follows-each-meeting
@@ -423,7 +423,7 @@ duties:
     owner: chair
     due: {every_years: 1, since: adopted}
   - name: membership-review
-    title: Review of the membership, the chair and the vice-chair
+    title: Review the membership, Chair and Vice-Chair
     clause: "3"
     words: The membership of the PCPG, the Chair and Vice Chair will be reviewed annually
     owner: chair
@@ -449,21 +449,21 @@ duties:
     owner: members
     due: {days_in_post: 28}
   - name: needs-assessment
-    title: Look at the assessment of the county's needs
+    title: Review the county needs assessment
     clause: "2"
     words: To provide the detailed assessment of needs and operational plans which set common ambitions between partners for integrated service delivery
     reading: who-answers-for-the-plans
     owner: director-of-public-health
     due: {every_years: 1, since: adopted}
   - name: integrated-plan
-    title: Look at the integrated county plan
+    title: Review the integrated county plan
     clause: "2"
     words: Develop an aligned Integrated [County] Plan
     reading: who-answers-for-the-plans
     owner: director-of-planning
     due: {every_years: 1, since: adopted}
   - name: workforce-plan
-    title: Look at the integrated workforce plan
+    title: Review the integrated workforce plan
     clause: "2"
     words: Develop an Integrated Workforce Plan which reflects both the local sustainability of services and the ambitions of the County
     reading: who-answers-for-the-plans
@@ -477,21 +477,21 @@ duties:
     owner: chair
     due: {every_years: 1, since: adopted}
   - name: performance-framework
-    title: Look at the quality and performance framework, and its action plans
+    title: Review the quality and performance framework and action plans
     clause: "2"
     words: the development of an integrated quality and performance framework for the performance of local services, and agree action plans related to improving performance
     reading: yearly-from-adoption
     owner: chair
     due: {every_years: 1, since: adopted}
   - name: risks
-    title: Look at the risks, and at what is done about them
+    title: Review risks and mitigations
     clause: "2"
     words: To identify, monitor and seek assurance that actions are in place to mitigate risks
     reading: yearly-from-adoption
     owner: chair
     due: {every_years: 1, since: adopted}
   - name: use-of-resources
-    title: Look at how resources and grants are used
+    title: Review the use of resources and grants
     clause: "4"
     words: Exercise oversight of the way in which resources are used, including relevant grants from Welsh Government
     reading: yearly-from-adoption
@@ -505,7 +505,7 @@ duties:
     owner: chair
     due: {every_years: 1, since: adopted}
   - name: engagement-plan
-    title: Look at the plan for public, user and carer engagement
+    title: Review the public, user and carer engagement plan
     clause: "2"
     words: Develop, implement and monitor a plan for a consistent and targeted approach to public, user and carer engagement
     reading: yearly-from-adoption
@@ -526,7 +526,7 @@ duties:
     to: chair
     due: {every_years: 1, since: adopted}
 
-# What is late is said again every two weeks. A remark on draft minutes is wanted once.
+# Overdue tasks are chased every two weeks. Members are asked once to check draft minutes.
 ladder:
   again: 14
   of:
@@ -534,7 +534,6 @@ ladder:
     minutes-approval: {before: [0]}
     meeting-gap: {before: [21, 7, 1]}
 
-# What stands above in English, as Welsh readers know it; a title that is not here is shown as it stands.
 guidance:
   - title: Commissioning Principles
     clause: Appendix 2
@@ -550,6 +549,7 @@ guidance:
       - Seeking feedback from service users, communities and providers in order to review the effectiveness of the commissioning process in meeting local needs.
   - {title: Guidance on conflicts of interest, clause: "4"}
 
+# Welsh translations of the titles above. A title that is not listed is shown in English.
 titles:
   cy:
     Commissioning Principles: Egwyddorion Comisiynu
@@ -589,24 +589,24 @@ titles:
     Community Health Council: Cyngor Iechyd Cymuned
     RPB Partnership Organisation: Sefydliad y Bwrdd Partneriaeth Rhanbarthol
     Ordinary: Cyffredin
-    Report of the meeting to the sub-group of the Health Board: Adroddiad ar y cyfarfod i is-grŵp y Bwrdd Iechyd
-    Look at the assessment of the county's needs: Edrych ar yr asesiad o anghenion y sir
-    Look at the integrated county plan: Edrych ar gynllun integredig y sir
-    Look at the integrated workforce plan: Edrych ar gynllun integredig y gweithlu
+    Meeting report for the Health Board sub-group: Adroddiad y cyfarfod i is-grŵp y Bwrdd Iechyd
+    Review the county needs assessment: Adolygu’r asesiad o anghenion y sir
+    Review the integrated county plan: Adolygu cynllun integredig y sir
+    Review the integrated workforce plan: Adolygu cynllun integredig y gweithlu
     Assess how far services have been integrated: Asesu i ba raddau y mae gwasanaethau wedi’u hintegreiddio
-    Look at the quality and performance framework, and its action plans: Edrych ar y fframwaith ansawdd a pherfformiad, a’i gynlluniau gweithredu
-    Look at the risks, and at what is done about them: Edrych ar y risgiau, ac ar yr hyn a wneir yn eu cylch
-    Look at how resources and grants are used: Edrych ar sut y defnyddir adnoddau a grantiau
-    Review of the membership, the chair and the vice-chair: Adolygu’r aelodaeth, y cadeirydd a’r is-gadeirydd
+    Review the quality and performance framework and action plans: Adolygu’r fframwaith ansawdd a pherfformiad a’r cynlluniau gweithredu
+    Review risks and mitigations: Adolygu risgiau a mesurau lliniaru
+    Review the use of resources and grants: Adolygu’r defnydd o adnoddau a grantiau
+    Review the membership, Chair and Vice-Chair: Adolygu’r aelodaeth, y Cadeirydd a’r Is-gadeirydd
     Assurance from the Joint Management Boards on the partnership agreements: Sicrwydd gan y Cyd-fyrddau Rheoli ynghylch y cytundebau partneriaeth
-    Look at the plan for public, user and carer engagement: Edrych ar y cynllun ymgysylltu â’r cyhoedd, defnyddwyr a gofalwyr
+    Review the public, user and carer engagement plan: Adolygu’r cynllun ymgysylltu â’r cyhoedd, defnyddwyr a gofalwyr
     Link with the Public Services Board on the Wellbeing Plan: Cysylltu â’r Bwrdd Gwasanaethau Cyhoeddus ynghylch y Cynllun Llesiant
-    "Of the votes that are cast": O’r pleidleisiau a fwrir
-    "Of all organisations, whether they vote or not": O’r holl sefydliadau, p’un a ydynt yn pleidleisio ai peidio
-    "No, they count to the quorum only": Nac ydynt, dim ond tuag at y cworwm y maent yn cyfrif
-    "Yes, in the Health Board's": Ydynt, ym mhleidlais y Bwrdd Iechyd
-    "Yes, in the Local Authority's": Ydynt, ym mhleidlais yr Awdurdod Lleol
-    "Members, of whatever organisation": Aelodau, o ba sefydliad bynnag
-    "Organisations, each once": Sefydliadau, pob un unwaith
-    "Also at the meeting, if the member confirms it": Yn y cyfarfod hefyd, os yw’r aelod yn ei gadarnhau
+    The votes cast: Y pleidleisiau a fwriwyd
+    All organisations, whether or not they vote: Yr holl sefydliadau, p’un a ydynt yn pleidleisio ai peidio
+    No, they only count towards the quorum: Nac ydynt, dim ond tuag at y cworwm y maent yn cyfrif
+    Yes, the Health Board's: Ydynt, pleidlais y Bwrdd Iechyd
+    Yes, the Local Authority's: Ydynt, pleidlais yr Awdurdod Lleol
+    Individual members: Aelodau unigol
+    Organisations, counted once each: Sefydliadau, pob un unwaith
+    Before or during the meeting, if the member confirms: Cyn neu yn ystod y cyfarfod, os yw’r aelod yn cadarnhau
     "Only before the meeting starts": Dim ond cyn i’r cyfarfod ddechrau

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=schema.json
 # The terms of reference of a Partnership Management Group: two partners, a City Council and a Clinical Commissioning
-# Group, one vote each, unanimous. Every rule stands under the words of its clause.
+# Group, one vote each, unanimous. Each rule quotes its clause.
 id: pmg
 title: Partnership Management Group
 source: "Better Care & Integrated Commissioning Service Partnership Management Group: Terms of Reference (Portsmouth, 2017)"
@@ -13,86 +13,86 @@ readings:
   - name: every-partner-votes-for
     number: 9
     clause: "4.3"
-    words: Unanimous means that every partner positively votes for. An abstaining partner has not agreed.
+    words: “Unanimously” means that every partner votes in favour. A partner that abstains has not agreed.
     setting: classes.ordinary.vote.rule
   - name: abstaining-agrees
     number: 9
     clause: "4.3"
-    words: Unanimous means that no partner votes against, and one at least votes for. An abstaining partner does not stand in the way.
+    words: “Unanimously” means that at least 1 partner votes in favour and none votes against. An abstention does not block a decision.
     setting: classes.ordinary.vote.rule
   - name: position-is-noted
     number: 10
     clause: "4.4"
-    words: A position written beforehand is recorded and shown; it is neither presence nor a vote.
+    words: A position sent in writing is recorded and shown. It does not count as attendance or as a vote.
     setting: absence.written_position
   - name: a-notified-deputy-counts
     number: 13
     clause: "4.2"
-    words: "“To include a notified deputy” means that a deputy of whom notice was given counts; the member can confirm it after the meeting has begun. One whom no member sent neither counts nor votes."
+    words: A notified deputy counts, and the member can confirm the deputy after the meeting starts. A deputy whom no member sent neither counts nor votes.
     setting: alternates.must_be_notified
   - name: a-deputy-is-notified-before
     number: 13
     clause: "4.2"
-    words: Only a deputy of whom notice was given before the meeting started counts and votes there.
+    words: A deputy counts and votes only if notified before the meeting starts.
     setting: alternates
   - name: recusal-leaves-the-count
     number: 3
-    words: The terms are silent on conflicts. A recused member leaves the head count and has no vote; the quorum and unanimity need every partner still.
+    words: No clause covers interests. A member barred by one cannot vote or count towards the quorum. The quorum and unanimity still need every partner.
     setting: conflicts
   - name: no-proxies
     number: 4
-    words: The terms give no proxy votes; a voting member appoints a deputy.
+    words: No clause allows proxy votes. A voting member appoints a deputy instead.
     setting: proxies
   - name: tie-is-no-unanimity
     number: 12
-    words: The terms give nobody a casting vote; a tie is a failure of unanimity.
+    words: No clause gives anyone a casting vote. A tied vote is not unanimous.
     setting: tie.casting_vote
   - name: either-alternate-chair
     number: 30
     clause: "1.1"
-    words: Either alternate chair may take the chair, with or without a vote.
+    words: Either alternate Chair can chair a meeting, whether or not they have a vote.
     setting: offices
   - name: who-calls-a-meeting
     number: 31
     clause: "4.1"
-    words: The terms do not say who calls the regular meetings; either alternate chair and the secretariat may.
+    words: No clause says who calls regular meetings. Either alternate Chair or the secretary can.
     setting: meetings.kinds.ordinary.called_by
   - name: every-second-month
     number: 8
     clause: "4.1"
-    words: “Bi monthly” is read as every two months, not twice a month; no month passes between two meetings but one.
+    words: “Bi monthly” means at least every other calendar month, not twice a month.
     setting: meetings.rhythm.every_months
   - name: who-stands-a-meeting-down
     number: 30
-    words: The terms do not say who stands a meeting down; both alternate chairs must agree.
+    words: No clause says who can cancel a meeting. Both alternate Chairs must agree.
     setting: meetings.stand_down.agreed_by
   - name: who-opens-in-a-meeting
     number: 30
-    words: The terms do not say who puts a matter to a meeting; any member may, and the secretariat.
+    words: No clause says who can put a motion. Any member or the secretary can.
     setting: channels.meeting.opened_by
   - name: only-in-meetings
     number: 34
     clause: "4.3"
-    words: The terms give no power to decide outside a meeting.
+    words: No clause allows decisions between meetings.
     setting: channels.remote.allowed
   - name: clear-days
     number: 7
     clause: "4.6"
-    words: Three clear calendar days leave out the day of the notice and the day of the meeting; notice after 17:00 is given the next day.
+    words: Clear days are calendar days, excluding the day of the notice and the day of the meeting. Notice after 5pm counts from the next day.
     setting: meetings.clear_days
   - name: clear-working-days
     number: 7
     clause: "4.6"
-    words: Three clear days are working days, without the day of the notice and the day of the meeting; notice after 17:00 is given the next day.
+    words: Clear days are working days, excluding the day of the notice and the day of the meeting. Notice after 5pm counts from the next day.
     setting: meetings.clear_days
   - name: days-after-a-meeting
     number: 8
     clause: "4.5"
-    words: Day one is the day after the meeting; the last day ends at midnight, and is not moved for weekends.
+    words: Day 1 is the day after the meeting. The last day ends at midnight, even at a weekend.
     setting: duties.minutes.due
   - name: yearly-from-adoption
     number: 8
-    words: What is due every year is due on the anniversary of the day on which the terms were agreed.
+    words: Annual tasks are due on the anniversary of the date the terms of reference were agreed.
     setting: duties.business-plan.due
   - name: monthly-at-the-end
     number: 8
@@ -102,38 +102,38 @@ readings:
   - name: budget-quarters
     number: 8
     clause: "8.1.1"
-    words: The year begins in April. The end of Q1 is 30 June, Q3 ends on 31 December. These dates are indicative.
+    words: The year starts in April, so Q1 ends on 30 June and Q3 on 31 December. These dates are indicative.
     setting: duties.budget-setting.due
 
   - name: regular-is-quarterly
     number: 8
     clause: "2.1"
-    words: The terms name no rhythm for the delivery groups' reports, section 256 spend and the Risk Register; they are looked at every three months.
+    words: No clause says how often to review delivery reports, section 256 spending and the Risk Register. Reviews are due every 3 months.
     setting: duties.risk-register.due
   - name: the-directors-report
     number: 8
     clause: "10.3"
-    words: The Director of Better Care Programme and the Director of Quality and Commissioning lead on reporting to the group, so progress reports are theirs. The terms name no rhythm; they are due every three months.
+    words: The Director of Better Care Programme and the Director of Quality and Commissioning lead on reporting, so they provide progress reports. No clause says how often, so these are due every 3 months.
     setting: duties.progress-report.owner
   - name: a-month-for-people
     number: 20
     clause: "1.1"
-    words: The terms name no day by which a voting member appoints a deputy; it is asked for within four weeks of taking the seat.
+    words: No clause sets a deadline for appointing a deputy. It is due within 4 weeks of the member’s appointment.
     setting: duties.alternate.due
 
 blanks:
-  - {name: approved_on, clause: version, kind: date, question: "“Current Version approved on: TBC.” On which day?"}
-  - {name: authorised_officers, clause: "4.5", question: "Who are the Authorised Officers to whom minutes are copied?"}
-  - {name: monitoring, clause: "10.4", question: "The table “as detailed below and reported as below” is missing. Where does it stand?"}
-  # How doubtful words are read: the first answer holds unless the body chooses another.
+  - {name: approved_on, clause: version, kind: date, question: "“Current Version approved on: TBC.” When was it approved?"}
+  - {name: authorised_officers, clause: "4.5", question: "Which Authorised Officers receive the minutes?"}
+  - {name: monitoring, clause: "10.4", question: "The table “as detailed below and reported as below” is missing. Where can it be found?"}
+  # Interpretations. The first answer is the default.
   - name: abstentions
     clause: "4.3"
     kind: choice
     question: "“Decisions … shall be made unanimously.” Does a partner who abstains agree?"
     answers:
-      - {name: refuse, title: "No, every partner must vote for", reading: every-partner-votes-for}
+      - {name: refuse, title: "No, every partner must vote in favour", reading: every-partner-votes-for}
       - name: agree
-        title: "Yes, if nobody votes against"
+        title: "Yes, if no one votes against"
         reading: abstaining-agrees
         instead:
           classes.ordinary.vote.rule: {all: [{count: for, at_least: 1}, {count: against, at_most: 0}]}
@@ -141,9 +141,9 @@ blanks:
   - name: deputy_notified
     clause: "4.2"
     kind: choice
-    question: "“To include a notified deputy.” Until when is notice given?"
+    question: "“To include a notified deputy.” When can a member notify one?"
     answers:
-      - {name: later, title: "Also at the meeting, if the member confirms it", reading: a-notified-deputy-counts}
+      - {name: later, title: "Before or during the meeting, if the member confirms", reading: a-notified-deputy-counts}
       - name: before
         title: Only before the meeting starts
         reading: a-deputy-is-notified-before
@@ -286,7 +286,7 @@ duties:
     due: {month_end: true}
     ladder: {before: [5, 1]}
   - name: report-before-meeting
-    title: Report of the Pooled Fund Manager, before the group meets
+    title: Pooled Fund Manager's report for the meeting
     clause: "4.1"
     words: at a time to be agreed following receipt of each monthly report of the Pooled Fund Manager
     owner: pooled-fund-managers
@@ -315,7 +315,7 @@ duties:
     reading: regular-is-quarterly
     due: {every_months: 3, since: adopted}
   - name: section-256
-    title: Look at progress, outcomes and spend of the section 256 monies
+    title: Review section 256 progress, outcomes and spending
     clause: "2.1"
     words: Monitoring the progress, outcomes and spend against the section 256 monies held by the ICS.
     reading: regular-is-quarterly
@@ -346,14 +346,13 @@ duties:
   - {name: budget-plan, clause: 8.1.1, words: budget plan circulated Q3, reading: budget-quarters, owner: council, due: {each_year: 12-31}}
   - {name: budget-sign-off, clause: 8.1.1, words: budget sign off February, reading: budget-quarters, owner: council, due: {each_year: 02-end}}
 
-# What is late is said again every two weeks.
+# Overdue tasks are chased every two weeks.
 ladder:
   again: 14
   of:
     minutes-approval: {before: [0]}
     meeting-gap: {before: [21, 7, 1]}
 
-# What stands above in English, as Welsh readers know it; a title that is not here is shown as it stands.
 guidance:
   - title: Principles of commissioning
     clause: Appendix 1
@@ -370,6 +369,7 @@ guidance:
       - "Value for money: Commissioning decisions will be driven by the goal to achieve optimum quality, value for money and outcomes."
       - "Partnerships: Strong and effective partnerships are key to good commissioning."
 
+# Welsh translations of the titles above. A title that is not listed is shown in English.
 titles:
   cy:
     Principles of commissioning: Egwyddorion comisiynu
@@ -384,16 +384,16 @@ titles:
     Director of Quality and Commissioning: Cyfarwyddwr Ansawdd a Chomisiynu
     Deputy Director of Adult Social Care Services: Dirprwy Gyfarwyddwr Gofal Cymdeithasol i Oedolion
     Ordinary: Cyffredin
-    Report of the Pooled Fund Manager, before the group meets: Adroddiad Rheolwr y Gronfa Gyfun, cyn i’r grŵp gyfarfod
+    Pooled Fund Manager's report for the meeting: Adroddiad Rheolwr y Gronfa Gyfun i’r cyfarfod
     Progress report on the plan for the ICS: Adroddiad ar gynnydd y cynllun ar gyfer yr ICS
     Reports of the BCF Delivery leads group and the Project Groups: Adroddiadau grŵp arweinwyr Cyflawni’r BCF a’r Grwpiau Prosiect
-    Look at progress, outcomes and spend of the section 256 monies: Edrych ar gynnydd, canlyniadau a gwariant arian adran 256
+    Review section 256 progress, outcomes and spending: Adolygu cynnydd, canlyniadau a gwariant adran 256
     Review of the Risk Register: Adolygu’r Gofrestr Risgiau
     Publish priorities and commissioning intentions: Cyhoeddi blaenoriaethau a bwriadau comisiynu
     Start of the CCG's initial budget setting: Dechrau pennu cyllideb gychwynnol y CCG
-    "No, every partner must vote for": Nac ydy, rhaid i bob partner bleidleisio o blaid
-    "Yes, if nobody votes against": Ydy, os nad oes neb yn pleidleisio yn erbyn
-    "Also at the meeting, if the member confirms it": Yn y cyfarfod hefyd, os yw’r aelod yn ei gadarnhau
+    No, every partner must vote in favour: Nac ydy, rhaid i bob partner bleidleisio o blaid
+    Yes, if no one votes against: Ydy, os nad oes neb yn pleidleisio yn erbyn
+    Before or during the meeting, if the member confirms: Cyn neu yn ystod y cyfarfod, os yw’r aelod yn cadarnhau
     "Only before the meeting starts": Dim ond cyn i’r cyfarfod ddechrau
     "All days": Pob diwrnod
     "Working days": Diwrnodau gwaith

@@ -43,7 +43,7 @@ def calendar_problem(holidays: str) -> Problem | None:
     if unknown is None:
         return None
     what, known = unknown
-    return Problem(("holidays",), "name no country or region whose holidays are known", what, near(what, known))
+    return Problem(("holidays",), "is not a country or region with known holidays", what, near(what, known))
 
 
 def terms_of(document: Document, fill: Mapping[str, object] | None = None) -> Terms:

@@ -9,7 +9,7 @@ _FENCE = re.compile(r"[ \t]*(?:```|~~~)[\w.+-]*[ \t]*")
 _UNSEEN = re.compile("[\u200b\u2060\ufeff\u200e\u200f\u202a-\u202e\u2066-\u2069\u00ad]")
 _BLANKS = re.compile("[\u00a0\u2007\u202f]")
 _TAB = re.compile(r" *\t")
-TAB = "begins with a tab: put blanks in its place"
+TAB = "starts with a tab: use spaces instead"
 
 
 def copied(text: str) -> str:

@@ -15,7 +15,7 @@ from bot.rules.facts.problems import Path as Way
 from bot.rules.parsing.encodings import decode_text
 from bot.terms.saved import TAB, copied, tabbed, unquoted
 
-NO_TEXT = "is no text that can be read: save it as UTF-8"
+NO_TEXT = "is not readable text: save it as UTF-8"
 MAX_BYTES = 1024 * 1024
 DEEPEST = 12
 MAX_ENTRIES = 5000
@@ -26,7 +26,7 @@ MAX_VALUES = 50_000
 _INTEGER = re.compile(r"0|-?[1-9]\d{0,8}")
 _WORDS = {"true": True, "false": False, "null": None, "~": None, "": None}
 _MERGE = "<<"
-CURLY = "has a curly quote: YAML knows only the straight ones, \" and '"
+CURLY = "has a curly quote: use straight quotes, \" and '"
 
 
 class ReadingError(Exception):
@@ -135,7 +135,7 @@ class _Events:
             elif event.implicit[0] and unquoted(key) is None:
                 self._wrong(event, path, CURLY, key)
             elif key in found:
-                self._wrong(event, path, "is here twice", key)
+                self._wrong(event, path, "appears twice", key)
             self.lines.setdefault(here, _line(event))
             value = self._value(next(self.events), here)
             found.setdefault(key, value)

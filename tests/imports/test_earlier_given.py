@@ -86,9 +86,7 @@ def test_where_no_body_names_a_workbook_it_is_said_how(tmp_path):
     assert "Write earlier: NAME.xlsx below one of them." in err
 
 
-@pytest.mark.parametrize(
-    ("listed", "said"), [("Role,Name\n", "has a heading, and nobody below it"), ("", "is no table")]
-)
+@pytest.mark.parametrize(("listed", "said"), [("Role,Name\n", "has a heading but no rows"), ("", "is no table")])
 def test_a_list_of_people_with_nobody_in_it_is_named(tmp_path, listed, said):
     (tmp_path / "members.csv").write_text(listed)
     file = own_file(tmp_path, **{"    seats:": "    people: members.csv\n    seats:"})

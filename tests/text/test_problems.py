@@ -52,7 +52,7 @@ def test_pasted_terms_get_each_problem_with_its_line_at_the_field_in_either_lang
     english, welsh = told(BROKEN, "en"), told(BROKEN, "cy")
     assert english.keys() == welsh.keys() == {"own.1"}
     assert "Correct 3 problems" in english["own.1"]
-    assert "Line 4: is here twice (“quorum”)" in english["own.1"]
+    assert "Line 4: appears twice (“quorum”)" in english["own.1"]
     assert "Llinell 4: mae yma ddwywaith (“quorum”)" in welsh["own.1"]
     assert "must" not in welsh["own.1"]
     assert "angor (&)" in welsh["own.1"]

@@ -27,7 +27,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.imports.rosters import NOBODY
 from bot.services.read_models.drafts import DraftQuery, DraftsQuery, bodies_in_charge_of, draft_brief, my_drafts
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.blanks import FillBlanks, fill_blanks
+from bot.services.setup.blanks import FillBlanks, fill_blanks, list_defaults
 from bot.services.setup.drafts import (
     ASKED,
     OWN,
@@ -50,7 +50,7 @@ from bot.terms.reading import SHIPPED, read_terms_data, terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.text import plainly
 from bot.views.bodies import setup
-from bot.views.bodies.review import is_looking, submitted
+from bot.views.bodies.review import confirm_sent, is_looking
 from bot.views.components import pages
 from bot.views.people.members import which_body
 
@@ -147,19 +147,21 @@ async def paste(desk: HandlerContext, tap: Interaction) -> Answer:
 async def write_first_terms(desk: HandlerContext, tap: Interaction) -> Answer:
     """The first terms, as `quorate new-terms` writes them; in the language in which the questions were read."""
     said = await desk.words(tap)
+    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
     usual = {name: said.say(f"asked-{name}.usual") for name in ("name", "members")}
-    found = understood(under(tap, "asked"), usual)
+    found = understood({"name": brief.draft.name if brief else "", **under(tap, "asked")}, usual)
     if not isinstance(found, Answers):
         return await after(desk, tap, FieldErrors(errors={f"asked.{name}": one for name, one in found.items()}), "")
-    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
     data = read_yaml(first_terms(found, said), "terms").data
     command = as_kept(brief.draft if brief else None, tap.act, tap.value, source=ASKED, terms=data)
     return await after(desk, tap, await desk.run(choose_terms, command), "people")
 
 
 async def fill(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = FillBlanks(act=tap.act, draft=tap.value, values=under(tap, "fill"))
+    """Save the details. Those that the short form hides take their defaults."""
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
+    defaults = list_defaults(brief.draft, brief.terms) if brief and brief.terms else {}
+    command = FillBlanks(act=tap.act, draft=tap.value, values=defaults | under(tap, "fill"))
     step = "review" if brief is not None and brief.draft.body is not None else "people"
     answer = await after(desk, tap, await desk.run(fill_blanks, command), step)
     look_ahead(desk, await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value)))
@@ -210,11 +212,20 @@ async def submit_first_days(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def later(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Not everything is known yet: the same questions, with what was entered, and each may be left out for now."""
+    """Show all the details, keeping what was typed. "Complete later" also makes them optional."""
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
     if brief is not None:
-        entered = replace(brief.draft, fill={**brief.draft.fill, **under(tap, "fill")})
-        await put(desk, tap, setup.blanks(replace(brief, draft=entered), await desk.words(tap), later=True))
+        brief = replace(brief, draft=replace(brief.draft, fill={**brief.draft.fill, **under(tap, "fill")}))
+        await put(desk, tap, setup.blanks(brief, await desk.words(tap), later=tap.name == "setup.later"))
+    return None
+
+
+async def show_each_date(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show an appointment date for each person, keeping those that were entered."""
+    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
+    if brief is not None:
+        brief = replace(brief, draft=replace(brief.draft, since={**brief.draft.since, **under(tap, "since")}))
+        await put(desk, tap, setup.first_days(brief, await desk.words(tap)))
     return None
 
 
@@ -232,11 +243,13 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
         return {"response_action": "update", "view": await view_of(desk, tap, tap.value, "review")}
     if isinstance(answer, Refusal):
         return await after(desk, tap, answer, "")
-    return {"response_action": "update", "view": submitted(answer.asked, await desk.words(tap))}
+    return await desk.confirm(tap, confirm_sent(answer.asked, await desk.words(tap)))
 
 
 async def back(desk: HandlerContext, tap: Interaction) -> Answer:
-    await show(desk, tap, tap.value, tap.name.removeprefix("setup.to."))
+    """Return to a step. "Change rules" also shows the details that have defaults."""
+    step = tap.name.removeprefix("setup.to.")
+    await show(desk, tap, tap.value, "all-blanks" if step == "blanks" else step)
     return None
 
 
@@ -246,7 +259,7 @@ async def drop(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(answer, Refusal):
         await put(desk, tap, pages.refusal(answer.finding, None, said))
     else:
-        await put(desk, tap, pages.receipt(said.say("setup-dropped"), said))
+        await put(desk, tap, setup.render_discarded(said))
     return None
 
 
@@ -277,8 +290,10 @@ ACTIONS = {
     "setup.new": begin,
     "setup.resume": resume,
     "terms.change": change,
-    **{f"setup.to.{step}": back for step in setup.STEPS},
+    **{f"setup.to.{step}": back for step in (*setup.STEPS, *SECOND.values())},
     "setup.later": later,
+    "setup.defaults": later,
+    "setup.each-date": show_each_date,
     "setup.drop": drop,
     "setup.take-back": take_back,
     "setup.activate": answer,

@@ -10,7 +10,7 @@ from typing import Any
 import aiohttp
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.core.context import Answer, HandlerContext, get_error_code
+from bot.handlers.core.context import Answer, HandlerContext, find_origin, get_error_code
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.lint.remarks import Remark
@@ -46,7 +46,9 @@ async def put(desk: HandlerContext, tap: Interaction, view: View) -> None:
 
 async def view_of(desk: HandlerContext, tap: Interaction, draft: str, step: str) -> View:
     """The form of a step as the draft stands now."""
-    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=draft))
+    origin = find_origin(tap) if step == "terms" else ""
+    channel = "" if origin.startswith("D") else origin
+    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=draft, channel=channel))
     said = await desk.words(tap)
     if brief is None:
         return pages.refusal(refuse_unknown("no-such-draft").finding, None, said)
@@ -74,14 +76,14 @@ async def _draw(desk: HandlerContext, brief: DraftBrief, step: str, said: Words)
             return setup.own_terms(brief, said)
         case "questions":
             return questions(brief, said)
-        case "blanks":
-            return setup.blanks(brief, said)
-        case "people" if brief.draft.body is None:  # a body that changes its terms has them already
+        case "blanks" | "all-blanks" if brief.terms is None or brief.terms.blanks:
+            return setup.blanks(brief, said, is_short=step == "blanks" and brief.draft.body is None)
+        case "blanks" | "people" if brief.draft.body is None:  # a running committee already has its members
             return setup.people(brief, said, reads_files=desk.reads_files)
         case "officers":
             return setup.officers(brief, said)
         case "days":
-            return first_days(brief, said)
+            return first_days(brief, said, is_short=True)
         case _:
             looked, seen = await asyncio.gather(remarks_in_time(desk, brief.draft), look_at(desk, brief.draft.channel))
             return review(brief, looked, said, public=seen.public)

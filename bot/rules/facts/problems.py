@@ -34,12 +34,12 @@ _WORDS = {
     "bool_parsing": "must be true or false",
     "list_type": "must be a list",
     "tuple_type": "must be a list",
-    "dict_type": "must be a list of names with values",
-    "model_type": "must be a list of names with values",
+    "dict_type": "must be a mapping of names to values",
+    "model_type": "must be a mapping of names to values",
     "string_too_short": "must not be empty",
     "too_short": "must not be empty",
 }
-_SMALL = "must be small letters, digits and hyphens"
+_SMALL = "must be lower-case letters, digits and hyphens"
 _EXAMPLES = ("top-field-2", "2/3", "09:30", "12-24", "cy")
 _QUOTED = re.compile(r"'([^']*)'")
 _OWN_WORDS = "Value error, "
@@ -107,15 +107,15 @@ def _stranger(path: Path, form: type[BaseModel]) -> Problem:
     """A key that cannot be used where it stands: which can, what was probably meant, or where it belongs."""
     key, here = str(path[-1]), keys_at(form, path[:-1])
     if " " in key:
-        return Problem(path, "cannot be used here: words with a comma or a colon need quotes around them")
+        return Problem(path, "cannot be used here: put quotes around text that contains a comma or colon")
     told, meant, elsewhere = ", ".join(here), near(key, here), ", ".join(places_of(form).get(key, ()))
     if elsewhere and not meant:
-        return Problem(path, f"cannot be used here, but as {elsewhere}; these can be: {told}")
+        return Problem(path, f"cannot be used here, but as {elsewhere}; use one of: {told}")
     if meant and len(here) > MAX_KEYS:
         return Problem(path, f"cannot be used here (did you mean '{meant}'?)")
     if meant:
-        return Problem(path, f"cannot be used here (did you mean '{meant}'?); these can be: {told}")
-    return Problem(path, f"cannot be used here; these can be: {told}")
+        return Problem(path, f"cannot be used here (did you mean '{meant}'?); use one of: {told}")
+    return Problem(path, f"cannot be used here; use one of: {told}")
 
 
 def _problem(one: Any, form: type[BaseModel]) -> Problem:

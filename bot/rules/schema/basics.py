@@ -88,7 +88,7 @@ def _seat_or_blank(value: object) -> str | BlankRef:
         return value
     if (blank := _blank(value)) is not None:
         return blank
-    raise ValueError("must be a name in small letters, or {blank: name}")
+    raise ValueError("must be a lower-case name, or {blank: name}")
 
 
 def _vote_or_blank(value: object) -> bool | BlankRef:

@@ -157,7 +157,7 @@ class DutyForm(Said):
     def _counted(self) -> Self:
         way = self.due.way
         if way in _BY_RECORD and _BY_RECORD[way] != self.name:
-            raise ValueError(f"{way} is only for the duty {_BY_RECORD[way]}")
+            raise ValueError(f"{way} is only for the task {_BY_RECORD[way]}")
         return self
 
     @property

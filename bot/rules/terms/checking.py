@@ -104,7 +104,7 @@ def _names_once(form: TermsForm) -> Iterator[Problem]:
         seen: set[str] = set()
         for path, name in group:
             if name in seen:
-                yield Problem(path, "is here twice", name)
+                yield Problem(path, "appears twice", name)
             seen.add(name)
 
 
@@ -117,7 +117,7 @@ def _seats(form: TermsForm) -> Iterator[Problem]:
             if isinstance(name, str):
                 yield from unknown((*path, "organisations", place), name, organisations, "organisation")
         if form.ballots.unit == "organisation" and seat.votes is True and len(seat.organisations) != 1:
-            message = "votes for an organisation, so it must be of exactly one"
+            message = "has a vote, so it must belong to exactly one organisation"
             yield Problem(path, message, seat.id)
         if seat.leads is not None:
             yield from _lead(path, seat, led)
@@ -126,10 +126,10 @@ def _seats(form: TermsForm) -> Iterator[Problem]:
 
 def _lead(path: Path, seat: SeatForm, led: set[str]) -> Iterator[Problem]:
     if seat.leads in led:
-        yield Problem((*path, "leads"), "has another lead already", seat.leads or "")
+        yield Problem((*path, "leads"), "already has a lead", seat.leads or "")
     if seat.leads not in seat.organisations or seat.votes is not True:
         yield Problem(
-            (*path, "leads"), "must be an organisation of this seat, and the seat must vote", seat.leads or ""
+            (*path, "leads"), "must be this role's organisation, and the role must have a vote", seat.leads or ""
         )
 
 
@@ -139,7 +139,7 @@ def _offices(form: TermsForm) -> Iterator[Problem]:
             yield from unknown(("offices", index, "seat"), office.seat, (seat.id for seat in form.seats), "seat")
         if office.apart_from is not None and office.apart_from not in {one.office for one in form.offices}:
             where: Path = ("offices", index, "apart_from")
-            yield Problem(where, "is not held by any seat of these terms", office.apart_from.value)
+            yield Problem(where, "is not held by any role", office.apart_from.value)
 
 
 def _blanks(form: TermsForm) -> Iterator[Problem]:
@@ -178,7 +178,7 @@ def _readings(form: TermsForm, data: Mapping[str, Any]) -> Iterator[Problem]:
             yield from unknown((*path, "reading"), said.reading, names, "reading")
     for index, one in enumerate(form.readings):
         if one.setting and not _leads_somewhere(one.setting, data):
-            yield Problem(("readings", index, "setting"), "leads to nothing in these terms", one.setting)
+            yield Problem(("readings", index, "setting"), "does not match anything in this file", one.setting)
 
 
 def _leads_somewhere(setting: str, data: Mapping[str, Any]) -> bool:
@@ -196,15 +196,15 @@ def _slots(form: TermsForm) -> Iterator[Problem]:
         yield from weight_problems(form, ("ballots", "by"), form.ballots.by, seats=seats)
     for index, kind in enumerate(form.classes):
         if kind.needs_signature and form.signature is None:
-            yield Problem(("classes", index), "needs a signature, but the terms say nothing about it", kind.id)
+            yield Problem(("classes", index), "needs a signature, but there is no signature section", kind.id)
         if kind.quorum is not None:
             yield from _quorum(("classes", index, "quorum"), kind.quorum, form.ratification)
         if (kind.ratification_only or kind.needs_ratification) and form.ratification is None:
-            yield Problem(("classes", index), "needs ratification, but the terms say nothing about it", kind.id)
+            yield Problem(("classes", index), "needs ratification, but there is no ratification section", kind.id)
     known = [seat.id for seat in form.seats]
     for index, name in enumerate(form.meetings.agenda.with_seats):
         if name not in known:
-            yield Problem(("meetings", "agenda", "with_seats", index), "is not a seat", name, near(name, known))
+            yield Problem(("meetings", "agenda", "with_seats", index), "is not a role", name, near(name, known))
     yield from _rhythm(form)
     yield from _channels(form)
 
@@ -215,7 +215,7 @@ def _rhythm(form: TermsForm) -> Iterator[Problem]:
         return
     kinds, path = form.meetings.kinds, ("meetings", "rhythm")
     if rhythm.kind not in kinds:
-        yield Problem((*path, "kind"), "is not a kind of meeting", rhythm.kind, near(rhythm.kind, kinds))
+        yield Problem((*path, "kind"), "is not a type of meeting", rhythm.kind, near(rhythm.kind, kinds))
     if isinstance(rhythm.day, str) and read_usual(rhythm.day) is None:
         yield Problem((*path, "day"), "must name one day, such as thursday, second-tuesday or last-friday", rhythm.day)
 
@@ -223,11 +223,11 @@ def _rhythm(form: TermsForm) -> Iterator[Problem]:
 def _quorum(path: Path, form: QuorumForm, ratification: RatificationForm | None) -> Iterator[Problem]:
     asked = form.to_meet is not None or form.to_decide is not None
     if asked is (form.none is not None):
-        yield Problem(path, "must say to_meet or to_decide, or none: that there is no quorum")
+        yield Problem(path, "must have to_meet, to_decide or none")
     if form.to_go_on is not None and not asked:
         yield Problem((*path, "to_go_on"), "needs a quorum to start with: to_meet or to_decide")
     if form.fallback is not None and form.fallback.needs_ratification and ratification is None:
-        yield Problem((*path, "fallback"), "needs ratification, but the terms say nothing about it")
+        yield Problem((*path, "fallback"), "needs ratification, but there is no ratification section")
 
 
 def _channels(form: TermsForm) -> Iterator[Problem]:
@@ -237,7 +237,7 @@ def _channels(form: TermsForm) -> Iterator[Problem]:
         yield from (Problem((*path, name), "may stand only under channels.remote") for name in said)
         if one.allowed:
             if not one.opened_by:
-                yield Problem(path, "must say who opens a decision here")
+                yield Problem(path, "must say who can start a decision")
             if one.alone is not (channel is Channel.URGENT):
                 yield Problem((*path, "alone"), "must be true for urgent, and only there")
             if one.quorum is not None:
@@ -246,7 +246,7 @@ def _channels(form: TermsForm) -> Iterator[Problem]:
             if early is not None and early.when == "outcome-certain" and form.ballots.may_change:
                 yield Problem((*path, "early_close", "when"), "nothing is certain while ballots.may_change is true")
             if one.needs_ratification and form.ratification is None:
-                yield Problem(path, "needs ratification, but the terms say nothing about it")
+                yield Problem(path, "needs ratification, but there is no ratification section")
 
 
 def putting_problems(form: TermsForm) -> Iterator[Problem]:
@@ -267,7 +267,7 @@ def putting_problems(form: TermsForm) -> Iterator[Problem]:
 
 def _kinds(form: TermsForm, path: Path, names: tuple[str, ...]) -> Iterator[Problem]:
     known = form.meetings.kinds
-    return (Problem(path, "is not a kind of meeting", one, near(one, known)) for one in names if one not in known)
+    return (Problem(path, "is not a type of meeting", one, near(one, known)) for one in names if one not in known)
 
 
 def group_problems(form: TermsForm) -> Iterator[Problem]:
@@ -278,7 +278,7 @@ def group_problems(form: TermsForm) -> Iterator[Problem]:
     if form.meetings.chair_absent is not None:
         yield from who_problems(form, ("meetings", "chair_absent", "who"), form.meetings.chair_absent.who)
     if form.ballots.unit == "organisation" and form.tie.who is not None and _of_seats(form.tie.who):
-        yield Problem(_TIE, "votes are organisations' here, so only organisations can narrow them")
+        yield Problem(_TIE, "votes are by organisation, so `who` can list only organisations")
 
 
 _TIE: Path = ("tie", "who")

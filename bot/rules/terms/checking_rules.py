@@ -20,7 +20,7 @@ def unknown(path: Path, word: str, known: Iterable[str], what: str) -> Iterator[
     """A problem when a name is not among those that exist."""
     names = tuple(known)
     if word not in names:
-        yield Problem(path, f"names no {what} of these terms", word, near(word, names))
+        yield Problem(path, f"is not a known {what}", word, near(word, names))
 
 
 def parts_of(form: ConditionForm) -> Iterator[tuple[Path, ConditionForm]]:
@@ -36,7 +36,7 @@ def rule_problems(form: TermsForm, path: Path, rule: RuleForm) -> Iterator[Probl
     heads = "quorum" in path and path[-1] != "vote"
     yield from _condition(form, (*path, "rule"), rule.rule, HEADS if heads else (*VOTES, *HEADS))
     if not rule.clause and not rule.reading:
-        yield Problem(path, "must name its clause, or the reading it stands on")
+        yield Problem(path, "must name its clause or its reading")
 
 
 def _condition(form: TermsForm, path: Path, one: ConditionForm, sets: tuple[str, ...]) -> Iterator[Problem]:
@@ -68,15 +68,15 @@ def _comparison(form: TermsForm, path: Path, one: ConditionForm, sets: tuple[str
         parts = () if word is None else tuple(word.split(SUM))
         for part in parts:
             if part not in sets:
-                told = "names no set that can be counted here; these can be: " + ", ".join(sets)
+                told = "cannot be counted here; use one of: " + ", ".join(sets)
                 yield Problem((*path, name), told, part, near(part, sets))
         if len({part in HEADS for part in parts}) > 1:
-            yield Problem((*path, name), "counts heads and votes together", ", ".join(parts))
+            yield Problem((*path, name), "mixes attendance and votes", ", ".join(parts))
     given = _own_thresholds(one)
     if len(given) != 1:
         yield Problem(path, "must say exactly one of: " + ", ".join(op.value for op in Op))
     elif isinstance(given[0], str) is not (one.of is not None):
-        yield Problem(path, "a share needs `of`, and a number has none", str(given[0]))
+        yield Problem(path, "a share needs `of`, and a number must not have it", str(given[0]))
     else:
         yield from _share(path, one, given[0])
     yield from _measured(form, path, one)
@@ -84,7 +84,7 @@ def _comparison(form: TermsForm, path: Path, one: ConditionForm, sets: tuple[str
         yield from who_problems(form, (*path, name), who)
         of_organisations = form.ballots.unit == "organisation" and counted is not None and not is_of_heads(counted)
         if who is not None and of_organisations and (who.votes is not None or who.office or who.classes or who.seats):
-            yield Problem((*path, name), "votes are organisations' here, so only organisations can narrow them")
+            yield Problem((*path, name), "votes are by organisation, so `who` can list only organisations")
     if one.reading:
         yield from unknown((*path, "reading"), one.reading, (reading.name for reading in form.readings), "reading")
 
@@ -102,12 +102,12 @@ def _share(path: Path, one: ConditionForm, given: object) -> Iterator[Problem]:
         sizes = [row.up_to for row in one.table]
         known = [size for size in sizes[:-1] if size is not None]
         if sizes[-1] is not None or len(known) != len(sizes) - 1 or sorted(set(known)) != known:
-            yield Problem((*path, "table"), "must go up, and only its last row has no up_to")
+            yield Problem((*path, "table"), "must be in ascending order, with up_to in every row but the last")
     share = SHARE.fullmatch(given) if isinstance(given, str) else None
     whole = share is not None and share[1] is not None and int(share[1]) > int(share[2])
     if whole and not one.root and not {*(one.of or "").split(SUM)} <= {*PARTS}:
         yield Problem(
-            path, f'must be a share such as "3/4"; more than the whole goes only with: {", ".join(PARTS)}', str(given)
+            path, f'must be a share such as "3/4"; a share above 1 is allowed only with: {", ".join(PARTS)}', str(given)
         )
 
 
@@ -117,7 +117,7 @@ def _measured(form: TermsForm, path: Path, one: ConditionForm) -> Iterator[Probl
     if sum(map(bool, (one.by, one.each, one.each_organisation_at_most))) > 1:
         yield Problem(path, "must say one of: by, each, each_organisation_at_most")
     elif votes and (one.each or one.each_organisation_at_most):
-        yield Problem(path, "each organisation has one vote here; count heads")
+        yield Problem(path, "each organisation has one vote, so count attendance instead")
     if one.by is not None:
         yield from weight_problems(form, (*path, "by"), one.by, seats=not votes)
 
@@ -131,7 +131,7 @@ def weight_problems(form: TermsForm, path: Path, by: str, *, seats: bool) -> Ite
     if len(without) == len(having):
         yield from unknown(path, by, {name for _, weights in having for name in weights}, "weight")
     elif without:
-        yield Problem(path, "is a weight that this one does not have", without[0])
+        yield Problem(path, "is a weight that this entry does not have", without[0])
 
 
 def who_problems(form: TermsForm, path: Path, who: WhoForm | None) -> Iterator[Problem]:
@@ -147,7 +147,7 @@ def who_problems(form: TermsForm, path: Path, who: WhoForm | None) -> Iterator[P
         for index, name in enumerate(getattr(who, field)):
             yield from unknown((*path, field, index), name, names, what)
     if who.office is not None and who.office not in {one.office for one in form.offices}:
-        yield Problem((*path, "office"), "is not held by any seat of these terms", who.office.value)
+        yield Problem((*path, "office"), "is not held by any role", who.office.value)
 
 
 def duty_problems(form: TermsForm) -> Iterator[Problem]:
@@ -156,18 +156,16 @@ def duty_problems(form: TermsForm) -> Iterator[Problem]:
     names = [duty.name for duty in form.duties]
     known = [blank.name for blank in form.blanks]
     if (above := form.parent_blank) is not None and above not in known:
-        yield Problem(("parent_blank",), "names no blank of these terms", above, near(above, known))
+        yield Problem(("parent_blank",), "is not a blank in this file", above, near(above, known))
     if form.agreed is not None and form.agreed not in days:
-        yield Problem(("agreed",), "is not a blank for a day", form.agreed, near(form.agreed, days))
+        yield Problem(("agreed",), "is not a blank for a date", form.agreed, near(form.agreed, days))
     for index, duty in enumerate(form.duties):
         path: Path = ("duties", index)
         if duty.called == OWN and not duty.title:
-            message = "is not a duty that Quorate knows, so it needs a title"
+            message = "is not a built-in task, so it needs a title"
             yield Problem((*path, "name"), message, duty.name, near(duty.name, NAMED_DUTIES))
         if duty.due.on_blank is not None and duty.due.on_blank not in days:
             name = duty.due.on_blank
-            yield Problem((*path, "due", "on_blank"), "is not a blank for a day", name, near(name, days))
+            yield Problem((*path, "due", "on_blank"), "is not a blank for a date", name, near(name, days))
         if duty.met_by is not None and (duty.met_by not in names or duty.met_by == duty.name):
-            yield Problem(
-                (*path, "met_by"), "names no other duty of these terms", duty.met_by, near(duty.met_by, names)
-            )
+            yield Problem((*path, "met_by"), "is not another task in this file", duty.met_by, near(duty.met_by, names))

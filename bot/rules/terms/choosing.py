@@ -45,7 +45,7 @@ def answer_problems(form: TermsForm) -> Iterator[Problem]:
     """Choices without answers, answers without a choice, and readings that are none."""
     for at, blank in enumerate(form.blanks):
         if (blank.kind == "choice") is not bool(blank.answers):
-            yield Problem(("blanks", at, "answers"), "belong to a blank of kind choice, which needs some", blank.name)
+            yield Problem(("blanks", at, "answers"), "are required for a choice, and allowed only there", blank.name)
         for number, answer in enumerate(blank.answers):
             if answer.reading:
                 names = (one.name for one in form.readings)

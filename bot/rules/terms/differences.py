@@ -51,15 +51,18 @@ class Change(NamedTuple):
     what: str
 
 
-def changes(before: Terms, after: Terms) -> tuple[Change, ...]:
-    """List the differences in clause order. A new reading replaces the line for a changed part of the same clause."""
-    readings = tuple(_compare_readings(before, after))
+def changes(before: Terms, after: Terms, *, ignore_wording: bool = False) -> tuple[Change, ...]:
+    """List the differences in clause order. A new reading replaces the line for a changed part of the same clause.
+
+    `ignore_wording` leaves out readings and titles of duties that were only reworded.
+    """
+    readings = tuple(_compare_readings(before, after, ignore_wording=ignore_wording))
     explained = {change.clause for change in readings if change.clause}
     differences = [
         *readings,
         *_compare_people(before, after),
         *_find_new_questions(before, after),
-        *_compare_duties(before, after),
+        *_compare_duties(before, after, ignore_wording=ignore_wording),
         *(change for change in _compare_parts(before, after) if change.clause not in explained),
     ]
     return tuple(sorted(dict.fromkeys(differences), key=lambda change: _clause_sort_key(change.clause)))
@@ -71,10 +74,10 @@ def _clause_sort_key(clause: str) -> tuple[tuple[int, int, str], ...]:
     return tuple((0, int(step), "") if step.isdigit() else (1, 0, step) for step in steps) or ((2, 0, ""),)
 
 
-def _compare_readings(before: Terms, after: Terms) -> Iterator[Change]:
+def _compare_readings(before: Terms, after: Terms, *, ignore_wording: bool) -> Iterator[Change]:
     for name, reading in after.readings.items():
         earlier = before.readings.get(name)
-        if earlier is None or earlier.words != reading.words:
+        if earlier is None or (earlier.words != reading.words and not ignore_wording):
             yield Change("reading", reading.clause, reading.words)
 
 
@@ -106,12 +109,14 @@ def _find_new_questions(before: Terms, after: Terms) -> Iterator[Change]:
             yield Change("question", blank.clause, f"{blank.question} {default}".strip())
 
 
-def _compare_duties(before: Terms, after: Terms) -> Iterator[Change]:
+def _compare_duties(before: Terms, after: Terms, *, ignore_wording: bool) -> Iterator[Change]:
     old, new = ({duty.name: duty for duty in terms.duties} for terms in (before, after))
     for name, duty in new.items():
         if name not in old:
             yield Change("duty-new", duty.clause, _duty_title(duty))
-        elif _strip_quotations(old[name]) != _strip_quotations(duty):
+            continue
+        earlier = old[name].model_copy(update={"title": duty.title}) if ignore_wording else old[name]
+        if _strip_quotations(earlier) != _strip_quotations(duty):
             yield Change("duty-other", duty.clause, _duty_title(duty))
     yield from (Change("duty-gone", duty.clause, _duty_title(duty)) for name, duty in old.items() if name not in new)
 

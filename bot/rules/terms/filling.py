@@ -24,12 +24,12 @@ def fill_problems(form: TermsForm, fill: Mapping[str, object]) -> Iterator[Probl
     for name, value in fill.items():
         path = ("fill", name)
         if name not in blanks:
-            yield Problem(path, "names no blank of these terms", name, near(name, blanks))
+            yield Problem(path, "is not a blank in this file", name, near(name, blanks))
         else:
             yield from (replace(one, path=path) for one in _unfit(form, blanks[name], value))
     held = [fill.get(one.seat.blank) for one in form.offices if isinstance(one.seat, BlankRef)]
     for one in {str(seat) for seat in held if seat is not None and held.count(seat) > 1}:
-        yield Problem(("fill",), "two offices need two seats", one)
+        yield Problem(("fill",), "two offices need two different roles", one)
 
 
 def _unfit(form: TermsForm, blank: BlankForm, value: object) -> Iterator[Problem]:
@@ -37,7 +37,7 @@ def _unfit(form: TermsForm, blank: BlankForm, value: object) -> Iterator[Problem
         yield from _unfit_number(blank, value, len(form.seats))
     elif blank.kind == "date":
         if filled_date(value) is None:
-            yield Problem((), "must be a day such as 2026-01-31", str(value)[:60])
+            yield Problem((), "must be a date such as 2026-01-31", str(value)[:60])
     elif not isinstance(value, str | int) or isinstance(value, bool) or not str(value).strip():
         yield Problem((), "must be text")
     elif (known := _known(form, blank)) is not None and value not in known[1]:
@@ -47,9 +47,9 @@ def _unfit(form: TermsForm, blank: BlankForm, value: object) -> Iterator[Problem
 def _known(form: TermsForm, blank: BlankForm) -> tuple[str, Sequence[str]] | None:
     """What can fill a blank that names something, after the words for what is nothing of the kind."""
     if blank.kind == "seat":
-        return "names no seat of these terms", [seat.id for seat in form.seats]
+        return "is not a role in this file", [seat.id for seat in form.seats]
     if blank.kind == "organisation":
-        return "names no organisation of these terms", [NO_ORGANISATION, *(one.id for one in form.organisations)]
+        return "is not an organisation in this file", [NO_ORGANISATION, *(one.id for one in form.organisations)]
     if blank.kind == "choice":
         answers = [one.name for one in blank.answers]
         return "must be one of: " + ", ".join(answers), answers
@@ -87,9 +87,9 @@ def confirmed(blank: Blank, form: BlankForm, most: int, *, plain: bool) -> Itera
     if form.confirms == "quorum" or plain:
         least = 1 if plain else blank.proposed
         if not least <= blank.value <= most:
-            yield Problem(path, f"must be from {least} to {most}, as the terms say", str(blank.value))
+            yield Problem(path, f"must be from {least} to {most}, as the clause requires", str(blank.value))
     elif blank.value != blank.proposed:
-        yield Problem(path, f"must be {blank.proposed}: that is what the terms make of it", str(blank.value))
+        yield Problem(path, f"must be {blank.proposed}, as the clause requires", str(blank.value))
 
 
 def filled(form: BlankForm, fill: Mapping[str, object]) -> FillValue | None:

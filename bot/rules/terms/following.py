@@ -48,7 +48,7 @@ def answer_faults(data: Mapping[str, Any]) -> tuple[Problem, ...]:
             path = ("blanks", at, "answers", number, "instead")
             ways = answer.get("instead") or {}
             nowhere = [way for way in ways if not isinstance(place_in(data, way.split(".")[:-1]), Mapping)]
-            found += [Problem(path, "leads to nothing in these terms", way) for way in nowhere]
+            found += [Problem(path, "does not match anything in this file", way) for way in nowhere]
             try:
                 read_terms(data, {blank["name"]: answer["name"]})
             except TermsError as error:

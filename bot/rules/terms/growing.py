@@ -56,7 +56,7 @@ def name_problems(whole: TermsForm, fill: Mapping[str, object]) -> Iterator[Prob
         often = Counter(ids)
         for name, ident in zip(names, ids, strict=True):
             if often[ident] > 1:
-                yield Problem(("fill", blank), "is here twice", name)
+                yield Problem(("fill", blank), "appears twice", name)
     if len(whole.seats) > MAX_SEATS:
         yield Problem(("seats",), f"has more than {MAX_SEATS} members", str(len(whole.seats)))
 
@@ -139,9 +139,7 @@ def growth_problems(form: TermsForm) -> Iterator[Problem]:
             yield Problem(path, "needs a blank of kind names", blank)
     for at, seat in enumerate(form.seats):
         if seat.number is not None and (seat.each is not None or seat.leads is not None):
-            yield Problem(
-                ("seats", at, "number"), "is of seats that are all alike: neither each nor leads goes with it"
-            )
+            yield Problem(("seats", at, "number"), "cannot be combined with each or leads")
     named = [*(one.seat for one in form.offices), *form.meetings.agenda.with_seats, *(one.owner for one in form.duties)]
     for name in several.keys() & {one for one in named if isinstance(one, str)}:
-        yield Problem(several[name], "can become several seats, so nothing else can name it", name)
+        yield Problem(several[name], "can become several roles, so other entries cannot refer to it", name)

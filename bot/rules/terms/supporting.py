@@ -60,7 +60,7 @@ def support_problems(form: TermsForm) -> Iterator[Problem]:
     if asked is not None and asked.kind not in form.meetings.kinds:
         known = form.meetings.kinds
         yield Problem(
-            ("meetings", "on_request", "kind"), "is not a kind of meeting", asked.kind, near(asked.kind, known)
+            ("meetings", "on_request", "kind"), "is not a type of meeting", asked.kind, near(asked.kind, known)
         )
 
 

@@ -91,8 +91,14 @@ class KnownPlaces:
         """Those that were perhaps meant: with all of these words in their title, or spelt nearly so."""
         words = set(folded(typed).split())
         names = [name for name in self._named if words and words <= set(name.split())]
+        known_words: dict[Place, set[str]] = {}
+        for name, places in self._named.items():
+            known_words.setdefault(next(iter(places)), set()).update(name.split())
+        matches = [next(iter(self._named[name])) for name in names]
+        # "GP lead" takes one word from the role's ID and one from its title.
+        matches += [place for place, known in known_words.items() if words and words <= known]
         close = near(folded(typed), self._named)
-        return tuple(dict.fromkeys(next(iter(self._named[name])) for name in (*names, *([close] if close else []))))
+        return tuple(dict.fromkeys((*matches, *([next(iter(self._named[close]))] if close else []))))
 
 
 def _called(terms: Terms) -> Iterator[tuple[str, Place]]:

@@ -32,6 +32,7 @@ SAID_ELSEWHERE = frozenset({"no-cases", "clause-without-case", "blank-open", "bl
 class DraftQuery:
     act: Act
     draft: str
+    channel: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,6 +64,8 @@ class DraftBrief:
     """What would be otherwise for a body that has terms already: kind, clause, and what."""
     parents: tuple[Body, ...] = ()
     """The bodies here that could stand above it."""
+    free_channel: str = ""
+    """The channel that the request came from, if no committee uses it."""
 
 
 def draft_brief(tx: Transaction, query: DraftQuery) -> DraftBrief | None:
@@ -84,6 +87,7 @@ def draft_brief(tx: Transaction, query: DraftQuery) -> DraftBrief | None:
         names={one.id: one.name for one in tx.people(named).values()},
         changes=changes_of(tx, draft, terms),
         parents=possible_parents(tx, draft.body or ""),
+        free_channel=query.channel if query.channel and tx.body_in_channel(query.channel) is None else "",
     )
 
 

@@ -20,7 +20,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import offices_of
 from bot.services.setup.blanks import told_blanks
 from bot.services.setup.checks import others, parties, terms_of, wanting
-from bot.services.setup.drafts import draft_of, terms_finding
+from bot.services.setup.drafts import ASKED, draft_of, terms_finding
 from bot.services.setup.offers import changes_of
 from bot.services.setup.people import ALL, first_days, told_days
 from storage.facts import Act, Body, Draft, DraftState
@@ -113,6 +113,15 @@ def _ask(tx: Transaction, draft: Draft, terms: Terms, person: str, more: dict[st
         "agreed": draft.agreed,
         **more,
     }
+    if more["state"] == DraftState.SUBMITTED.value:
+        parent = tx.body(str(draft.above.get("parent") or ""))
+        data |= {
+            "written": draft.terms,
+            "fill": draft.fill,
+            "from_questions": draft.source == ASKED,
+            "outside": [list(officers) for officers in draft.outside.items()],
+            "parent": parent.name if parent else draft.above.get("name"),
+        }
     key = f"activation-request:{draft.id}:{person}"
     tx.post("activation-request", body=draft.body or "", to=person, key=key, data=data, share=True)
 

@@ -51,6 +51,13 @@ def fill_blanks(tx: Transaction, command: FillBlanks) -> DraftSaved | FieldError
     return FieldErrors(errors=read) if read else saved(tx, draft, fill=fill)
 
 
+def list_defaults(draft: Draft, terms: Terms) -> dict[str, str]:
+    """Return answers for the open blanks that need not be asked: calculated numbers, and the name in the title."""
+    defaults = {blank.name: str(blank.proposed) for blank in terms.open_blanks if blank.proposed is not None}
+    titles = [blank.name for blank in terms.open_blanks if blank.clause == "title" and blank.kind == "text"]
+    return defaults | ({titles[0]: draft.name} if len(titles) == 1 and draft.name else {})
+
+
 def _blanks(draft: Draft) -> list[dict[str, Any]]:
     blanks: Any = draft.terms.get("blanks") or []
     return list(blanks)

@@ -181,11 +181,15 @@ def choose_terms(tx: Transaction, command: ChooseTerms) -> DraftSaved | FieldErr
 
 
 def keep_answers(tx: Transaction, command: ChooseTerms) -> DraftSaved | Refusal:
-    """Keep the first answers unchecked, without their channel: whoever has to see to that first loses none of them."""
+    """Save the first step unchecked, so that nothing is lost while the author invites Quorate to the channel.
+
+    The channel is saved only while the draft has no rules, because it cannot be submitted until this step passes.
+    """
     draft = draft_of(tx, command.draft, command.act.person)
     if isinstance(draft, Refusal) or draft.body is not None:
         return draft if isinstance(draft, Refusal) else DraftSaved(draft=draft.id)
     named = {"name": beginning(clean_text(command.name), NAME_LIMIT), "key": command.key.strip()[:KEY_LIMIT]}
+    named |= {} if draft.terms or draft.channel else {"channel": command.channel}
     return saved(tx, draft, source=command.source, language=command.language, **named)
 
 

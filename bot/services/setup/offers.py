@@ -74,8 +74,9 @@ def renewed(terms: Terms, newer: Mapping[str, Any]) -> Terms:
 
 
 def told_changes(before: Terms, after: Terms) -> list[list[str]]:
-    """[kind, clause, what] of all that is otherwise, as a message carries it."""
-    return [list(map(str, one)) for one in changes(before, after)]
+    """Return [kind, clause, what] for each difference. Rewording the shipped explanations changes no rule."""
+    is_shipped = after.id in SHIPPED and as_written(after)[0] == _shipped(after.id)[0]
+    return [list(map(str, change)) for change in changes(before, after, ignore_wording=is_shipped)]
 
 
 def changes_of(tx: Transaction, draft: Draft, terms: Terms | None) -> list[list[str]]:

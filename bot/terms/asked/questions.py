@@ -42,7 +42,7 @@ SUM = "money_from"
 USUAL: Mapping[str, str] = {
     "quorum": "majority",
     "vote": "majority",
-    "money": "two-thirds",
+    "money": SAME,
     "tie": "casting",
     "between": "7",
     "notice": "7",

@@ -1,32 +1,32 @@
 ### The command line.
 
-## Explained
+## quorate explain
 
 case-heading = { $name } (achos { $number })
 case-of = { $body }: { $source }
-case-facts = Y ffeithiau
-case-found = Pam
+case-facts = Ffeithiau
+case-found = Rhesymau
 case-result = Canlyniad: { $result }.
-case-agrees = Dyma’r hyn y mae’r achos yn ei ddisgwyl.
-case-differs = Mae’r achos yn disgwyl fel arall: { $told }.
+case-agrees = Dyma’r canlyniad disgwyliedig.
+case-differs = Nid dyma’r canlyniad disgwyliedig: { $told }.
 case-difference = { $key }: disgwylid { $expected }, cafwyd { $got }
-case-missing = { $file }: nid oes achos “{ $case }”; mae yn y ffeil { $count }, wrth enw neu wrth rif.
+case-missing = { $file }: nid oes achos “{ $case }”. Rhowch enw achos, neu rif rhwng 1 a { $count }.
 case-missing-near = { $file }: nid oes achos “{ $case }”. Ai “{ $near }” oedd gennych mewn golwg?
 case-several = { $file }: gallai “{ $case }” fod yn sawl achos: { $cases }.
 case-open = Ar agor i bleidleisio o { MEDDAL($opened) } hyd { MEDDAL($closed) }
-case-attempt = Nifer y troeon y mae’r mater yn cael ei benderfynu, gan gynnwys y tro hwn: { $attempt }
-case-decided-by = Penderfynwyd gan un yn unig: { $seat }
+case-attempt = Ymgais: { $attempt }
+case-decided-by = Penderfyniad brys y cadeirydd: { $seat }
 case-vacant = Gwag: { $seats }
-case-doubled = Yn nwylo rhywun sy’n cyfrif mewn sedd arall: { $seats }
-case-present = Yn yr ystafell: { $seats }
+case-doubled = Wedi’i llenwi gan rywun sy’n cyfrif eisoes mewn rôl arall: { $seats }
+case-present = Yn bresennol: { $seats }
 case-acting = Â rhywun yno yn lle’r aelod ({ $alternate }): { $seats }
 case-not-notified = Â rhywun yno yn lle’r aelod heb roi gwybod ymlaen llaw ({ $alternate }): { $seats }
 case-presiding = Yn y gadair: { $seats }
 case-stands-in = Yn y gadair, yn lle’r person arferol ({ $chair }): { $seats }
-case-recused = Gwrthdaro buddiannau, yn ôl dyfarniad: { $seats }
-case-unruled = Wedi datgan buddiant, heb ddyfarniad eto: { $seats }
+case-recused = Wedi’u hatal oherwydd buddiant: { $seats }
+case-unruled = Wedi datgan buddiant, yn aros am ddyfarniad: { $seats }
 case-lacks-authority = Angen awdurdod cyn cytuno: { $seats }
-case-position = Ysgrifennodd { $organisation } ymlaen llaw: { $choice }
+case-position = Safbwynt ysgrifenedig { $organisation }: { $choice }
 case-objected = { $count ->
     [0] Gofynnwyd i’r aelodau a oeddent yn cytuno, ac ni wrthwynebodd neb
    *[other] Gofynnwyd i’r aelodau a oeddent yn cytuno, a gwrthwynebodd y rhain: { $seats }
@@ -48,12 +48,12 @@ case-ratified = { $answer ->
     [yes] Mae’r cyfarfod nesaf wedi’i gadarnhau
    *[other] Mae’r cyfarfod nesaf wedi gwrthod ei gadarnhau
  }
-case-act = Gweithred: { $act }, gan { $by }
+case-act = Cam: { $act } ({ $by })
 case-meeting-kind = Math o gyfarfod: { $kind }
 case-given = Rhoddwyd hysbysiad: { $moment }
 case-held = Cynhelir: { $moment }
 case-notice-sum = Wedi’i gyfrif o { MEDDAL($counted_from) }: { $days ->
-    [one] un diwrnod
+    [one] 1 diwrnod
     [two] { $days } ddiwrnod
    *[other] { $days } diwrnod
  }{ $count ->
@@ -66,65 +66,62 @@ case-span = O { MEDDAL($first) } hyd { MEDDAL($last) }
 case-adopted = Mabwysiadwyd y cylch gorchwyl: { $day }
 case-chair-since = Mae’r { $chair } yn y swydd ers { $day }
 case-due = { $duty }: erbyn diwedd { $day }{ $cited }
-case-lapsed = Wedi’u gadael allan am golli gormod: { $seats }
+case-lapsed = Heb eu cyfrif ar ôl absenoldeb cyson: { $seats }
 
-## Adopt
+## quorate adopt
 
 adopt-done = { $key }: mabwysiadwyd
-adopt-there = { $key }: mae yma eisoes, ac yn aros fel y mae
-adopt-none = Ni fabwysiadwyd dim. Cywirwch hyn yn y ffeil, a rhedwch y gorchymyn eto.
+adopt-there = { $key }: yn bodoli eisoes, heb ei newid
+adopt-none = Nid oes dim wedi’i fabwysiadu. Cywirwch y ffeil a rhedwch y gorchymyn eto.
 adopt-team = Nid dynodydd man gwaith yw --team “{ $team }”: mae’n dechrau â T, fel T0123ABCD. Mae yng nghyfeiriad Slack mewn porwr, ar ôl /client/
+adopt-workbook = { $file }: llyfr gwaith gwag wedi’i greu. Llenwch ef, yna rhedwch y gorchymyn eto heb --workbook.
+adopt-workbook-there = { $file }: yn bodoli eisoes, heb ei newid
+adopt-workbook-unnamed = Nid oes pwyllgor yn y ffeil hon yn enwi llyfr gwaith. Ysgrifennwch earlier: ENW.xlsx o dan un ohonynt.
 
-## Empty workbook
-
-adopt-workbook = { $file }: mae’r llyfr gwaith gwag yno. Llenwch ef, a rhedwch y gorchymyn eto heb --workbook.
-adopt-workbook-there = { $file }: mae yno eisoes, ac yn aros fel y mae
-adopt-workbook-unnamed = Nid oes corff yn y ffeil hon yn enwi llyfr gwaith. Ysgrifennwch earlier: ENW.xlsx o dan un ohonynt.
-
-## Erase
+## quorate erase
 
 erased = Dilëwyd o gofnod { $body }, mewn { $places ->
-    [one] un lle
+    [one] 1 lle
    *[other] { $places } lle
 }. Mae’r rheswm yn aros ar y cofnod.
-replay-no-body = Nid oes corff “{ $body }” yn y gronfa ddata hon.
+replay-no-body = Nid oes pwyllgor “{ $body }” yn y gronfa ddata hon.
 
-## Publish
+## quorate publish
 
-publish-not-yet = Nid yw { $body } wedi dweud y caiff ei benderfyniadau eu cyhoeddi. Y cadeirydd neu’r ysgrifenyddiaeth sy’n gwneud hynny yn Slack, gyda /quorate publish.
+publish-not-yet = Nid yw { $body } wedi dewis cyhoeddi. Gall y Cadeirydd neu’r ysgrifennydd wneud hynny yn Slack gyda /quorate publish.
 site-home = Penderfyniadau
 site-other = Cymraeg
 site-skip = Neidio i’r cynnwys
-site-votes = O blaid { $for }, yn erbyn { $against }, ymatal { $abstained }, dim ateb { $silent }. Roedd angen { $needed } o { $base }.
+site-votes = { $for } o blaid, { $against } yn erbyn, { $abstained } yn ymatal, { $silent } heb bleidleisio (angen { $needed } o { $base }).
 
-## Records
+## quorate verify and export
 
 verified-before = { $count ->
-    [one] Cofnodwyd un penderfyniad cyn Quorate. Mae’n aros fel y’i hysgrifennwyd, ac ni chaiff ei gyfrif eto.
-   *[other] Cofnodwyd { $count } penderfyniad cyn Quorate. Maent yn aros fel y’u hysgrifennwyd, ac ni chânt eu cyfrif eto.
+    [one] Cofnodwyd un penderfyniad cyn Quorate. Mae wedi’i gadw fel y cafodd ei fewnforio, heb ei ailgyfrif.
+   *[other] Cofnodwyd { $count } penderfyniad cyn Quorate. Maent wedi’u cadw fel y cawsant eu mewnforio, heb eu hailgyfrif.
  }
-exported = Mae { $file } wedi’i ysgrifennu. Mae’n enwi pobl a sut y gwnaethant bleidleisio: rhowch ef i archwilydd yn unig.
+exported = Wedi creu { $file }. Mae’n enwi pobl ac yn dangos eu pleidleisiau, felly rhowch y ffeil i archwilydd yn unig.
 no-such-folder = Nid oes ffolder { $folder }.
 
-## Replay
+## quorate replay
 
 replay-heading = Penderfyniadau’r gorffennol o dan y drafft: { $title } ({ $source })
-replay-blanks = Bylchau y mae’r drafft yn eu gadael ar agor: { $blanks }
-replay-cannot = Fel yr oedd: { $result }. Ni all y drafft ei benderfynu: { $why }
-replay-result = Fel yr oedd: { $then }. Fel y byddai: { $now }.
+replay-blanks = Bylchau heb eu llenwi yn y drafft: { $blanks }
+replay-cannot = Ar y cofnod: { $result }. Ni all y drafft ei benderfynu: { $why }
+replay-result = Ar y cofnod: { $then }. O dan y drafft: { $now }.
 replay-quorum = Cworwm: { $then }; byddai’n { $now }.
 replay-present = Wedi’u cyfrif tuag at y cworwm: { $then }; byddai’n { $now }.
 replay-needed = Pleidleisiau o blaid sydd eu hangen: { $then }; byddai’n { $now }.
-replay-base = Cymerir y gyfran o: { $then }; byddai’n { $now }.
+replay-base = Cyfanswm ar gyfer y mwyafrif: { $then }; byddai’n { $now }.
 replay-for = Pleidleisiau o blaid: { $then }; byddai’n { $now }.
 replay-against = Pleidleisiau yn erbyn: { $then }; byddai’n { $now }.
-replay-none = dim rhif
+replay-none = dim
 replay-secret = { $count ->
-    [one] Nid yw un arall yma: nid yw ei gylch gorchwyl byth yn dangos sut pleidleisiodd neb.
-   *[other] Nid yw { $count } arall yma: nid yw eu cylch gorchwyl byth yn dangos sut pleidleisiodd neb.
+    [one] Mae 1 arall wedi’i hepgor am fod y pleidleisiau’n gudd.
+   *[other] Mae { $count } arall wedi’u hepgor am fod y pleidleisiau’n gudd.
 }
 replay-summary = { $count ->
-    [0] Nid yw’r corff wedi penderfynu dim eto.
+    [0] Nid yw’r pwyllgor wedi penderfynu dim eto.
     [one] Un penderfyniad yn y gorffennol, a { $differ ->
         [0] byddai yr un fath.
        *[other] byddai’n wahanol.
@@ -136,18 +133,18 @@ replay-summary = { $count ->
      }
  }
 
-## Whatif
+## quorate whatif
 
 whatif-heading = Beth pe bai: { $ref }
-whatif-as-it-is = Fel y mae: { $result }.
-whatif-if = Pe bai fel hyn:
+whatif-as-it-is = Y canlyniad presennol: { $result }.
+whatif-if = Gyda’r newidiadau hyn:
 whatif-alone = Pe bai’r rhain yr unig bleidleisiau:
 whatif-no-ballot = dim pleidlais
-whatif-recused = gwrthdaro buddiannau, yn ôl dyfarniad: { $seats }
-whatif-secret = Mae pleidleisiau pobl ar { $ref } yn gyfrinachol nes iddo gau, neu am byth os yw’r cylch gorchwyl yn dweud hynny; felly hefyd yr hyn sy’n dilyn ohonynt. Ychwanegwch --alone i gyfrif dim ond y pleidleisiau a roddwch chi.
+whatif-recused = wedi’u hatal oherwydd buddiant: { $seats }
+whatif-secret = Mae’r pleidleisiau ar { $ref } yn gudd, felly nid oes modd dangos canlyniad. Ychwanegwch --alone i gyfrif dim ond y pleidleisiau a roddwch chi.
 whatif-no-decision = Nid yw “{ $name }” yn ymwneud â phenderfyniad, felly nid oes neb yn pleidleisio yno.
-whatif-unclear = Ni ellir darllen “{ $word }”: ysgrifennwch sedd, =, ac un o’r rhain: { $choices }; er enghraifft lead=for.
-whatif-unclear-near = Ni ellir darllen “{ $word }”: ysgrifennwch sedd, =, ac un o’r rhain: { $choices }. Ai “{ $near }” oedd gennych mewn golwg?
+whatif-unclear = Ni ellir darllen “{ $word }”: ysgrifennwch rôl, =, ac un o’r rhain: { $choices }; er enghraifft lead=for.
+whatif-unclear-near = Ni ellir darllen “{ $word }”: ysgrifennwch rôl, =, ac un o’r rhain: { $choices }. Ai “{ $near }” oedd gennych mewn golwg?
 whatif-twice = Mae dwy bleidlais yma ar gyfer “{ $seat }”: rhowch un.
-whatif-no-seat = Nid yw “{ $seat }” yn sedd yn y corff hwn: { $body }.
-whatif-no-seat-near = Nid yw “{ $seat }” yn sedd yn y corff hwn: { $body }. Ai “{ $near }” oedd gennych mewn golwg?
+whatif-no-seat = Nid yw “{ $seat }” yn rôl yn y pwyllgor hwn: { $body }.
+whatif-no-seat-near = Nid yw “{ $seat }” yn rôl yn y pwyllgor hwn: { $body }. Ai “{ $near }” oedd gennych mewn golwg?

@@ -1,4 +1,4 @@
-### Problems in a terms file, and the linter's remarks.
+### Problems in a file of terms of reference, and the linter's remarks.
 
 lint-place = { $name }:{ $line }: { $grade }: { $said }
 lint-place-all = { $name }: { $grade }: { $said }
@@ -7,35 +7,35 @@ lint-warning = rhybudd
 lint-note = nodyn
 lint-why = Pam y mae’n bwysig: { $said }
 lint-mend = Beth i’w wneud: { $said }
-lint-clean = { $name }: dim sylwadau.
+lint-clean = { $name }: dim problemau.
 lint-summary = { $name }: { $errors ->
     [0] dim gwallau
-    [one] un gwall
+    [one] 1 gwall
     [two] { $errors } wall
    *[other] { $errors } gwall
  }, { $warnings ->
     [0] dim rhybuddion
-    [one] un rhybudd
+    [one] 1 rhybudd
    *[other] { $warnings } rhybudd
  }.
 lint-one-at-a-time = mae’n cynnwys cylch gorchwyl, nid achosion: mae lint yn darllen un cylch gorchwyl ar y tro
-lint-fill-unclear = Ni ellir darllen “{ $word }”: ysgrifennwch enw bwlch, =, a’i werth, er enghraifft quorum=7.
+lint-fill-unclear = Ysgrifennwch --fill fel ENW=GWERTH, er enghraifft quorum=7. Nid yw “{ $word }” ar y ffurf honno.
 lint-malformed = { $problem }
-    .why = Dim ond cylch gorchwyl yn y ffurf y mae Quorate yn ei darllen all gael ei ddefnyddio, felly nid edrychwyd ar ddim arall.
-    .mend = Cywirwch y llinell. Mae “quorate schema” yn argraffu’r ffurf, a gall golygydd sy’n ei hadnabod gwblhau pob allwedd.
+    .why = Ni all Quorate ddarllen y ffeil, felly nid oes dim arall wedi’i wirio.
+    .mend = Cywirwch y llinell. Mae “quorate schema” yn argraffu sgema y gall eich golygydd ei ddefnyddio i gwblhau allweddi.
 lint-share-without-base = Mae’r rheol yn gofyn am gyfran o “{ $count }” ({ $share }), heb ddweud o beth.
     .why = Mae tri chwarter yr aelodau, y rhai sy’n bresennol a’r pleidleisiau a fwriwyd yn dri rhif gwahanol.
-    .mend = Ychwanegwch “of”: eligible (aelodau sy’n cael pleidleisio), present, votes_cast, neu set arall y mae’r ffurf yn ei hadnabod.
-lint-blank-needed = Mae’r bwlch “{ $blank }” ar agor, ac mae penderfyniadau’n dibynnu arno: { $question }
-    .why = Hyd nes y caiff ei lenwi, ni ellir penderfynu dim: ni fyddai canlyniad i unrhyw bleidlais.
-    .mend = Gadewch i’r corff ei lenwi wrth fabwysiadu’r cylch gorchwyl; i roi cynnig ar werth nawr, ychwanegwch --fill { $blank }=….
-lint-blank-open = Mae’r bwlch “{ $blank }” ar agor: { $question }
-    .why = Ni all corff fabwysiadu cylch gorchwyl tra bo cwestiwn ynddo heb ateb.
-    .mend = Gadewch i’r corff ei lenwi wrth fabwysiadu’r cylch gorchwyl; i roi cynnig ar werth nawr, ychwanegwch --fill { $blank }=….
+    .mend = Ychwanegwch “of”, er enghraifft eligible (aelodau sy’n cael pleidleisio), present neu votes_cast.
+lint-blank-needed = Mae’r bwlch “{ $blank }” yn wag, ac mae penderfyniadau’n dibynnu arno: { $question }
+    .why = Nid oes modd penderfynu dim nes ei lenwi.
+    .mend = Llenwch y bwlch wrth sefydlu’r pwyllgor. I roi cynnig ar werth nawr, ychwanegwch --fill { $blank }=….
+lint-blank-open = Mae’r bwlch “{ $blank }” yn wag: { $question }
+    .why = Nid oes modd sefydlu pwyllgor nes bod ateb i bob cwestiwn.
+    .mend = Llenwch y bwlch wrth sefydlu’r pwyllgor. I roi cynnig ar werth nawr, ychwanegwch --fill { $blank }=….
 lint-blank-in-words = Mae bwlch o hyd yng ngeiriau’r cymal: “{ $found }”.
     .why = Ni fydd neb yn cael cais am yr hyn sydd ar goll, am nad yw’r cylch gorchwyl yn ei restru fel bwlch.
     .mend = Ychwanegwch gofnod o dan “blanks” gyda’r cymal hwn a’r cwestiwn sy’n ei lenwi, neu ysgrifennwch y geiriau’n llawn.
-lint-half-is-not-more = Mae’r geiriau’n dweud “{ $words }”, ond mae union hanner yn ddigon i’r rheol (o: { $base }).
+lint-half-is-not-more = Mae’r cymal yn dweud “{ $words }”, ond mae union hanner yn ddigon i’r rheol (o: { $base }).
     .why = Gydag eilrif o bleidleisiau, byddai cynnig yn cael ei dderbyn gyda chynifer o blaid ag yn erbyn. Mwy na hanner yw mwyafrif.
     .mend = Ysgrifennwch more_than: 1/2 yn lle at_least: 1/2.
 lint-half-carries = Mae union hanner y pleidleisiau’n ddigon i’w dderbyn (o: { $base }).
@@ -45,44 +45,44 @@ lint-words-differ = Mae’r geiriau’n dweud “{ $words }”, a’r rheol yn d
     [at_least] o leiaf
    *[other] mwy na
  }: { $share }.
-    .why = Mae’r ddau’n wahanol pan fydd y rhif yn union ar y llinell: byddai’r cynnig yn cael ei dderbyn gan un, a’i wrthod gan y llall.
+    .why = Maent yn rhoi canlyniadau gwahanol pan fydd y cyfrif yn union ar y trothwy.
     .mend = Ysgrifennwch { $rule ->
     [at_least] more_than
    *[other] at_least
  } yn y rheol, neu cywirwch y geiriau.
-lint-share-differs = Mae’r geiriau’n dweud “{ $words }”, a’r rheol yn dweud: { $share }.
-    .why = Y geiriau y mae pobl yn eu darllen, ond y rheol sy’n cyfrif: byddai pleidlais neu gyfarfod yn gorffen yn wahanol i’r disgwyl.
-    .mend = Ysgrifennwch yn y rheol y gyfran sydd yn y geiriau, neu cywirwch y geiriau.
-lint-days-differ = Mae’r geiriau’n dweud “{ $words }”. Nifer y dyddiau sy’n cael eu cyfrif: { $days }.
-    .why = Byddai pobl sy’n cadw at y geiriau yn hwyr, neu’n clywed bod rhywbeth yn hwyr pan nad yw.
-    .mend = Ysgrifennwch yn y cylch gorchwyl y nifer o ddyddiau sydd yn y geiriau, neu cywirwch y geiriau.
-lint-class-unreached = Ni all neb agor penderfyniad o’r dosbarth “{ $class }”.
-    .why = Nid oes neb yn y corff hwn yn cael agor un mewn unrhyw ffordd, felly ni ellir byth ddefnyddio’r dosbarth na’i fwyafrif.
-    .mend = Caniatewch ffordd o’i agor, ac enwch o dan opened_by rywun sydd gan y corff; neu dilëwch y dosbarth.
+lint-share-differs = Mae’r cymal yn dweud “{ $words }”, ond mae’r rheol yn dweud: { $share }.
+    .why = Mae aelodau’n darllen y cymal, ond mae Quorate yn dilyn y rheol. Gallai canlyniad eu synnu.
+    .mend = Defnyddiwch yr un gyfran yn y rheol a’r cymal.
+lint-days-differ = Mae’r cymal yn dweud “{ $words }”. Nifer y dyddiau yn y rheol: { $days }.
+    .why = Gallai pobl sy’n dilyn y cymal fethu dyddiad cau, neu gael eu hatgoffa’n rhy gynnar.
+    .mend = Defnyddiwch yr un nifer o ddyddiau yn y rheol a’r cymal.
+lint-class-unreached = Ni all neb ddechrau penderfyniad o’r dosbarth “{ $class }”.
+    .why = Nid oes modd defnyddio’r dosbarth na’i fwyafrif.
+    .mend = Caniatewch ffordd o’i agor, ac enwch o dan opened_by rywun sydd gan y pwyllgor; neu dilëwch y dosbarth.
 lint-channel-rule-unused = Mae gan “{ $class }” reol ei hun ar gyfer ffordd o benderfynu heb bleidlais ({ $channel }).
     .why = Mae’r rheol yn edrych fel amddiffyniad, ond nid yw byth yn berthnasol.
     .mend = Caniatewch y ffordd honno o benderfynu, neu dilëwch y rheol.
-lint-counts-nobody = Mae’r rheol hon yn cyfrif “{ $count }” ymhlith seddi nad ydynt yn y cylch gorchwyl.
-    .why = Nid yw byth yn cyfrif neb, felly mae’r hyn y mae’n ei ofyn naill ai byth neu bob amser yn cael ei fodloni.
-    .mend = Cywirwch y seddi, y dosbarthiadau, y swydd neu’r sefydliadau o dan “who”.
-lint-seat-class-unused = Nid oes rheol yn enwi’r dosbarth o seddi “{ $class }” ({ $seats }).
+lint-counts-nobody = Mae’r rheol hon yn cyfrif “{ $count }” ymhlith rolau nad ydynt yn y cylch gorchwyl.
+    .why = Mae’r cyfrif bob amser yn 0, felly mae’r rheol naill ai bob amser neu byth yn cael ei bodloni.
+    .mend = Cywirwch y cofnodion o dan “who”.
+lint-seat-class-unused = Nid oes rheol yn enwi’r dosbarth o rolau “{ $class }” ({ $seats }).
     .why = Nid yw dosbarth heb reol amdano’n newid dim: efallai fod amod wedi’i anghofio.
-    .mend = Enwch ef yn y cworwm neu mewn pleidlais, neu gadewch y seddi hyn yn y dosbarth cyffredin.
-lint-organisation-unused = Nid oes sedd gan y sefydliad “{ $organisation }”.
+    .mend = Enwch ef yn y cworwm neu mewn pleidlais, neu gadewch y rolau hyn yn y dosbarth cyffredin.
+lint-organisation-unused = Nid oes rôl gan y sefydliad “{ $organisation }”.
     .why = Ni all neb siarad na phleidleisio drosto.
-    .mend = Rhowch sedd iddo, neu dilëwch ef.
-lint-organisation-voteless = Nid oes pleidlais gan unrhyw sedd o’r sefydliad “{ $organisation }”.
+    .mend = Rhowch rôl iddo, neu dilëwch ef.
+lint-organisation-voteless = Nid oes pleidlais gan unrhyw rôl o’r sefydliad “{ $organisation }”.
     .why = Lle mae’n rhaid i un o bob sefydliad fod yno, neu gytuno, nid yw hwn yn cael ei gyfrif: mae’r lleill yn penderfynu hebddo.
-    .mend = Rhowch bleidlais i un o’i seddi, oni bai na ddylai’r sefydliad gael un o gwbl.
-lint-alternates-missing = Mae’r geiriau’n sôn am “{ $words }”, ac nid yw’r cylch gorchwyl yn darparu ar gyfer neb i weithredu yn lle aelod.
-    .why = Ni fyddai unrhyw un sy’n gweithredu yn lle aelod absennol yn cyfrif tuag at gworwm nac yn pleidleisio.
+    .mend = Rhowch bleidlais i un o’i rolau, oni bai na ddylai’r sefydliad gael un o gwbl.
+lint-alternates-missing = Mae’r cymal yn sôn am “{ $words }”, ond nid oes rheol yn caniatáu dirprwyon.
+    .why = Ni allai dirprwy bleidleisio na chyfrif tuag at y cworwm.
     .mend = Ychwanegwch “alternates”, gyda’r cymal, a dywedwch a oes angen rhybudd ohonynt.
 lint-alternate-demanded = Mae’r cylch gorchwyl am i bob aelod gael { $alternate } (“{ $words }”), ac { $count ->
-    [one] mae un sedd
-   *[other] mae { $count } sedd
+    [one] mae un rôl
+   *[other] mae { $count } rôl
  } heb neb wedi’i enwi: { $seats }.
     .why = Nid yw aelod sydd i ffwrdd heb un yn cyfrif tuag at gworwm nac mewn pleidlais.
-    .mend = Enwch nhw pan fydd y corff yn mabwysiadu’r cylch gorchwyl; gellir rhoi’r rhai a enwyd eisoes gyda --alternates.
+    .mend = Enwch nhw ar ôl sefydlu’r pwyllgor. Rhestrwch y rolau sydd ag un eisoes gyda --alternates.
 lint-no-summer-time = Nid oes amser haf gan “{ $zone }”.
     .why = Rhwng mis Mawrth a mis Hydref mae pob dyddiad cau awr yn hwyrach na’r cloc ar y wal.
     .mend = Ysgrifennwch Europe/London.
@@ -90,22 +90,22 @@ lint-meetings-uncalled = Gellir penderfynu mewn cyfarfod, ond ni all neb alw un.
     .why = Heb fath o gyfarfod ni ellir rhoi cyfarfod yn Quorate, ac ni ellir penderfynu dim mewn un.
     .mend = Enwch fath o gyfarfod o dan “meetings”, “kinds”, fel ordinary, gyda phwy sy’n ei alw (called_by) a’r dyddiau o rybudd.
 lint-veto-unused = Ni ellir rhoi feto ar ddim.
-    .why = Dim ond penderfyniadau sydd angen llofnod sy’n aros am y corff arall, ac nid oes yr un.
+    .why = Dim ond i benderfyniadau sydd angen llofnod y mae feto’n berthnasol, ac nid oes yr un.
     .mend = Ysgrifennwch needs_signature: true ym mhob dosbarth y caiff roi feto arno.
 lint-fallback-for-all = Heb gworwm, un rheol sy’n penderfynu pob math o fater.
     .why = Mae’r rheol wrth gefn yn disodli rheol pob dosbarth, hyd yn oed mwyafrif mwy.
     .mend = Rhowch gworwm ar wahân i ddosbarth sydd angen mwy.
-lint-title-twice = Mae gan ddwy sedd yr un teitl: “{ $title }”.
-    .why = Mae negeseuon a rhestrau’n enwi seddi yn ôl eu teitl, felly ni all neb wahaniaethu rhwng y ddwy.
+lint-title-twice = Mae gan ddwy rôl yr un teitl: “{ $title }”.
+    .why = Mae negeseuon a rhestrau’n enwi rolau yn ôl eu teitl, felly ni all neb wahaniaethu rhwng y ddwy.
     .mend = Rhowch deitl gwahanol i bob un, er enghraifft y lle neu’r grŵp y mae’n ei gynrychioli.
 lint-offices-together = Yr un sefydliad, { $organisation }, sydd â dwy swydd y mae’r cylch gorchwyl am i wahanol sefydliadau eu dal.
     .why = Mae’r sefydliadau wedi cytuno na fydd gan yr un ohonynt y ddwy.
-    .mend = Rhowch un o’r ddwy swydd i sedd o sefydliad arall.
-lint-no-cases = Nid oes achosion i wirio’r cylch gorchwyl hwn.
-    .why = Mae achos yn dweud mewn un frawddeg beth ddylai’r cylch gorchwyl ei wneud mewn sefyllfa. Heb achosion, nid oes neb wedi’i wirio.
-    .mend = Ysgrifennwch ffeil o achosion, islaw, ar ac uwchlaw pob llinell, ac enwch hi ar ôl y cylch gorchwyl: quorate lint TERMS CASES.
-lint-clause-without-case = Nid oes achos yn dangos beth mae’r cymal hwn yn ei wneud.
-    .why = Nid oes neb wedi ysgrifennu beth ddylai ei wneud mewn sefyllfa, felly gallai fod gwall ynddo heb i neb sylwi.
+    .mend = Rhowch un o’r ddwy swydd i rôl o sefydliad arall.
+lint-no-cases = Nid oes achosion prawf ar gyfer y cylch gorchwyl hwn.
+    .why = Mae achos yn nodi’r canlyniad disgwyliedig mewn un sefyllfa. Heb achosion, nid yw’r rheolau wedi’u profi.
+    .mend = Ysgrifennwch achosion islaw, ar ac uwchlaw pob trothwy, yna rhedwch: quorate lint TERMS CASES.
+lint-clause-without-case = Nid oes achos yn profi’r cymal hwn.
+    .why = Gallai fod gwall ynddo heb i neb sylwi.
     .mend = Ychwanegwch achos o dan y cymal hwn, neu un sy’n ei ddyfynnu.
 lint-quorum-never-met = Nid oes cworwm hyd yn oed pan ddaw pawb: byddai { $present } yn cyfrif, ac mae angen { $needed }.
     .why = Ni ellir byth benderfynu dim ({ $class }).
@@ -116,10 +116,7 @@ lint-never-carried = Ni fyddai hyd yn oed pob pleidlais sydd ({ $for } o blaid) 
    *[other] Mae’r rheol yn gofyn am { $needed } o bleidleisiau ac ni ellir ei bodloni
  } drwy unrhyw bleidlais bosibl.
     .mend = Gostyngwch y rhif, neu cywirwch y sylfaen y cymerir y gyfran ohoni.
-lint-quorum-too-small = Mae { $present ->
-    [one] un aelod
-   *[other] { $present } aelod
- } yn ddigon ar gyfer cworwm, ond yn rhy ychydig i dderbyn cynnig ({ $class }): { $needed ->
+lint-quorum-too-small = Mae cworwm o { $present } yn rhy fach i dderbyn cynnig ({ $class }): { $needed ->
     [0] ni fyddai pob un ohonynt o blaid yn ddigon
    *[other] mae angen { $needed } o bleidleisiau o blaid
  }.
@@ -131,7 +128,7 @@ lint-quorum-too-small = Mae { $present ->
     [0] Cymerwch y gyfran o’r pleidleisiau a roddwyd, neu codwch y cworwm.
    *[other] Codwch y cworwm i { $enough }, neu cymerwch y gyfran o’r rhai sy’n bresennol neu o’r pleidleisiau a roddwyd.
  }
-lint-against-carries = Mae un bleidlais arall yn erbyn yn derbyn yr hyn a wrthodwyd ({ $class }): gyda { $for } o blaid, { $against } yn erbyn, mae’n cael ei wrthod; pan fydd { $seat } yn pleidleisio yn erbyn hefyd, mae’n cael ei dderbyn.
+lint-against-carries = Gall pleidlais arall yn erbyn beri derbyn cynnig ({ $class }). Mae’n methu gyda { $for } o blaid, { $against } yn erbyn, ond mae’n cael ei dderbyn os bydd { $seat } hefyd yn pleidleisio yn erbyn.
     .why = Byddai rhaid i aelodau sy’n erbyn cynnig bleidleisio o’i blaid, neu gadw draw.
     .mend = Cyfrifwch y pleidleisiau o blaid, a gofynnwch am ddigon ohonynt, yn lle cyfrif pawb sy’n pleidleisio.
 lint-against-takes-part = Gall pleidlais yn erbyn dderbyn cynnig ({ $class }): gyda { $for } o blaid, { $against ->
@@ -145,21 +142,21 @@ lint-against-makes-quorum = Gall pleidlais yn erbyn dderbyn cynnig ({ $class }):
    *[other] { $against }
  } yn erbyn, nid oes cworwm; pan ddaw { $seat } a phleidleisio yn erbyn, mae cworwm, ac mae’r cynnig yn cael ei dderbyn.
     .why = Mae aelodau sy’n erbyn yn gwneud yn well drwy gadw draw na thrwy bleidleisio, ac efallai nad ydynt yn gwybod hynny.
-    .mend = Gofynnwch am hyn a hyn o bleidleisiau o blaid, heblaw’r cworwm; neu rhowch wybod i’r corff mai felly y mae’r rheol.
-lint-presence-carries = Mae un person arall yno, nad yw’n pleidleisio, yn derbyn yr hyn a wrthodwyd ({ $class }): { $for } o blaid, { $against } yn erbyn, a daw { $seat } i mewn.
+    .mend = Gofynnwch am hyn a hyn o bleidleisiau o blaid, heblaw’r cworwm; neu rhowch wybod i’r pwyllgor mai felly y mae’r rheol.
+lint-presence-carries = Gall bod yn bresennol heb bleidleisio beri derbyn cynnig ({ $class }). Mae’n methu gyda { $for } o blaid, { $against } yn erbyn, oni bai bod { $seat } hefyd yn bresennol.
     .why = Pleidleisiau ddylai benderfynu, nid pwy arall sydd yn yr ystafell.
-    .mend = Cyfrifwch bleidleisiau yn lle pennau yn y rheol ar gyfer y bleidlais.
-lint-for-loses = Mae un bleidlais arall o blaid yn gwrthod yr hyn a dderbyniwyd ({ $class }): { $for } o blaid, { $against } yn erbyn, ac mae { $seat } yn pleidleisio o blaid hefyd.
+    .mend = Cyfrifwch bleidleisiau yn lle presenoldeb yn y mwyafrif.
+lint-for-loses = Gall pleidlais arall o blaid drechu cynnig ({ $class }). Mae’n cael ei dderbyn gyda { $for } o blaid, { $against } yn erbyn, ond mae’n methu os bydd { $seat } hefyd yn pleidleisio o blaid.
     .why = Byddai rhaid i aelodau sydd am gael cynnig bleidleisio yn ei erbyn, neu gadw draw.
-    .mend = Gofynnwch am ddigon o bleidleisiau o blaid, a byth am hyn a hyn ar y mwyaf.
-lint-ballot-reopens = Mae un bleidlais yn troi’r hyn y cytunwyd arno yn y cynllun yn bleidlais gyffredin mewn cyfarfod ({ $class }): heb yr un mae’n cael ei dderbyn, a chydag un yn unig mae angen { $needed } o bleidleisiau o blaid.
-    .why = Gall aelod sydd o’i blaid, ac sy’n pleidleisio, beri iddo gael ei wrthod.
+    .mend = Gosodwch isafswm ar gyfer y pleidleisiau o blaid, nid uchafswm.
+lint-ballot-reopens = Mae eitemau sydd yn y cynllun yn cael eu cymeradwyo oni bai bod aelod yn pleidleisio ({ $class }). Ar ôl un bleidlais mewn cyfarfod, mae angen { $needed } o blaid.
+    .why = Gall aelod sy’n pleidleisio o blaid drechu’r eitem ar ddamwain.
     .mend = Dywedwch wrth aelodau am beidio â phleidleisio ar yr hyn sydd yn y cynllun; neu rhowch benderfyniadau o’r fath i’w cadarnhau yn unig, heb bleidlais.
-lint-tie-unsettled = Mae’r cylch gorchwyl yn rhoi pleidlais fwrw, ac ni all neb ei defnyddio: nid oes sedd â swydd sy’n cadeirio.
+lint-tie-unsettled = Mae pleidlais fwrw, ond nid oes rôl yn cadeirio’r pwyllgor, felly ni all neb ei defnyddio.
     .why = Byddai pleidlais gyfartal yn aros am byth.
-    .mend = Enwch sedd { Y($chair) } o dan “offices” (chair), neu dywedwch casting_vote: false.
+    .mend = Enwch rôl { Y($chair) } o dan “offices” (chair), neu dywedwch casting_vote: false.
 lint-tie-silent = Nid oes cymal yn dweud beth sy’n digwydd i bleidlais gyfartal ({ $class }): mae’r cynnig yn cael ei wrthod gyda { $votes } o blaid, { $votes } yn erbyn.
-    .why = Gall aelodau ddisgwyl i’r { $chair } benderfynu, ac nid yw’r cylch gorchwyl yn dweud hynny.
+    .why = Gall aelodau ddisgwyl bod gan { Y($chair) } bleidlais fwrw.
     .mend = Ychwanegwch gymal ar bleidleisiau cyfartal at y cylch gorchwyl a’i ddyfynnu o dan “tie”, gyda casting_vote yn true neu false.
 told-problem-value = { $said } (“{ $value }”)
 told-problem-near = { $said }; ai “{ $near }” oedd gennych mewn golwg?
@@ -183,13 +180,13 @@ problem-exactly-one = rhaid dweud union un o’r rhain: { $names }
 problem-say-one = rhaid dweud un o’r rhain: { $names }
 problem-none-of-these = nid yw’r cylch gorchwyl hwn yn adnabod y fath beth ({ $what })
 problem-no-organisation = nid oes sefydliad o’r enw yn y cylch gorchwyl hwn
-problem-no-seat-here = nid oes sedd o’r enw yn y cylch gorchwyl hwn
+problem-no-seat-here = nid oes rôl o’r enw yn y cylch gorchwyl hwn
 problem-no-blank = nid oes bwlch o’r enw yn y cylch gorchwyl hwn
 problem-no-class = nid oes dosbarth o’r enw yn y cylch gorchwyl hwn
 problem-no-reading = nid oes darlleniad o’r enw yn y cylch gorchwyl hwn
 problem-no-weight = nid oes pwysau o’r enw yn y cylch gorchwyl hwn
 problem-no-set = nid yw’n set y gellir ei chyfrif yma; gellir defnyddio: { $names }
-problem-no-other-duty = nid oes dyletswydd arall o’r enw yn y cylch gorchwyl hwn
+problem-no-other-duty = nid oes tasg arall o’r enw yn y cylch gorchwyl hwn
 problem-clause-or-reading = rhaid enwi ei gymal, neu’r darlleniad y mae’n seiliedig arno
 problem-comparison-beside = ni all cymhariaeth fod wrth ochr { $word }; rhowch hi y tu mewn iddo
 problem-share-of = mae angen `of` ar gyfran, ac nid oes un gan rif
@@ -200,9 +197,9 @@ problem-table-rises = rhaid iddo godi, a’r rhes olaf yn unig sydd heb up_to
 problem-share = rhaid iddo fod yn gyfran megis "3/4"; dim ond gyda’r rhain y mae mwy na’r cyfan yn mynd: { $names }
 problem-count-heads = mae gan bob sefydliad un bleidlais yma; cyfrifwch bennau
 problem-weight-lacking = mae’n bwysau nad oes gan hwn
-problem-office-without-seat = nid oes sedd yn y cylch gorchwyl hwn yn dal y swydd
+problem-office-without-seat = nid oes rôl yn y cylch gorchwyl hwn yn dal y swydd
 problem-not-read = ni ellir ei ddarllen: “{ $reason }”
-problem-two-seats = mae angen dwy sedd ar gyfer dwy swydd
+problem-two-seats = mae angen dwy rôl ar gyfer dwy swydd
 problem-day = rhaid iddo fod yn ddiwrnod megis 2026-01-31
 problem-at-least = rhaid iddo fod yn { $number } o leiaf
 problem-at-most = rhaid iddo fod yn { $number } ar y mwyaf
@@ -211,18 +208,18 @@ problem-as-terms-say = rhaid iddo fod yn { $number }, yn ôl y cylch gorchwyl
 problem-twice = mae yma ddwywaith
 problem-one-organisation = mae’n pleidleisio dros sefydliad, felly rhaid iddo berthyn i un yn union
 problem-two-leads = mae ganddo arweinydd arall eisoes
-problem-lead-of-another = rhaid iddo fod yn un o sefydliadau’r sedd hon, a rhaid i’r sedd bleidleisio
+problem-lead-of-another = rhaid iddo fod yn un o sefydliadau’r rôl hon, a rhaid i’r rôl bleidleisio
 problem-blank-kind = mae angen bwlch o’r math { $kind }
 problem-no-number = nid oes rhif iddo
-problem-seats-alike = mae’r seddi hyn i gyd yr un fath, felly nid yw each na leads yn mynd gyda number
+problem-seats-alike = mae’r rolau hyn i gyd yr un fath, felly nid yw each na leads yn mynd gyda number
 problem-seats-too-many = mae mwy na { $most } o aelodau yma
-problem-several-seats = gall ddod yn sawl sedd, felly ni all dim arall ei enwi
+problem-several-seats = gall ddod yn sawl rôl, felly ni all dim arall ei enwi
 problem-answers-of-a-choice = yn perthyn i fwlch o’r math choice, y mae angen rhai arno
 problem-setting-nowhere = nid yw’n arwain at ddim yn y cylch gorchwyl hwn
 problem-time-zone = nid yw’n gylchfa amser fel Europe/London
 problem-needs-signature = mae angen llofnod arno, ac nid yw’r cylch gorchwyl yn dweud dim amdano
 problem-needs-ratification = mae angen ei gadarnhau, ac nid yw’r cylch gorchwyl yn dweud dim am hynny
-problem-no-seat = nid yw’n sedd
+problem-no-seat = nid yw’n rôl
 problem-meeting-kind = nid yw’n fath o gyfarfod
 problem-rhythm-day = rhaid enwi un diwrnod, megis thursday, second-tuesday neu last-friday
 problem-quorum-or-none = rhaid dweud to_meet neu to_decide, neu none: nad oes cworwm
@@ -249,7 +246,7 @@ problem-tag = ni chaiff fod â thag (!)
 problem-name-or-blank = rhaid iddo fod yn enw mewn llythrennau bach, neu { "{" }blank: name{ "}" }
 problem-true-or-blank = rhaid iddo fod yn true neu false, neu { "{" }blank: name{ "}" }
 problem-number-or-blank = rhaid iddo fod yn rhif cyfan, yn gyfran megis "3/4", yn all, neu’n { "{" }blank: name{ "}" }
-problem-own-duty-title = nid yw’n ddyletswydd y mae Quorate yn ei hadnabod, felly mae angen teitl arni
+problem-own-duty-title = nid yw’n dasg y mae Quorate yn ei hadnabod, felly mae angen teitl arni
 problem-day-blank = nid yw’n fwlch ar gyfer diwrnod
 problem-only-vote = dim ond gyda casting_vote: true y gellir defnyddio only_vote
 problem-casting-among = dim ond gyda casting_vote: true y gellir defnyddio who
@@ -260,7 +257,7 @@ problem-go-on = mae angen cworwm i ddechrau: to_meet neu to_decide
 problem-sets = rhaid iddo fod yn set y gellir ei chyfrif, neu’n rhestr o sawl un
 problem-heads-and-votes = mae’n cyfrif pobl a phleidleisiau gyda’i gilydd
 problem-otherwise = dim ond gyda casting_vote: false y gellir defnyddio otherwise
-problem-only-for-duty = dim ond ar gyfer y ddyletswydd { $duty } y mae { $word }
+problem-only-for-duty = dim ond ar gyfer y dasg { $duty } y mae { $word }
 problem-holidays-unknown = nid yw’n enwi gwlad na rhanbarth y mae ei gwyliau’n hysbys
 problem-working-with-days = mae working yn mynd gyda days; working_days yw’r rhai clir
 problem-days-or-hours = rhaid dweud diwrnodau neu oriau, nid y ddau

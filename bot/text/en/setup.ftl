@@ -1,85 +1,146 @@
 ### Setting up a committee and changing its rules.
 
-asked-name = What is the body called?
+## The steps
+
+title-setup = Set up a committee
+title-setup-terms = Committee
+title-setup-own = Paste your rules
+title-setup-questions = Ten questions
+title-setup-blanks = Details to complete
+title-setup-people = Membership
+title-setup-list = Check the list
+title-setup-officers = Officers
+title-setup-days = Appointment dates
+title-setup-review = Check and send
+title-setup-dropped = Draft discarded
+submit-setup = Save and continue
+close-setup = Close
+setup-step = Step { $number } of { $of }
+setup-unnamed = New committee
+setup-state-resume = Draft
+setup-state-take-back = Waiting for approval
+setup-dropped = The draft has been discarded. Nothing has changed.
+button-setup-new = Set up a committee
+button-setup-resume = Continue
+button-setup-take-back = Withdraw and edit
+button-setup-drop = Discard draft
+
+## Step 1: the committee
+
+setup-source = Terms of reference
+setup-source-questions = Answer ten questions about your rules
+setup-source-own = Paste your own file
+setup-source-kept = Keep the current ones and change their details
+setup-name = Committee name
+setup-key = Short name for references
+    .hint = For example, “cluster” in cluster-2026-1. Leave it blank to base it on the name.
+setup-channel = Channel
+    .hint = Everyone in it, including guests, will see decisions and agendas. Type /invite @Quorate there first.
+setup-language = Channel language
+    .hint = Each person chooses the language of their private messages.
+setup-holds_from = When does the change apply from?
+    .hint = Votes that are already open keep the old rules.
+setup-agreed = Who agreed it, and when?
+    .hint = For example: meeting of 14 April 2026, minute 7.
+
+## Step 2: the rules
+
+setup-own-intro = Paste your YAML file. Split it between lines if it’s over 3,000 characters.
+setup-own = Part { $number }
+setup-blanks-intro = Complete the details that your terms of reference leave open.
+setup-numbers = Calculated numbers
+setup-readings = Interpretation
+setup-blank-clause = Clause { $clause }.
+setup-blank-proposed = The clause works out at { $number }.
+setup-no-organisation = None
+button-setup-defaults = Review defaults
+button-setup-later = Complete later
+
+setup-questions-intro = Change any preset answer that doesn’t match your rules.
+asked-name = What is the committee called?
     .usual = Committee
-asked-members = Who are its members?
-    .hint = Posts rather than people, with commas between them or a line each. “Councillor x7” is seven of them. Write “(no vote)” after whoever has none.
+asked-members = What roles does the committee have?
+    .hint = One per line, or separated by commas. “Councillor x7” adds 7. Put “(no vote)” after a non-voting role.
     .usual = Chair, Vice-Chair, Secretary, Treasurer, Member x3
-asked-chair = Who takes the chair, and who stands in?
-    .hint = Two of the members, such as “Chair, Vice-Chair”. Left empty: the first two.
-asked-quorum = How many must be there for a quorum?
-    .majority = more than half of the members
-    .half = half of the members
-    .third = a third of the members
-    .quarter = a quarter of the members
-    .two-thirds = two thirds of the members
+asked-no-vote = (no vote)
+asked-chair = Which roles are Chair and Vice-Chair?
+    .hint = For example, “President, Treasurer”. Leave it blank for the first two voting roles.
+asked-quorum = What is the quorum?
+    .majority = More than half of the members
+    .half = Half of the members
+    .third = A third of the members
+    .quarter = A quarter of the members
+    .two-thirds = Two thirds of the members
     .number = { $count } members
-asked-vote = What carries an ordinary vote?
-    .majority = more than half of those who vote
-    .majority-present = more than half of those present
-    .majority-members = more than half of all members
-    .two-thirds = two thirds of those who vote
-    .two-thirds-members = two thirds of all members
-    .three-quarters = three quarters of those who vote
-    .three-quarters-members = three quarters of all members
-    .all = everybody who votes
-    .all-members = every member
-asked-money = What carries a decision to spend money?
-    .same = the same as any other vote
-asked-money_from = From which sum, or for what?
-    .hint = Such as £500, or “Contracts of more than a year”. Left empty: all spending.
-asked-tie = What happens with as many for as against?
-    .casting = whoever chairs the meeting has a casting vote
-    .lost = the proposal is lost
-asked-between = Do members vote between meetings, and for how many days?
-    .no = no, only at meetings
-    .number = yes, a vote is open for { $count ->
-    [one] one day
+asked-vote = What majority does an ordinary decision need?
+    .majority = More than half of those who vote
+    .majority-present = More than half of those present
+    .majority-members = More than half of all members
+    .two-thirds = Two thirds of those who vote
+    .two-thirds-members = Two thirds of all members
+    .three-quarters = Three quarters of those who vote
+    .three-quarters-members = Three quarters of all members
+    .all = Everyone who votes
+    .all-members = Every member
+asked-money = What majority does spending need?
+    .same = The same as any other vote
+asked-money_from = If that majority is different, when does it apply?
+    .hint = For example, £500 or “Contracts over a year”. Leave it blank for all spending.
+asked-tie = What happens if a vote is tied?
+    .casting = The Chair has a casting vote
+    .lost = The motion falls
+asked-between = Can members vote between meetings?
+    .no = No, only at meetings
+    .number = Yes, with at least { $count ->
+    [one] 1 day
    *[other] { $count } days
- }
-asked-notice = How many clear days of notice does a meeting need?
-    .hint = Neither the day of the notice nor that of the meeting counts.
-    .no = none
+ } to vote
+asked-notice = How many clear days’ notice does a meeting need?
+    .hint = Don’t count the day of the notice or the day of the meeting.
+    .no = None
     .number = { $count ->
-    [one] one day
+    [one] 1 day
    *[other] { $count } days
  }
-asked-conflicts = What about a member with a conflict of interest?
-    .away = does not vote, and does not count towards the quorum
-    .counted = does not vote, but counts towards the quorum
+asked-conflicts = Does a member barred by an interest count towards the quorum?
+    .away = No, the member does not count
+    .counted = Yes, the member still counts
+finding-asked-members-missing = Enter at least 2 voting roles
+finding-asked-members-too-long = Enter up to { $most } roles. For a larger committee, paste a file
+finding-asked-answer-too-long = Shorten this to { $most } characters or fewer
+finding-asked-answer-unreadable = Choose one of these instead of “{ $answer }”: { $answers }
+finding-asked-chair-unknown = Enter a role from your list, such as “{ $near }”. “{ $name }” is not on it
+finding-asked-chair-unreadable = Enter one role for the Chair and a different one for the Vice-Chair
+finding-asked-quorum-unreadable = Choose a quorum from 1 to { $members }, the number of voting members
+
+## The files written from the ten questions
+
 asked-number = or a number
-asked-usual = Left empty: { $answer }
-asked-written = Written: { $terms }, and { $cases } with { $count } cases, all of which agree.
+asked-usual = Default: { $answer }
+asked-written = Created { $terms } and { $cases }. All { $count } cases pass.
 asked-next =
-    What to do next:
-    1. Put your own words and clause numbers into { $terms }, and look at it again: quorate lint { $terms }
-    2. Change a case, or add one, and try them: quorate check { $cases }
-    3. In Slack, type /quorate setup, choose “Our own terms”, and paste the file.
-finding-asked-members-missing = Name at least two members who have a vote
-finding-asked-members-too-long = These are more than { $most } members. Set such a body up from a file
-finding-asked-answer-too-long = This is longer than { $most } characters
-finding-asked-answer-unreadable = “{ $answer }” is none of the answers: { $answers }
-finding-asked-chair-unknown = “{ $name }” is not among the members. Write the post as it stands there, such as “{ $near }”
-finding-asked-chair-unreadable = Name one member for the chair, and one more who stands in
-finding-asked-quorum-unreadable = A quorum is from 1 to { $members }: so many members have a vote
-asked-comment = Written from ten answers. Put your own words and the numbers of your own clauses in the place of these.
-asked-comment-cases = What these terms should do. Change a case, or add one, and run: quorate check
+    Next steps:
+    1. Add your own wording and clause numbers to { $terms }, then check it: quorate lint { $terms }
+    2. Edit or add cases, then run them: quorate check { $cases }
+    3. In Slack, type /quorate setup and choose “Paste your own file”.
+asked-comment = Generated from ten answers. Replace the wording and clause numbers with your own.
+asked-comment-cases = Expected outcomes under these rules. Edit or add cases, then run: quorate check
 asked-title-ordinary = Ordinary
 asked-title-money = { $what ->
     [sum] Spending of { $sum } or more
     [class] { $sum }
    *[any] Spending
  }
-asked-words-members = The members are those who are listed here.
-asked-words-quorum = { $share ->
-    [majority] More than half of the members are a quorum.
-    [half] At least half of the members are a quorum.
-    [third] At least a third of the members are a quorum.
-    [quarter] At least a quarter of the members are a quorum.
-    [two-thirds] At least two thirds of the members are a quorum.
+asked-words-members = The members are those listed here.
+asked-words-quorum = The quorum is { $share ->
+    [majority] more than half of the members.
+    [half] half of the members.
+    [third] a third of the members.
+    [quarter] a quarter of the members.
+    [two-thirds] two thirds of the members.
    *[number] { $count ->
-    [one] One member is a quorum.
-   *[other] { $count } members are a quorum.
+    [one] 1 member.
+   *[other] { $count } members.
  }
  }
 asked-share = { $share ->
@@ -89,319 +150,473 @@ asked-share = { $share ->
    *[all] all
  } { $base ->
     [present] of the members present
-    [members] of the members who may vote
+    [members] of the members who can vote
    *[voting] of the votes cast
  }
-asked-words-vote = A proposal is carried if { $share } are for it.
-asked-words-money = { $what }: a proposal is carried if { $share } are for it.
+asked-words-vote = A proposal is carried if { $share } are in favour.
+asked-words-money = { $what }: a proposal is carried if { $share } are in favour.
 asked-words-tie = { $casting ->
-    [yes] With as many votes for as against, whoever chairs the meeting has a casting vote.
-   *[no] With as many votes for as against, the proposal is lost.
+    [yes] If a vote is tied, the Chair has a casting vote.
+   *[no] If a vote is tied, the motion falls.
  }
 asked-words-between = { $days ->
-    [0] Votes are taken at meetings only.
-    [one] Between meetings, a vote is open for at least one day.
-   *[other] Between meetings, a vote is open for at least { $days } days.
+    [0] Votes are held only at meetings.
+    [one] A vote between meetings is open for at least 1 day.
+   *[other] A vote between meetings is open for at least { $days } days.
  }
 asked-words-notice = { $days ->
     [0] Meetings need no notice.
-    [one] Notice of a meeting is given at least one clear day before it.
-   *[other] Notice of a meeting is given at least { $days } clear days before it.
+    [one] Meetings need at least 1 clear day’s notice.
+   *[other] Meetings need at least { $days } clear days’ notice.
  }
-asked-words-conflicts = A member with a conflict of interest does not vote, and { $counts ->
-    [counted] counts towards the quorum.
-   *[away] does not count towards the quorum.
+asked-words-conflicts = A member with a conflict of interest does not vote, { $counts ->
+    [counted] but counts towards the quorum.
+   *[away] and does not count towards the quorum.
  }
 asked-case-voteless = { $who } has no vote
-asked-case-quorum = { $count ->
-    [one] One member is a quorum
-   *[other] { $count } members are a quorum
- }
-asked-case-no-quorum = { $count ->
-    [one] One member is no quorum
-   *[other] { $count } members are no quorum
- }
+asked-case-quorum = Quorate with { $count } present
+asked-case-no-quorum = Not quorate with { $count } present
 asked-case-carried = { $what }: { $for } for and { $against } against is carried
-asked-case-lost = { $what }: { $for } for and { $against } against is lost
-asked-case-tie-carried = { $count } for and { $count } against: the casting vote carries it
-asked-case-tie-lost = { $count } for and { $count } against is lost
-asked-case-only-meetings = Nobody opens a vote between meetings
+asked-case-lost = { $what }: { $for } for and { $against } against is not carried
+asked-case-tie-carried = { $count } for and { $count } against is carried on the casting vote
+asked-case-tie-lost = { $count } for and { $count } against is not carried
+asked-case-only-meetings = No one can start a vote between meetings
 asked-case-open = { $days ->
-    [one] One day is long enough for a vote between meetings
-   *[other] { $days } days are long enough for a vote between meetings
- }
+    [one] 1 day is
+   *[other] { $days } days is
+ } long enough for a vote between meetings
 asked-case-open-too-short = { $days ->
-    [0] An hour is too short for a vote between meetings
-    [one] One day is too short for a vote between meetings
-   *[other] { $days } days are too short for a vote between meetings
- }
-asked-case-called = The chair can call a meeting at once
+    [0] An hour
+    [one] 1 day
+   *[other] { $days } days
+ } is too short for a vote between meetings
+asked-case-called = The Chair can call a meeting without notice
 asked-case-notice = { $days ->
-    [one] One clear day is enough notice
-   *[other] { $days } clear days are enough notice
- }
+    [one] 1 clear day
+   *[other] { $days } clear days
+ } is enough notice
 asked-case-notice-too-short = { $days ->
-    [0] A meeting on the next day has too little notice
-    [one] One clear day is too little notice
-   *[other] { $days } clear days are too little notice
- }
-asked-case-conflict = { $who } has a conflict, and does not vote
+    [0] Calling a meeting for the next day
+    [one] 1 clear day
+   *[other] { $days } clear days
+ } is not enough notice
+asked-case-conflict = { $who } has a conflict of interest and does not vote
 
-## Founding
+## Step 3: membership
 
-list-file-old = This workbook is in the old Excel format, or has a password. Please save it as .xlsx without a password.
-list-file-too-large = This file is larger than 2 MB. Please leave out what is not needed.
-list-file-no-table = I cannot read a table in this file. Please save the list as .xlsx or .csv.
-setup-dropped = This draft has been given up. Nothing has changed.
-file-not-read = Slack did not hand the file over in time. Please try again.
-
-## Written terms
-
-guidance-done = Recorded. Everybody finds it with the clauses: type /quorate clauses.
-
-## Changes
-
-officer-line = { CAP($office) }: { $who }
-review-vacant = Vacant: { $seats }
-activation-asked = { $by } has set up { $body }, and asks you to check and approve it.
-activation-asked-change = { $by } asks you to check and approve new terms of reference for { $body }.
-activation-terms = Terms: { $title }. Short name: { $key }.
-activation-holds = Applies from { $day }. Agreed: { $agreed }
-activation-blanks = Answers
-activation-seats = Seats
-activation-officers = Officers
-activation-what = Please compare all that follows with what was agreed. Nothing changes until you approve it.
-activation-sure-title = Is all of it right?
-activation-sure = Once you approve it, { $body } decides by these terms.
-activation-done = { $who } has approved it.
-activation-returned = { $who } has sent it back.
-activation-taken-back = { $who } has taken it back to change it.
-activation-dropped = It was given up.
-button-activate = Approve
-button-return = Send it back
-activated = { $who } has approved what you sent: { $body }.
-returned = { $who } has sent { $body } back to you. Please speak to them. You can change it with /quorate { $verb }, and send it again.
-review-days = In post since
-button-practice = Try a practice vote
-seat-follows-before = { $who } had it until then.
-told-appointed = You are appointed in { $body }: { $place }, from { $day }.
-told-appointed-until = Your appointment ends after { $day }.
-told-appointed-votes = You can vote now on { $votes }.
-told-appointed-vote = “{ $title }”, until { $moment }
-told-appointed-meeting = Next meeting: { $moment }.
-told-appointed-agreed = Recorded by { $by }. Agreed: { $agreed }. If this is wrong, please tell { $by }.
-joined-chair = { $who } takes the chair.
-joined-votes = When there is something to vote on, it comes with buttons: one tap is your vote. Before meetings you are asked whether you have a conflict of interest.
-joined-attends = You have no vote. You hear of meetings and decisions here.
-joined-declare = Please declare your interests now, or say that you have none.
-button-joined-votes = See what I can vote on
-button-joined-members = See who is in it
-told-left = Your appointment in { $body } ends on { $day }: { $place }. Votes that you have cast still count. Recorded by { $by }: please tell them if this is wrong.
-changed-takes = { $who } is appointed: { $place }, from { $day }.
-changed-leaves = { $who } leaves: { $place }, on { $day }.
-# --- what new terms change -----------------------------------------------------------------------------
-review-changes = What changes
-
-## Guidance
-
-guidance-label = Guidance and principles
-guidance-title = { $title }{ $cited }
-guidance-missing = Nobody has entered where it can be read.
-button-guidance = Enter guidance
-guidance-which = Which guidance?
-guidance-other = Or other guidance, by its title
-guidance-words = Where can it be read?
-    .hint = A link, or the text itself. Leave it empty to remove it.
-
-## Listed
-
-submit-setup = Save and go on
-close-setup = Close
-title-setup-list = Check the list
-button-setup-list = Correct the list
-setup-list-intro = { $doubts ->
-    [0] This is how I read your list. It is kept when you go on.
-    [one] One row of your list is not clear to me. Please answer that first; nothing is kept before.
-   *[other] { $doubts } rows of your list are not clear to me. Please answer those first; nothing is kept before.
- }
-setup-list-understood = Who sits where
-setup-list-vacant = vacant
-setup-list-since = { $who }, since { $day }
-setup-list-left-out = Left out, because no place or person stands there: { $rows }
-setup-list-unused = Columns that I did not need: { $names }
-setup-list-deputies = Members name their own deputies, once the body has started.
-setup-list-nobody = Nobody: the place is vacant
-setup-list-outside = Somebody outside this Slack, by e-mail
-setup-list-skip = Leave this row out
-setup-list-empty = Leave this empty if the place is vacant.
-setup-list-no-day = Leave this empty if you do not know.
-
-## Renewal
-
-change-of-clause = { $clause }: { $said }
-change-more = and { $count } more
-change-reading = { $what }
-change-question = You are asked: { $what }
-change-seat-new = New member: { $what }
-change-seat-other = Changed title, vote or organisation for a member: { $what }
-change-seat-gone = No longer a member: { $what }
-change-attendee-new = New in attendance: { $what }
-change-attendee-other = Changed title or organisation for an attendee: { $what }
-change-attendee-gone = No longer in attendance: { $what }
-change-duty-new = New reminder: { $what }
-change-duty-other = Another day, or other people, for the reminder: { $what }
-change-duty-gone = Reminder dropped: { $what }
-change-part = Other rules for { $what }
-terms-part-quorums = the quorum
-terms-part-quorum_by_channel = the quorum of remote decisions
-terms-part-ballots = how votes are handed in and shown
-terms-part-conflicts = conflicts of interest
-terms-part-vacancies = vacant seats
-terms-part-alternates = who acts for a member
-terms-part-stand_in = who takes the chair instead
-terms-part-proxies = proxies
-terms-part-consensus = seeking agreement before a vote
-terms-part-classes = what carries a decision
-terms-part-channels = where decisions are taken, and who opens them
-terms-part-signature = the authorised signatory
-terms-part-ratification = ratification
-terms-part-deferral = members who lack the authority
-terms-part-absence = organisations that nobody attends for
-terms-part-confirmation = confirming that a vote was properly taken
-terms-part-tie = a tie
-terms-part-failure = what follows when a vote is lost
-terms-part-meetings = meetings, their notice and their agenda
-terms-part-invitation = guests
-terms-part-approval = approval by a member’s organisation
-terms-part-guidance = the guidance and principles that members follow
-terms-part-offices = who takes the chair and who deputises
-terms-part-parent = reporting to a parent committee
-terms-part-time_zone = the time zone
-terms-part-holidays = bank holidays
-terms-part-words = what the committee and its roles are called
-terms-part-organisations = which organisations take part
-terms-part-supports = how many members must support a request
-terms-part-ladder = when reminders are sent
-terms-part-weights = the weight of each vote
-terms-offer-what = Nothing changes unless two of you want it: you choose a day, and a second person approves. Past decisions stay as they are.
-button-terms-offer = Look at the new terms
-
-## Review
-
-title-setup-review = Check and send
-submit-setup-review = Ask for approval
-submit-setup-look = Look again
-button-setup-resume = Go on with { $name }
-button-setup-take-back = Take { $name } back to change it
-button-setup-terms = Change terms and channel
-button-setup-blanks = Change the answers
-button-setup-people = Change seats and people
-button-setup-officers = Change officers
-button-setup-drop = Give up this draft
-setup-step = Step { $number } of { $of }. What you send is kept, so you can close this and go on later.
-setup-submitted = Sent. { $who } has a message from me, and can approve it there. You will be told.
-review-warnings = Good to know about these terms
-review-body = The body
-review-blanks = Your answers
-review-seats = Seats
-review-officers = Officers
-review-named = { $name }. Short name: { $key }
-review-terms = Terms: { $title }
-review-channel = Channel: #{ $name }
-review-public = Anybody in this Slack can join that channel and read decisions, results and agendas. Choose a private channel if they should not.
-review-shared = That channel is shared with another Slack workspace: people there can read decisions and results.
-review-looking = Your terms are still being checked. Please look again in a moment.
-review-holds = Applies from { $day }
-review-agreed = Agreed: { $agreed }
-review-own-number = { $question } { $value } (the clause itself comes to { $meant })
-review-blank = { $question } { $value }
-review-not-ready = This cannot be sent yet. Still needed:
-review-not-yours = Only the { $chair } or the secretariat of this body can send it. It is kept until you are one of them.
-review-ready = Everything is there. When you send it, { $who } is asked to check and approve it.
-button-setup-days = Change first days
-review-language = Written in the channel: { $languages }
-parent-now = Reports now go to { $name }.
-
-## Setup
-
-title-setup = Set up a body
-title-setup-terms = Terms and channel
-title-setup-own = Our own terms
-title-setup-questions = Ten questions
-title-setup-blanks = Gaps in the terms
-title-setup-people = Seats and people
-title-setup-officers = Officers
-setup-begin = Setting up a body takes six steps. What you have sent is kept: you can close the form at any time, and go on with /quorate setup.
-setup-unnamed = a body without a name
-button-setup-new = Set up a new body
-button-setup-go-on = Go on with it
-button-setup-later = I do not know all of this yet
-setup-terms-intro = Under which terms of reference does the body decide?
-setup-source = Terms of reference
-    .hint = Terms that come with Quorate, or your own: as a file, or written from your answers to ten questions.
-setup-source-own = Our own terms, pasted in the next step
-setup-source-questions = We have no file: ask us ten questions
-setup-source-kept = The terms as they are, with other answers or from another day
-setup-name = Name of the body
-    .hint = As its members know it.
-setup-key = Short name, used in references
-    .hint = Such as “cluster” in cluster-2026-1. Leave it empty, and I make one from the name.
-setup-channel = Channel
-    .hint = Everybody in it, guests too, reads decisions, results and agendas. First type /invite @Quorate in that channel.
-setup-holds_from = From which day does the change apply?
-    .hint = Decisions that are open on that day keep the old terms.
-setup-agreed = Who agreed it, and when?
-    .hint = For example: the meeting of 14 April 2026, minute 7.
-setup-own = Part { $number }
-setup-own-intro = Paste the file of your terms (YAML). Each part takes 3,000 characters: go on in the next part at the end of a line. The command quorate lint checks a file beforehand.
-setup-questions-intro = Answer as your body’s rules say. The usual answers are filled in. You can change all of it later.
-setup-blanks-intro = Your terms leave some things open. Please answer what only you know. The rest is filled in already, for you to check.
-setup-numbers = Worked out from your terms
-setup-blank-clause = Clause { $clause }.
-setup-readings = How unclear words are read
-setup-blank-proposed = Your terms come to { $number }.
-setup-no-organisation = None
-setup-people-intro = Who sits where? A seat without a person stays vacant.
-setup-roster = A list to paste, if you have one
-    .hint = Copy it from Excel, Word or an e-mail, with or without headings. You see how I read it before anything is kept. It goes before what you choose below.
-setup-file = Or the same list in a file
-    .hint = An Excel workbook (.xlsx) or a .csv file. It takes the place of what is pasted above.
-setup-seats = Seats
+setup-people-intro = Paste your membership list, or choose someone for each role. Leave vacancies blank.
+setup-roster = Membership list
+    .hint = Paste roles and names from Excel, Word or an email. The list overrides anything chosen below.
+setup-file = Or upload the list
+    .hint = An .xlsx or .csv file. It replaces anything pasted above.
+setup-seats = Members
 setup-attendees = In attendance
-setup-officers-intro = The { $chair } and the secretariat must be two people: one sends all this off, and the other checks and approves it.
-setup-officers = { CAP($office) }: people in this Slack
-setup-outside = { CAP($office) }: people outside this Slack
-    .hint = One on each line: Name <name@example.org>
-office-secretariat = secretariat
+list-file-old = Save the workbook as .xlsx without a password, then upload it again.
+list-file-too-large = Upload a file of 2 MB or less.
+list-file-no-table = Save the list as .xlsx or .csv. No table was found in this file.
+file-not-read = Try again. Slack took too long to send the file.
+setup-list-intro = { $doubts ->
+    [0] Check the list before you save it.
+    [one] 1 row is unclear. Resolve it to save the list.
+   *[other] { $doubts } rows are unclear. Resolve them to save the list.
+ }
+setup-list-understood = Membership
+setup-list-vacant = Vacant
+setup-list-since = { $who }, since { $day }
+setup-list-left-out = Skipped, with no role or name: { $rows }
+setup-list-unused = Columns not used: { $names }
+setup-list-deputies = Members name their own deputies once the committee is set up.
+setup-list-nobody = No one: the role is vacant
+setup-list-outside = Someone outside this workspace, by email
+setup-list-skip = Skip this row
+setup-list-empty = Leave it blank if the role is vacant.
+setup-list-no-day = Leave it blank if you don’t know.
+button-setup-list = Edit list
+
+## Steps 4 and 5: officers and dates
+
+setup-officers-intro = The { CAP($chair) } and secretary must be different people. One approves the other’s set-up.
+setup-officers = { CAP($office) }
+setup-outside = { CAP($office) } outside this workspace
+    .hint = One per line: Name <name@example.org>
+office-secretariat = secretary
 office-signatory = authorised signatory
 office-authorised-officers = authorised officers
 office-integrated-executive-group = Integrated Executive Group of the Regional Partnership Board
 office-pooled-fund-managers = pooled fund managers
-setup-language = Which language is the channel in?
-    .hint = Decisions and results are posted in it. Everybody chooses a language for their own messages.
-title-setup-days = First days in post
-setup-days-intro = Since when has each person been in post? Terms of office, yearly questions and the rotation of the { $chair } count from that day.
-setup-since-all = Everybody, unless a day is given below
-    .hint = If you leave it empty, it is the day on which the body starts.
+setup-since-all = When were people appointed?
+    .hint = Time in office and annual reminders count from this date. Leave it blank for the date of approval.
+button-setup-each-date = Set individual dates
 first-day-line = { CAP($place) }: { $person }, since { $day }
 first-day-all = { $own ->
-    [0] Everybody
-   *[other] Everybody else
+    [0] Everyone
+   *[other] Everyone else
  }: since { $day }
 first-day-live = { $own ->
-    [0] Everybody
-   *[other] Everybody else
- }: from the day on which the body starts
+    [0] Everyone
+   *[other] Everyone else
+ }: from the date of approval
 
-## Written terms
+## Step 6: check and send
+
+submit-setup-review = Send for approval
+submit-setup-look = Refresh
+button-setup-blanks = Change rules
+button-setup-people = Change people
+button-setup-officers = Change officers
+button-setup-days = Change dates
+button-setup-terms = Change basics
+button-setup-start = Change start date
+review-check = Check these rules against your terms of reference.
+review-not-ready = Fix these before you send
+review-no-signatory = { $gap } { $what ->
+    [spending] Spending
+   *[decisions] Decisions
+ } can’t be signed off until you add one.
+    .gap = No signatory yet.
+review-ready = Nothing takes effect until { $who } approves.
+review-ready-unnamed = Nothing takes effect until a second person approves.
+review-looking = The rules are still being checked. Refresh in a moment.
+review-not-yours = Only the { CAP($chair) } or secretary can send this for approval. Your draft is saved.
+review-warnings = Worth checking
+review-changes = What changes
+review-people = People
+review-members = { $count ->
+    [one] 1 member
+   *[other] { $count } members
+ }, { $vacancies ->
+    [0] no vacancies
+    [one] 1 vacancy
+   *[other] { $vacancies } vacancies
+ }
+review-full-strength = The numbers above assume that every role is filled.
+review-office-chair = { CAP($chair) }: { $who }
+review-office-vice-chair = Vice-Chair: { $who }
+review-office-alternate-chair = Alternate { CAP($chair) }: { $who }
+review-signatory = signatory
+officer-line = { CAP($office) }: { $who }
+review-body = Committee
+review-terms = Terms of reference: { $title }
+review-key = Short name: { $key }
+review-parent = Reports to: { $name }
+review-channel = Channel: #{ $name }
+review-language = Language: { $languages }
+review-public = Anyone in the workspace can join this channel and see decisions and agendas.
+review-shared = This channel is shared with another Slack workspace, whose members can see decisions.
+review-holds = Applies from { $day }
+review-agreed = Agreed: { $agreed }
+review-seats = Membership
+review-vacant = Vacant: { $seats }
+review-days = Appointment dates
+review-blanks = Other details
+review-blank = { $question } { $value }
+review-own-number = { $question } { $value } (the clause works out at { $meant })
+review-cut = The rest is too long for Slack to show.
+setup-submitted = Sent for approval.
+    .next = You’ll get a message when { $who } responds.
+parent-now = Reports now go to { $name }.
+
+## The list of rules
+
+rule-default = { $rule } (default)
+rule-clauses = { $rule } (clauses { $clauses })
+rule-not-allowed = Not allowed
+rule-not-set = not set yet
+rule-then-ratified = { $rule }, then ratified at the next meeting
+rule-in-channel = { $channel ->
+    [meeting] At a meeting
+    [urgent] For chair’s action
+   *[remote] Between meetings
+ }: { $rule }
+rule-length = { $count } { $unit ->
+    [working] { "working " }
+    [clear] { "clear " }
+    [clear-working] { "clear working " }
+   *[other] { "" }
+ }{ $unit ->
+    [hours] hour
+   *[other] day
+ }{ $count ->
+    [one] { "" }
+   *[other] s
+ }
+
+rule-quorum = Quorum for decisions
+rule-no-quorum = none required
+rule-including = { $rule }, including { $who }
+rule-office-chair = the { CAP($chair) }
+rule-office-vice-chair = the Vice-Chair
+rule-office-alternate-chair = an alternate { CAP($chair) }
+rule-to-continue = To continue once quorate: { $rule }
+rule-fallback = { $when ->
+    [meeting] If the item returns to a later meeting
+    [later] From attempt { $attempt }
+   *[now] If not quorate
+ }, this is enough: { $rule }
+rule-with-vote = { $rule }, with { $vote }
+
+rule-ordinary = Ordinary decisions
+rule-spending = Spending
+rule-spending-same = No special rule
+rule-plus-signatory = { $rule }, plus a signatory
+rule-unless-vetoed = { $rule }, unless vetoed
+rule-ratification-only = Ratified at a meeting without a vote
+rule-if-vote-called = If a member calls a vote: { $rule }
+rule-silence = Silence counts as agreement after { $count ->
+    [one] 1 day
+   *[other] { $count } days
+ }
+rule-voters = Who can vote: { $who }
+rule-own-quorum = Quorum: { $rule }
+rule-own-notice = Notice: { $rule }
+rule-not-between = Not by a vote between meetings
+
+rule-voting = Voting
+rule-by-organisation = Each organisation has 1 vote
+rule-shown = { $shown ->
+    [never] Votes are secret
+   *[as-cast] Votes are shown as they are cast
+ }
+rule-not-at-meetings = No decisions at meetings
+
+rule-tie = Tied vote
+rule-tie-outcome = { $outcome ->
+    [casting] The { CAP($chair) } has a casting vote
+    [only-vote] The { CAP($chair) } votes only to break a tie
+    [carried] The motion is carried. No casting vote
+    [referred] Referred to the next meeting. No casting vote
+    [above] Referred to the parent committee. No casting vote
+    [not-carried] Not carried. No casting vote
+   *[lost] The motion falls. No casting vote
+ }
+rule-tie-can-carry = Carried if the votes in favour reach the number needed
+rule-otherwise = Otherwise: { $rule }
+rule-failure = If not carried
+rule-step = { $step ->
+    [referred] referred to the next meeting
+    [deferred] deferred to the next meeting
+    [disputed] goes to the dispute procedure
+   *[lost] falls
+ }
+rule-next-step = { $rule }. If not carried again, { $step }
+
+rule-between = Votes between meetings
+rule-open = allowed
+rule-open-least = open for at least { $least }
+rule-open-exactly = open for { $least }
+rule-open-most = open for up to { $most }
+rule-open-least-most = open for between { $least } and { $most }
+rule-urgent = Chair’s action
+rule-urgent-allowed = Allowed if urgent
+rule-urgent-spending = { $rule }. Spending needs a signatory
+rule-urgent-by = Taken by { $who }
+
+rule-notice = Notice of meetings
+rule-no-minimum = no minimum
+rule-notice-both = { $rule }, or { $count } if extraordinary
+
+rule-interests = Interests
+rule-barred = A member barred from voting { $counts ->
+    [yes] still counts
+   *[no] doesn’t count
+ } towards the quorum
+rule-barred-in-total = That member still counts in the total from which a majority is calculated
+rule-members-decide = A member who declares an interest decides whether to vote
+
+rule-deputies-word = { $word ->
+    [deputy] Deputies
+   *[other] { CAP($word) }s
+ }
+rule-cover = { $deputies } and proxies
+rule-cover-allowed = { $allowed ->
+    [both] Both allowed
+    [deputies] { $deputies } only
+    [proxies] Proxies only
+   *[neither] Not allowed
+ }
+rule-proxy-limit = { $rule }. A member can hold { $count ->
+    [one] 1 proxy
+   *[other] { $count } proxies
+ }
+rule-deputies-no-vote = { $deputies } can’t vote
+rule-deputies-not-counted = { $deputies } don’t count towards the quorum
+
+## A quorum or majority in the list of rules
+
+rule-count-present = { $amount } present
+rule-count-for = { $amount } in favour
+rule-count-against = { $amount } against
+rule-count-other = { $counted }: { $amount }
+rule-number = { $shape ->
+    [each] { $count }
+    [most] { $count ->
+        [0] no
+       *[other] at most { $count }
+     }
+    [all] { $total ->
+        [2] both
+       *[other] all { $total }
+     }
+   *[of] { $count } of { $total }
+ }
+rule-unit-members = { $number } { $total ->
+    [one] member
+   *[other] members
+ }
+rule-unit-voters = { $number } voting { $total ->
+    [one] member
+   *[other] members
+ }
+rule-unit-organisations = { $number } { $total ->
+    [one] organisation
+   *[other] organisations
+ }
+rule-unit-votes = { $number } { $total ->
+    [one] vote
+   *[other] votes
+ }
+rule-share = { $op ->
+    [more_than] more than
+    [at_most] at most
+    [fewer_than] less than
+   *[at_least] at least
+ } { $share } of { $base }
+rule-share-whole = { $op ->
+    [more_than] more than
+    [at_most] at most as many as
+    [fewer_than] fewer than
+   *[at_least] all
+ } { $base }
+rule-rounded-down = { $amount }, rounded down,
+rule-adjusted = { $amount } { $sign ->
+    [minus] minus
+   *[plus] plus
+ } { $count }
+rule-each-organisation = { $rule } from each organisation
+rule-not = not ({ $rule })
+rule-note-among = counting only: { $who }
+rule-note-weighted = weighted by { $by }
+rule-note-capped = counting up to { $count } per organisation
+rule-note-turnout = if everyone takes part
+rule-set =
+    .for = the votes in favour
+    .against = the votes against
+    .abstain = the abstentions
+    .votes_cast = the votes cast
+    .responded = those who vote or abstain
+    .silent = those who don’t respond
+    .eligible = those who can vote
+    .entitled = the voting members
+    .seats = the full membership
+    .in_post = the members in post
+    .present = those present
+    .absent = those absent
+    .recused = those barred by an interest
+    .vacant = the vacancies
+
+## Approval
+
+activation-asked = Approve the rules for { $body }
+activation-asked-change = Approve the new rules for { $body }
+activation-what = Sent by { $by }. Nothing takes effect until you approve.
+activation-sure-title = Approve these rules?
+activation-sure = { $body } will make its decisions under these rules.
+activation-done = { $who } approved the rules for { $body }.
+activation-returned = { $who } asked for changes to the rules for { $body }.
+activation-taken-back = { $who } withdrew the rules for { $body } to edit them.
+activation-dropped = The draft rules for { $body } were discarded.
+button-activate = Approve
+button-return = Ask for changes
+activated = { $who } approved the rules for { $body }.
+returned = { $who } asked for changes to the rules for { $body }. Find out what’s needed, then type /quorate { $verb } to edit them.
+button-practice = Try a practice vote
+
+## Appointments
+
+joined-title = Welcome to { $body }
+joined-role = Your role: { $place }
+joined-votes = You’ll be asked here when your vote is needed.
+joined-attends = You don’t have a vote. You’ll get meeting notices and decisions here.
+joined-declare = Declare your interests now, or confirm that you have none.
+button-joined-votes = See your tasks
+button-joined-members = Members
+told-appointed = You’ve been appointed to { $body }
+told-appointed-from = { CAP($place) }, from { $since }
+told-appointed-until = { CAP($place) }, { $since } to { $until }
+told-appointed-meeting = Next meeting: { $moment }
+told-appointed-vote = Vote by { $moment }
+told-appointed-agreed = Agreed: { $agreed }. If this is incorrect, tell { $by }.
+told-left = Your appointment ends on { $day }
+    .next = Votes you’ve already cast still count. If this is incorrect, tell { $by }.
+changed-takes = { $who } is appointed from { $day }: { $place }.
+changed-leaves = { $who } leaves on { $day }: { $place }.
+seat-follows-before = { $who } had the role until then.
+
+## Changes to the rules
+
+change-of-clause = { $said } (clause { $clause })
+change-more = and { $count } more
+change-reading = { $what }
+change-question = New question: { $what }
+change-seat-new = New role: { $what }
+change-seat-other = Title, vote or organisation changed: { $what }
+change-seat-gone = Role removed: { $what }
+change-attendee-new = New attendee: { $what }
+change-attendee-other = Attendee’s title or organisation changed: { $what }
+change-attendee-gone = Attendee removed: { $what }
+change-duty-new = New task: { $what }
+change-duty-other = Task changed: { $what }
+change-duty-gone = Task removed: { $what }
+change-part = Rules changed: { $what }
+terms-part-quorums = the quorum
+terms-part-quorum_by_channel = the quorum for votes between meetings
+terms-part-ballots = how votes are cast and shown
+terms-part-conflicts = declarations of interest
+terms-part-vacancies = vacancies
+terms-part-alternates = deputies
+terms-part-stand_in = cover for the Chair
+terms-part-proxies = proxies
+terms-part-consensus = seeking consensus before a vote
+terms-part-classes = majorities
+terms-part-channels = how decisions are made, and who can start a vote
+terms-part-signature = the authorised signatory
+terms-part-ratification = ratification
+terms-part-deferral = members without delegated authority
+terms-part-absence = absent organisations
+terms-part-confirmation = confirming results
+terms-part-tie = tied votes
+terms-part-failure = proposals that are not carried
+terms-part-meetings = meetings, notice and agendas
+terms-part-invitation = guests
+terms-part-approval = approval by a member’s organisation
+terms-part-guidance = guidance and principles
+terms-part-offices = the Chair and Vice-Chair
+terms-part-parent = reporting to a parent committee
+terms-part-time_zone = the time zone
+terms-part-holidays = bank holidays
+terms-part-words = the names of the committee and its roles
+terms-part-organisations = member organisations
+terms-part-supports = support needed for a request
+terms-part-ladder = the timing of reminders
+terms-part-weights = the weighting of votes
+terms-offer-what = Nothing changes until you choose a date and a second person approves. Past decisions are not affected.
+button-terms-offer = Review changes
+
+## Reading the rules
 
 title-terms-read = Terms of reference
-terms-read-intro = What your terms of reference say, as far as Quorate goes by them. Where the words are unclear, it says how they are read.
-terms-read-none = You belong to no body here. Type this in a body’s own channel to read its terms.
-terms-read-elsewhere = Where no clause says anything:
+terms-read-intro = These are the clauses that Quorate applies, and how it interprets them.
+terms-read-none = You’re not on a committee yet. To read a committee’s rules, use this command in its channel.
 terms-read-clause = Clause { $clause }:
-terms-read-as = How it is read: { $how }
-
-## Clauses
-
+terms-read-elsewhere = Not covered by a clause:
+terms-read-as = Interpretation: { $how }
 clause-words = { $clause }: “{ $text }”
+guidance-label = Guidance and principles
+guidance-title = { $title }{ $cited }
+guidance-missing = No link or text yet.
+button-guidance = Add guidance
+guidance-which = Which guidance?
+guidance-other = Title of other guidance
+guidance-words = Link or text
+    .hint = Leave it blank to remove what’s there.
+guidance-done = Guidance saved. Members can read it with /quorate clauses.

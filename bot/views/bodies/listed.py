@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from bot.imports.headings import folded
 from bot.services.imports.rosters import NOBODY, OUTSIDE
 from bot.text import Words, own
-from bot.views.bodies.setup import office_title
+from bot.views.bodies.setup import number_step, office_title
 from bot.views.components import form
-from bot.views.components.blocks import Block, actions, button, context, header, paragraph, plain, rich
+from bot.views.components.blocks import Block, actions, button, context, header, plain, section
 from bot.views.components.form import Field
 from storage.facts import PlaceKind
 
@@ -28,7 +28,7 @@ _DEPUTIES = frozenset({"deputy", "deputies", "alternate", "alternates", "substit
 def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
     """Nothing is kept before this form is sent."""
     titles = {(kind, ident): title for kind, ident, title in _places(terms, words)}
-    blocks = [rich(paragraph(words.say("setup-list-intro", doubts=len(roster.doubts))))]
+    blocks = [number_step("list", words), section(words.say("setup-list-intro", doubts=len(roster.doubts)))]
     blocks += [_asked(one, words.finding(one.finding, terms), roster, titles, words) for one in roster.questions]
     if roster.entries:
         blocks.append(header(words.say("setup-list-understood")))
@@ -42,7 +42,7 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
         submit=words.say("submit-setup"),
         close=words.say("close-setup"),
         about=draft,
-        rest=words.say("cut-list"),
+        rest=words.say("review-cut"),
     )
 
 
@@ -84,7 +84,7 @@ def _row(entry: Entry, roster: Roster, titles: Mapping[tuple[PlaceKind, str], st
     names += [own(f"{name} ({email})", 150) for name, email in entry.outside]
     who = words.listing(names) if names else words.say("setup-list-vacant")
     if names and entry.since:
-        who = words.say("setup-list-since", who=who, day=words.day(date.fromisoformat(entry.since)))
+        who = words.say("setup-list-since", who=who, day=words.past(date.fromisoformat(entry.since)))
     return _title(entry.place, titles, words), who
 
 

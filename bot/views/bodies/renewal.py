@@ -24,7 +24,7 @@ def change_lines(changes: object, words: Words) -> list[str]:
             words.say(f"terms-part-{what}", **body_words(None)) if kind == "part" else own(str(what), MAX_TEXT_LENGTH)
         )
         line = words.say(f"change-{kind}", what=part)
-        said.append(words.say("change-of-clause", clause=str(clause), said=line) if clause else line)
+        said.append(words.say("change-of-clause", clause=str(clause), said=line.removesuffix(".")) if clause else line)
     more = len(found) - MAX_CHANGES
     return [*said, *([words.say("change-more", count=more)] if more > 0 else [])]
 

@@ -1,21 +1,38 @@
-"""The last step of setting a body up: everything on one page, what is wanting, what is surprising in the terms."""
+"""The last step of setting up a committee: check the rules and people, and send them for approval."""
 
 from __future__ import annotations
 
-import re
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from bot.rules.lint.remarks import Grade
-from bot.services.setup.blanks import told_blanks
+from bot.services.setup.drafts import ASKED, OWN
 from bot.services.setup.people import ALL, told_days
-from bot.text import Words, body_words, own, person, stress
+from bot.text import Words, body_words, own, person, stress, strong
 from bot.text.naming import facts_in_words
-from bot.views.bodies.renewal import change_lines
-from bot.views.bodies.setup import CHANGING, STEPS, office_title
+from bot.views.bodies.rules import Entry
 from bot.views.bodies.setup import told_days as days_in_words
-from bot.views.components import form, pages
-from bot.views.components.blocks import Block, actions, bullets, button, context, divider, paragraph, rich
+from bot.views.bodies.summary import (
+    Summary,
+    channel_lines,
+    list_gaps,
+    list_main_entries,
+    list_other_entries,
+    render_entries,
+)
+from bot.views.components import form
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    button,
+    context,
+    divider,
+    header,
+    menu,
+    message,
+    section,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -25,156 +42,113 @@ if TYPE_CHECKING:
     from bot.services.read_models.drafts import DraftBrief
 
 MAX_REMARKS = 5
-_DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
 LOOKING = "looking"
-"""Marks the review of a draft whose terms are still being looked through: its button looks again and sends nothing."""
+"""The block ID that marks a review whose rules are still being checked. Submitting it only refreshes it."""
 AS_THEY_ARE = frozenset({"blank", "question", "found", "words", "count", "base", "rule"})
-"""Facts of a remark that stand in the terms, or are numbers; other names are called by their titles."""
+"""Facts of a linter remark that are shown as written. Other names are replaced by their titles."""
 
 
 def review(brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, public: bool = False) -> Block:
-    """First whether it can be sent and to whom, or what is wanting; then everything of the draft.
-
-    `looked`: what a look through its terms has found; None while that goes on. `public`: anybody can join its channel.
-    """
+    """Render the review. `looked` holds the linter's remarks, or None while it runs. `public` is of the channel."""
+    summary = _summarise(brief, words, is_public=public)
     remarks = looked or ()
-    steps = CHANGING if brief.draft.body is not None else STEPS
-    errors = [one for one in remarks if one.grade is Grade.ERROR]
-    wrong = [words.finding(one, brief.terms) for one in brief.wanting.values()]
-    wrong += [_remark(one, brief.terms, words, mend=True) for one in errors]
-    blocks = [context(words.say("setup-step", number=len(steps), of=len(steps)))]
-    blocks.append(rich(paragraph(_next(brief, words, ready=not wrong, looked=looked is not None)), bullets(wrong)))
-    back = [_back(brief, steps, words)]
-    blocks += [*back, divider()] if wrong else []
-    about = [*_body(brief, words), *([words.say("review-public")] if public else [])]
-    blocks += _section("review-body", about, words)
-    warnings = [_remark(one, brief.terms, words) for one in remarks if one.grade is Grade.WARNING]
-    blocks += _section("review-warnings", warnings[:MAX_REMARKS], words)
-    blocks += _section("review-changes", change_lines(brief.changes, words), words)
-    blocks += _section("review-blanks", _blanks(brief, words), words)
-    if brief.draft.body is None:
-        blocks += _section("review-seats", _seats(brief, words), words)
-        blocks += _section("review-officers", _officers(brief, words), words)
-        blocks += _section("review-days", _days(brief, words), words)
-    blocks += [] if wrong else [divider(), *back]
+    problems = [words.finding(finding, brief.terms) for finding in brief.wanting.values()]
+    problems += [_describe(remark, brief.terms, words) for remark in remarks if remark.grade is Grade.ERROR]
+    warnings = [_describe(remark, brief.terms, words) for remark in remarks if remark.grade is Grade.WARNING]
+    blocks = [header(own(brief.draft.name, 100) or words.say("setup-unnamed"))]
     if looked is None:
         blocks[0]["block_id"] = LOOKING
-    sends = "review" if looked is not None else "look"
+    blocks += render_entries([Entry(words.say("review-not-ready"), problems)])
+    blocks += [section(gap) for gap in list_gaps(summary, words)]
+    blocks.append(section(words.say("review-check")))
+    blocks += render_entries(list_main_entries(summary, words))
+    blocks.append(_render_buttons(brief, words))
+    blocks += [] if problems else [context(_describe_next_step(brief, summary, words, is_checked=looked is not None))]
+    others = [Entry(words.say("review-warnings"), warnings[:MAX_REMARKS]), *list_other_entries(summary, words)]
+    submit = words.say("submit-setup-look" if looked is None else "submit-setup-review")
     return form.modal(
         "setup.review",
         words.say("title-setup-review"),
-        blocks,
-        submit=words.say(f"submit-setup-{sends}") if brief.asked and not wrong else "",
+        [*blocks, divider(), *render_entries(others)],
+        submit=submit if brief.asked and not problems else "",
         close=words.say("close-setup"),
         about=brief.draft.id,
-        rest=words.say("cut-list"),
+        rest=words.say("review-cut"),
     )
 
 
 def is_looking(view: Mapping[str, Any]) -> bool:
-    """Whether the open review was drawn before all was known of the terms."""
+    """Return whether the open review was rendered before the linter had finished."""
     return any(block.get("block_id") == LOOKING for block in view.get("blocks") or ())
 
 
-def submitted(asked: Sequence[str], words: Words) -> Block:
-    """What was recorded, and who is asked now."""
-    return pages.page(words, "receipt", [words.say("setup-submitted", who=words.listing(person(one) for one in asked))])
+def confirm_sent(approvers: Sequence[str], words: Words) -> Message:
+    """Tell the author who has been asked to approve the draft."""
+    who = words.listing(map(person, approvers), of_choices=True)
+    lines = [words.say("setup-submitted"), words.say("setup-submitted.next", who=who)]
+    return message(lines, [section(strong(lines[0]), lines[1])])
 
 
-def _next(brief: DraftBrief, words: Words, *, ready: bool, looked: bool) -> str:
-    if not ready:
-        return words.say("review-not-ready")
+def _summarise(brief: DraftBrief, words: Words, *, is_public: bool) -> Summary:
+    draft, terms = brief.draft, brief.terms
+    about = [words.say("review-terms", title=own(terms.title, 100))] if terms and draft.source != ASKED else []
+    if draft.body is not None:
+        if draft.holds_from:
+            about.append(words.say("review-holds", day=words.due(date.fromisoformat(draft.holds_from))))
+            about.append(words.say("review-agreed", agreed=own(draft.agreed, 300)))
+        return Summary(terms=terms, is_from_questions=draft.source == ASKED, changes=brief.changes, about=about)
+    about += [words.say("review-key", key=own(draft.key, 40))] if draft.key else []
+    parent = next((body.name for body in brief.parents if body.id == draft.above.get("parent")), None)
+    if parent := parent or str(draft.above.get("name") or ""):
+        about.append(words.say("review-parent", name=own(parent, 100)))
+    about += channel_lines(draft.channel_name, words, shared=draft.shared, language=draft.language)
+    dates = told_days(draft, terms) if terms else []
+    return Summary(
+        terms=terms,
+        is_from_questions=draft.source == ASKED,
+        roles=[(seat.title, str(draft.seats.get(seat.id) or "")) for seat in terms.seats] if terms else (),
+        officers={office: cast("list[str]", draft.officers.get(office) or []) for office in brief.offices},
+        outside=cast("Mapping[str, list[list[str]]]", draft.outside),
+        names=brief.names,
+        about=[*about, *([stress(words.say("review-public"))] if is_public else [])],
+        dates=days_in_words(dates, draft.since.get(ALL), words) if dates or draft.since.get(ALL) else (),
+    )
+
+
+def _describe_next_step(brief: DraftBrief, summary: Summary, words: Words, *, is_checked: bool) -> str:
     if not brief.asked:
         return words.say("review-not-yours", **body_words(brief.terms))
-    if not looked:
+    if not is_checked:
         return words.say("review-looking")
-    return words.say("review-ready", who=words.listing((person(one) for one in brief.asked), of_choices=True))
+    if not all(summary.names.get(approver) for approver in brief.asked):
+        return words.say("review-ready-unnamed")
+    return words.say("review-ready", who=words.listing(map(summary.name, brief.asked), of_choices=True))
 
 
-def _back(brief: DraftBrief, steps: Sequence[str], words: Words) -> Block:
-    made = [button(f"setup.to.{step}", words.say(f"button-setup-{step}"), brief.draft.id) for step in steps[:-1]]
-    return actions("back", *made, button("setup.drop", words.say("button-setup-drop"), brief.draft.id))
-
-
-def _section(key: str, lines: Sequence[str], words: Words) -> list[Block]:
-    return [rich(paragraph(words.say(key), bold=True), bullets(lines))] if lines else []
-
-
-def _body(brief: DraftBrief, words: Words) -> list[str]:
+def _render_buttons(brief: DraftBrief, words: Words) -> Block:
     draft = brief.draft
-    named = words.say("review-named", name=own(draft.name, 100), key=draft.key)
-    said = [named] if draft.name else []
-    if brief.terms is not None:
-        said.append(words.say("review-terms", title=own(brief.terms.title, 100)))
-    if above := _above(brief):
-        said.append(words.say("parent-now", name=own(above, 100)))
-    said += channel_lines(draft.channel_name, words, shared=draft.shared, language=draft.language)
-    if draft.holds_from:
-        day = words.iso_date(f"{draft.holds_from}T12:00:00+00:00", "UTC")
-        said += [words.say("review-holds", day=day), words.say("review-agreed", agreed=own(draft.agreed, 300))]
-    return said
+
+    def go_to(step: str, label: str = "") -> Block:
+        return button(f"setup.to.{step}", words.say(f"button-setup-{label or step}"), draft.id)
+
+    if draft.source == ASKED:
+        rules = "questions"
+    else:
+        rules = "blanks" if brief.terms and brief.terms.blanks else "own" if draft.source == OWN else "terms"
+    change_rules, discard = go_to(rules, "blanks"), button("setup.drop", words.say("button-setup-drop"), draft.id)
+    if draft.body is not None:
+        return actions("back", change_rules, menu(go_to("terms", "start"), discard))
+    return actions(
+        "back", change_rules, go_to("people"), menu(go_to("officers"), go_to("days"), go_to("terms"), discard)
+    )
 
 
-def _above(brief: DraftBrief) -> str:
-    """The name of the body above, where one is named."""
-    named = brief.draft.above
-    here = next((one.name for one in brief.parents if one.id == named.get("parent")), "")
-    return here or str(named.get("name") or "")
-
-
-def channel_lines(name: str, words: Words, *, shared: bool, language: str = "") -> list[str]:
-    """Which channel, what is written in it, and whether others read along."""
-    said = [words.say("review-channel", name=own(name, 80))] if name else []
-    said += [words.say("review-language", languages=words.say(f"channel-language-{language}"))] if language else []
-    return [*said, words.say("review-shared")] if shared else said
-
-
-def _blanks(brief: DraftBrief, words: Words) -> list[str]:
-    told = told_blanks(brief.terms) if brief.terms is not None else []
-    return [blank_line(str(question), str(value), words, meant=meant) for question, value, meant in told if value]
-
-
-def blank_line(question: str, value: str, words: Words, *, meant: object = None) -> str:
-    """A blank's question with what fills it; a day in words. `meant`: the number that the clause's words come to."""
-    if meant is not None:
-        facts = {"question": own(question, 300), "value": stress(value), "meant": str(meant)}
-        return words.say("review-own-number", **facts)
-    value = "; ".join(value.split("\n"))
-    said = words.day(date.fromisoformat(value)) if _DAY.fullmatch(value) else own(value, 200)
-    return words.say("review-blank", question=own(question, 300), value=stress(said))
-
-
-def _seats(brief: DraftBrief, words: Words) -> list[str]:
-    if brief.terms is None:
-        return []
-    seats = [(one.title, brief.draft.seats.get(one.id)) for one in brief.terms.seats]
-    held = [words.say("colon", label=own(title, 100), said=person(str(who))) for title, who in seats if who]
-    vacant = [own(title, 100) for title, who in seats if not who]
-    return [*held, *([words.say("review-vacant", seats=words.listing(vacant))] if vacant else [])]
-
-
-def _days(brief: DraftBrief, words: Words) -> list[str]:
-    given = told_days(brief.draft, brief.terms) if brief.terms else []
-    return days_in_words(given, brief.draft.since.get(ALL), words) if given or brief.terms else []
-
-
-def _officers(brief: DraftBrief, words: Words) -> list[str]:
-    said = []
-    for office in brief.offices:
-        here, outside = brief.draft.officers.get(office), brief.draft.outside.get(office)
-        names = [person(str(one)) for one in here] if isinstance(here, list | tuple) else []
-        names += [own(f"{name} ({email})", 150) for name, email in outside] if isinstance(outside, list) else []
-        if names:
-            said.append(words.say("officer-line", office=office_title(office, words), who=words.listing(names)))
-    return said
-
-
-def _remark(one: Remark, terms: Terms | None, words: Words, *, mend: bool = False) -> str:
-    """What is wrong or surprising, with its clause; how to `mend` it is for whoever wrote the terms."""
-    facts = facts_in_words(one.facts, terms, words)
-    facts |= {name: fact for name, fact in one.facts.items() if name in AS_THEY_ARE}
-    key = f"lint-{one.kind}"
-    cited = words.cited(one.clause) if any(letter.isdigit() for letter in one.clause) else ""
-    what = words.say(key, **facts).removesuffix(".")
-    how = f" {words.say(f'{key}.mend', **facts)}" if mend else ""
-    return own(f"{what}{cited}.{how}", 900)
+def _describe(remark: Remark, terms: Terms | None, words: Words) -> str:
+    """Describe a linter remark with its clause. An error also says how to fix it."""
+    facts = facts_in_words(remark.facts, terms, words)
+    facts |= {name: fact for name, fact in remark.facts.items() if name in AS_THEY_ARE}
+    key = f"lint-{remark.kind}"
+    cited = words.cited(remark.clause) if any(letter.isdigit() for letter in remark.clause) else ""
+    problem = words.say(key, **facts).removesuffix(".")
+    fix = f" {words.say(f'{key}.mend', **facts)}" if remark.grade is Grade.ERROR else ""
+    return own(f"{problem}{cited}.{fix}", 900)

@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.setup.blanks import list_defaults
+from bot.services.setup.drafts import ASKED
 from bot.services.setup.people import ALL, Post, posts
-from bot.terms.asked.questions import CHOICES, MAX_NAME_LENGTH, MAX_SUM_LENGTH, NUMBERS, QUESTIONS, SAME, SUM, USUAL
-from bot.text import Words, body_words, own, person
+from bot.terms.asked.answers import recover_answers
+from bot.terms.asked.first_terms import clause
+from bot.terms.asked.questions import CHOICES, MAX_SUM_LENGTH, NUMBERS, QUESTIONS, SAME, SUM, USUAL
+from bot.text import Words, body_words, own, person, strong
 from bot.views.bodies.parents import OUTSIDE, fields
 from bot.views.components import form
-from bot.views.components.blocks import Block, actions, button, context, header, paragraph, rich
+from bot.views.components.blocks import Block, actions, button, context, header, section
 from bot.views.components.form import Field, question
 from bot.views.components.languages import channel_languages
 from storage.facts import DraftState
@@ -27,34 +32,43 @@ if TYPE_CHECKING:
 
 STEPS = ("terms", "blanks", "people", "officers", "days", "review")
 CHANGING = ("terms", "blanks", "review")
-"""The steps of a change of terms: those who sit there are appointed, not set up."""
+"""The steps of a change of rules. Members are appointed separately."""
+_STEP_OF = {"own": "blanks", "questions": "blanks", "list": "people"}
+"""Forms that replace a step or continue it, and so share its number."""
 OWN_PARTS, PART = 10, 3000
 MAX_PLACES = 70
-"""Seats and places that one form shows; the rest of a larger body come by the roster."""
+"""The most roles that one form shows. A larger committee is entered as a list."""
 NO_ORGANISATION = "none"
 NAME, KEY, VALUE, AGREED = 100, 20, 300, 300
 
 MAX_HOLDERS = 90
-"""Holders that one form shows; the day of the others comes by the roster, or is the one given for all."""
+"""The most appointment dates that one form shows. Others come from the list, or are the date given for everyone."""
 
 QUORUMS, DAYS = range(2, 31), (1, 2, 3, 5, 7, 10, 14, 21, 28)
-"""The numbers that can be chosen besides the usual answers."""
+"""The numbers that the ten questions offer."""
 
 
 def beginning(drafts: Sequence[Draft], words: Words) -> Block:
-    """Drafts to go on with, and a new one."""
-    blocks = [rich(paragraph(words.say("setup-begin")))]
-    for at, draft in enumerate(drafts[:20]):
-        name = own(draft.name, 40) or words.say("setup-unnamed")
-        does = "take-back" if draft.state is DraftState.SUBMITTED else "resume"
-        label = words.say(f"button-setup-{does}", name=name)
-        blocks.append(actions(f"draft.{at}", button(f"setup.{does}", label, draft.id)))
+    """List the person's drafts, and offer to start another."""
+    blocks = []
+    for draft in drafts[:20]:
+        name = own(draft.name, 100) or words.say("setup-unnamed")
+        action = "take-back" if draft.state is DraftState.SUBMITTED else "resume"
+        label = words.say(f"button-setup-{action}")
+        resume = button(f"setup.{action}", label, draft.id, f"{label}: {name}")
+        blocks.append(section(strong(name), words.say(f"setup-state-{action}"), accessory=resume))
     blocks.append(actions("new", button("setup.new", words.say("button-setup-new"), "new")))
     return form.modal("page.setup", words.say("title-setup"), blocks, close=words.say("close-page"))
 
 
+def render_discarded(words: Words) -> Block:
+    """Replace the form of a discarded draft. Slack does not let a button close a form."""
+    blocks = [section(words.say("setup-dropped"))]
+    return form.modal("page.setup", words.say("title-setup-dropped"), blocks, close=words.say("close-page"))
+
+
 def terms(brief: DraftBrief, shipped: Sequence[tuple[str, str]], words: Words) -> Block:
-    """Which terms, and for a new body its name, key and channel; for a change the day from which it holds."""
+    """Ask where the rules come from, and for a new committee's name and channel or a change's start date."""
     draft = brief.draft
     kept = [("kept", words.say("setup-source-kept"))] if draft.body is not None else []
     others = [(name, words.say(f"setup-source-{name}")) for name in ("questions", "own")]
@@ -71,15 +85,15 @@ def terms(brief: DraftBrief, shipped: Sequence[tuple[str, str]], words: Words) -
             source,
             form.typed(_field("name", words), entered=draft.name, most=NAME),
             form.typed(question("key", "setup-key", words, optional=True), entered=draft.key, most=KEY),
-            form.conversation(_field("channel", words), entered=draft.channel),
-            form.chosen(_field("language", words), channel_languages(words), entered=draft.language),
+            form.conversation(_field("channel", words), entered=draft.channel or brief.free_channel),
+            form.chosen(_field("language", words), channel_languages(words), entered=draft.language or words.language),
         ]
-    given_up = [actions("drop", button("setup.drop", words.say("button-setup-drop"), draft.id))]
-    return step(brief, "terms", [*asked, *(given_up if draft.begun else [])], words)
+    discard = [actions("drop", button("setup.drop", words.say("button-setup-drop"), draft.id))]
+    return step(brief, "terms", [*asked, *(discard if draft.begun else [])], words)
 
 
 def own_terms(brief: DraftBrief, words: Words) -> Block:
-    """The text of one's own terms, in as many parts as it takes."""
+    """Ask for a file of terms of reference, in parts that fit Slack's fields."""
     parts = [
         form.typed(
             Field(name=f"own.{n}", label=words.say("setup-own", number=n), optional=n > 1), lines=True, most=PART
@@ -90,29 +104,35 @@ def own_terms(brief: DraftBrief, words: Words) -> Block:
 
 
 def asking(brief: DraftBrief, name: str, asked: list[Block], words: Words) -> Block:
-    """What is asked between two steps: terms of one's own."""
-    return _modal(brief, name, [rich(paragraph(words.say(f"setup-{name}-intro"))), *asked], words)
+    """Render a form in which a committee enters its own rules."""
+    return step(brief, name, asked, words)
 
 
-def blanks(brief: DraftBrief, words: Words, *, later: bool = False) -> Block:
-    """What only the body knows; the numbers that follow from its terms, to be confirmed; how doubtful words are read.
+def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bool = False) -> Block:
+    """Ask for the details that the terms of reference leave open.
 
-    `later`: not all of it is known yet, so what the terms need may be left out for now.
+    `later` makes the required details optional for now. `is_short` hides those that have a default behind a button.
     """
     if brief.terms is None:
         return step(brief, "blanks", [], words)
-    draft, asked = brief.draft, []
-    grouped = (
-        ("", [one for one in brief.terms.blanks if one.proposed is None and one.kind != "choice"]),
-        ("setup-numbers", [one for one in brief.terms.blanks if one.proposed is not None]),
-        ("setup-readings", [one for one in brief.terms.blanks if one.kind == "choice"]),
-    )
-    for key, group in grouped:
-        asked += [header(words.say(key))] if key and group else []
-        asked += [_blank(blank, brief.terms, draft, words, later=later) for blank in group]
-        if not key and not later and any(not (one.optional or draft.fill.get(one.name)) for one in group):
-            asked.append(actions("later", button("setup.later", words.say("button-setup-later"), draft.id)))
-    return step(brief, "blanks", asked, words)
+    draft, defaults = brief.draft, list_defaults(brief.draft, brief.terms)
+    plain = [blank for blank in brief.terms.blanks if blank.proposed is None and blank.kind != "choice"]
+    groups = {
+        "": [blank for blank in plain if not (is_short and blank.name in defaults)],
+        "setup-numbers": [blank for blank in brief.terms.blanks if blank.proposed is not None],
+        "setup-readings": [blank for blank in brief.terms.blanks if blank.kind == "choice"],
+    }
+    is_short = is_short and 0 < len(groups[""]) < len(brief.terms.blanks)
+    draft = replace(draft, fill={**defaults, **draft.fill})
+    asked = []
+    for key, group in groups.items():
+        if group and not (key and is_short):
+            asked += [header(words.say(key))] if key else []
+            asked += [_blank(blank, brief.terms, draft, words, later=later) for blank in group]
+    buttons = [button("setup.defaults", words.say("button-setup-defaults"), draft.id)] if is_short else []
+    if not later and any(not (blank.optional or draft.fill.get(blank.name)) for blank in plain):
+        buttons.append(button("setup.later", words.say("button-setup-later"), draft.id))
+    return step(brief, "blanks", [*asked, *([actions("later", *buttons)] if buttons else [])], words)
 
 
 def _blank(blank: Blank, terms: Terms, draft: Draft, words: Words, *, later: bool) -> Block:
@@ -143,7 +163,7 @@ def _blank(blank: Blank, terms: Terms, draft: Draft, words: Words, *, later: boo
 
 
 def people(brief: DraftBrief, words: Words, *, reads_files: bool = True) -> Block:
-    """A roster to paste or to hand in, and a person to choose for each seat and place in attendance."""
+    """Ask for the membership: as a pasted list, as a file, or one role at a time."""
     draft, found = brief.draft, brief.terms
     roster = question("roster", "setup-roster", words, optional=True)
     pasted = draft.listed or ""
@@ -166,13 +186,10 @@ def people(brief: DraftBrief, words: Words, *, reads_files: bool = True) -> Bloc
 
 
 def officers(brief: DraftBrief, words: Words) -> Block:
-    """Who holds each office: people here, and people outside by their e-mail address.
-
-    No body goes live without a secretariat; whoever sets it up and has no seat is taken to be that.
-    """
+    """Ask for the officers and the parent committee. An author who has no role is preset as the secretary."""
     asked = []
     seated = brief.reader in {*brief.draft.seats.values(), *brief.draft.attendees.values()}
-    for office in brief.offices:
+    for office in (SECRETARIAT,) if brief.draft.source == ASKED else brief.offices:
         title, needed = office_title(office, words), office == SECRETARIAT
         here = _listed(brief.draft.officers, office) or ([brief.reader] if needed and not seated else [])
         lines = "\n".join(f"{name} <{email}>" for name, email in _listed(brief.draft.outside, office))
@@ -205,7 +222,7 @@ def office_title(office: str, words: Words) -> str:
 
 def waiting(act: str, draft: str, words: Words) -> list[Block]:
     """The buttons of a draft that waits for the reader: to activate or send back, or to go on with."""
-    names: tuple[tuple[str, str], ...] = (("setup.resume", "button-setup-go-on"),)
+    names: tuple[tuple[str, str], ...] = (("setup.resume", "button-setup-resume"),)
     if act == "activate":
         names = (("setup.activate", "button-activate"), ("setup.return", "button-return"))
     return [button(action, words.say(key), draft) for action, key in names]
@@ -227,11 +244,18 @@ def errors_at(
 
 
 def step(brief: DraftBrief, name: str, asked: list[Block], words: Words) -> Block:
-    """One step of setting a body up: where it stands, what it is for, and its questions."""
-    steps = CHANGING if brief.draft.body is not None else STEPS
-    where = words.say("setup-step", number=steps.index(name) + 1, of=len(steps))
-    intro = [rich(paragraph(words.say(f"setup-{name}-intro", **body_words(brief.terms))))]
-    return _modal(brief, name, [context(where), *intro, *asked], words)
+    """Render a step: its number, an introduction if it has one, and its fields."""
+    key = f"setup-{name}-intro"
+    intro = [section(words.say(key, **body_words(brief.terms)))] if words.has(key) else []
+    return _modal(
+        brief, name, [number_step(name, words, is_change=brief.draft.body is not None), *intro, *asked], words
+    )
+
+
+def number_step(name: str, words: Words, *, is_change: bool = False) -> Block:
+    """Return the small print that says which step a form belongs to."""
+    steps = CHANGING if is_change else STEPS
+    return context(words.say("setup-step", number=steps.index(_STEP_OF.get(name, name)) + 1, of=len(steps)))
 
 
 def _modal(brief: DraftBrief, name: str, blocks: list[Block], words: Words) -> Block:
@@ -249,17 +273,20 @@ def _field(name: str, words: Words) -> Field:
     return question(name, f"setup-{name}", words)
 
 
-def first_days(brief: DraftBrief, words: Words) -> Block:
-    """A day for everybody, and one of their own for whoever began on another; none given is the day it goes live."""
+def first_days(brief: DraftBrief, words: Words, *, is_short: bool = False) -> Block:
+    """Ask when people were appointed. `is_short` hides the individual dates that are empty behind a button."""
     since = brief.draft.since
-    hint = words.say("setup-since-all.hint")
-    everybody = Field(name=f"since.{ALL}", label=words.say("setup-since-all"), hint=hint, optional=True)
-    asked = [form.day(everybody, entered=str(since.get(ALL, "")))]
-    for post in list(posts(brief.draft, brief.terms))[:MAX_HOLDERS] if brief.terms else ():
+    everyone = question(f"since.{ALL}", "setup-since-all", words, optional=True)
+    asked = [form.day(everyone, entered=str(since.get(ALL, "")))]
+    all_posts = list(posts(brief.draft, brief.terms))[:MAX_HOLDERS] if brief.terms else []
+    shown = [post for post in all_posts if since.get(post.name) or not is_short]
+    for post in shown:
         name, label = brief.names.get(post.person, ""), place_of(post, words)
         label = words.say("colon", label=label, said=own(name, 60)) if name else label
-        field = Field(name=f"since.{post.name}", label=label, optional=True)
+        field = Field(name=f"since.{post.name}", label=label[:1].upper() + label[1:], optional=True)
         asked.append(form.day(field, entered=str(since.get(post.name, ""))))
+    if len(shown) < len(all_posts):
+        asked.append(actions("each", button("setup.each-date", words.say("button-setup-each-date"), brief.draft.id)))
     return step(brief, "days", asked, words)
 
 
@@ -271,9 +298,9 @@ def told_days(given: Iterable[Sequence[object]], usual: object, words: Words) ->
     said = []
     for place, who, office, day in given:
         title = office_title(str(place), words) if office else own(str(place), 100)
-        facts = {"place": title, "person": person(str(who)), "day": words.day(date.fromisoformat(str(day)))}
+        facts = {"place": title, "person": person(str(who)), "day": words.past(date.fromisoformat(str(day)))}
         said.append(words.say("first-day-line", **facts))
-    others = words.day(date.fromisoformat(str(usual))) if usual else ""
+    others = words.past(date.fromisoformat(str(usual))) if usual else ""
     if others:
         return [*said, words.say("first-day-all", day=others, own=len(said))]
     return [*said, words.say("first-day-live", own=len(said))]
@@ -285,20 +312,20 @@ def place_of(post: Post, words: Words) -> str:
 
 
 def questions(brief: DraftBrief, words: Words) -> Block:
-    """All of them in one form, each with its usual answer."""
-    return asking(
-        brief, "questions", [_question(name, brief, words) for name in (*QUESTIONS[:6], SUM, *QUESTIONS[6:])], words
-    )
+    """Ask the ten questions, with the draft's earlier answers or else the presets. The name is already known."""
+    answers = {**USUAL, "members": words.say("asked-members.usual")}
+    if brief.terms is not None and brief.terms.membership.clause == clause("members"):
+        recovered = recover_answers(brief.terms, words.say("asked-no-vote"))
+        answers |= {name: answer for name, answer in recovered.items() if answer}
+    names = (*QUESTIONS[1:6], SUM, *QUESTIONS[6:])
+    return asking(brief, "questions", [_question(name, answers.get(name, ""), words) for name in names], words)
 
 
-def _question(name: str, brief: DraftBrief, words: Words) -> Block:
+def _question(name: str, answer: str, words: Words) -> Block:
     field = question(f"asked.{name}", f"asked-{name}", words, optional=name in {"chair", SUM})
     if name in CHOICES:
-        return form.chosen(field, _choices(name, words), entered=USUAL[name])
-    usual = words.say(f"asked-{name}.usual") if words.has(f"asked-{name}.usual") else ""
-    entered = brief.draft.name or usual if name == "name" else usual
-    most = {"name": MAX_NAME_LENGTH, SUM: MAX_SUM_LENGTH}.get(name, PART)
-    return form.typed(field, entered=entered, lines=name == "members", most=most)
+        return form.chosen(field, _choices(name, words), entered=answer)
+    return form.typed(field, entered=answer, lines=name == "members", most=MAX_SUM_LENGTH if name == SUM else PART)
 
 
 def _choices(name: str, words: Words) -> Iterator[tuple[str, str]]:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.terms.filling import filled_with
 from bot.text import own
 from bot.views.bodies.guidance import guidance
-from bot.views.bodies.review import blank_line
+from bot.views.bodies.summary import blank_line
 from bot.views.components import pages
 from bot.views.components.blocks import Block, bullets, header, label_and, paragraph, rich
 from bot.views.components.clauses import beside, clause_text

@@ -66,5 +66,5 @@ async def the_body_says_what_a_majority_is(room):
         "SECRETARY", source="kept", holds_from=room.day(10).isoformat(), agreed="The meeting on the frost plan"
     )
     shown = await room.sends("SECRETARY", **{"fill.majority_of": "votes", "fill.majority": "6"})
-    assert "Of those who vote, at a quorate meeting" in shown
+    assert "Those who vote at a quorate meeting" in shown
     assert "6 (the clause itself comes to 7)" in shown

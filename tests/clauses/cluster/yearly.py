@@ -38,13 +38,13 @@ async def needs_and_priorities_are_looked_at(room):
 @clause("3.3.4")
 async def financial_performance_is_reported(room):
     """Every three months the Lead owes the planning group a review of financial performance, with what causes concern."""
-    await _reminded(room, "LEAD", "Review of financial performance, reported to the PCPG – by", "3.3.4")
+    await _reminded(room, "LEAD", "Financial review for the PCPG – by", "3.3.4")
 
 
 @clause("2.2")
 async def the_public_is_engaged(room):
     """The secretariat is reminded each year to note how the public was engaged."""
-    await _reminded(room, "SECRETARY", "Note on how the public was engaged this year", "2.2")
+    await _reminded(room, "SECRETARY", "Annual note on public engagement", "2.2")
 
 
 @clause("7.1")
@@ -64,7 +64,7 @@ async def the_annual_plan_and_peer_review_come_round(room):
 @clause("date of review")
 async def the_date_of_review_is_kept(room):
     """The date of review that the body entered is said to the Lead four weeks, one week and a day ahead."""
-    await _reminded(room, "LEAD", "Review of the terms by the date that they name", "")
+    await _reminded(room, "LEAD", "Terms of reference due for review", "")
 
 
 @clause("6.1")

@@ -42,7 +42,7 @@ async def the_draft_goes_to_every_member(room):
 async def each_meeting_is_reported(room):
     """A report of each meeting to the sub-group of the Health Board is due two weeks after it. The secretariat is reminded until it is done."""
     await room.wakes_on(date(2026, 12, 29))
-    report = "Report of the meeting to the sub-group of the Health Board – by Thursday 31 December 2026 (clause 7)"
+    report = "Meeting report for the Health Board sub-group – by Thursday 31 December 2026 (clause 7)"
     await room.told("SECRETARY", report)
 
 

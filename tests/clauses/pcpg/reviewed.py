@@ -24,7 +24,7 @@ async def members_say_each_year_whether_they_go_on(room):
 async def the_membership_is_reviewed_each_year(room):
     """Chair and Vice Chair are reminded of a yearly review of the members and of their own two offices."""
     for who in (CHAIR, VICE):
-        await _reminded(room, who, "Review of the membership, the chair and the vice-chair", "3")
+        await _reminded(room, who, "Review the membership, Chair and Vice-Chair", "3")
 
 
 async def _reminded(room, who, title, number):
@@ -36,17 +36,17 @@ async def _reminded(room, who, title, number):
 @clause("2")
 async def needs_and_plans_are_looked_at_each_year(room):
     """The needs of the county, its integrated plan, its workforce plan and how far services are integrated each have a yearly reminder, which goes to whoever answers for it."""
-    await _reminded(room, CHAIR, "Look at the assessment of the county's needs", "2")
+    await _reminded(room, CHAIR, "Review the county needs assessment", "2")
     await _reminded(room, CHAIR, "Assess how far services have been integrated", "2")
-    await _reminded(room, "DIRECTOROFPLANNING", "Look at the integrated county plan", "2")
-    await _reminded(room, VICE, "Look at the integrated workforce plan", "2")
+    await _reminded(room, "DIRECTOROFPLANNING", "Review the integrated county plan", "2")
+    await _reminded(room, VICE, "Review the integrated workforce plan", "2")
 
 
 @clause("2")
 async def agreements_quality_and_risks_are_looked_at_each_year(room):
     """The Chair is reminded each year of the assurance on partnership agreements, the plan for engagement, the quality framework, and the risks."""
     await _reminded(room, CHAIR, "Assurance from the Joint Management Boards", "2")
-    await _reminded(room, CHAIR, "Look at the plan for public, user and carer engagement", "2")
+    await _reminded(room, CHAIR, "Review the public, user and carer engagement plan", "2")
     await _reminded(room, CHAIR, "Look at the quality and performance framework", "2")
     await _reminded(room, CHAIR, "Look at the risks", "2")
 
@@ -54,7 +54,7 @@ async def agreements_quality_and_risks_are_looked_at_each_year(room):
 @clause("4")
 async def the_use_of_resources_is_looked_at_each_year(room):
     """The Chair is reminded each year to look at how resources and grants are used."""
-    await _reminded(room, CHAIR, "Look at how resources and grants are used", "4")
+    await _reminded(room, CHAIR, "Review the use of resources and grants", "4")
 
 
 @clause("7")

@@ -109,8 +109,8 @@ class TestForm:
         [
             ("    title: Call for agenda items\n", "", "so it needs a title ('call-for-items')"),
             ("on_blank: review_on", "on_blank: review_no", "did you mean 'review_on'"),
-            ("on_blank: review_on", "on_blank: cluster_name", "is not a blank for a day"),
-            ("due: {days_vacant: 28}", "due: {days_in_post: 28}", "days_in_post is only for the duty alternate"),
+            ("on_blank: review_on", "on_blank: cluster_name", "is not a blank for a date"),
+            ("due: {days_vacant: 28}", "due: {days_in_post: 28}", "days_in_post is only for the task alternate"),
             ("ladder: {before: [2]}", "ladder: {before: [-2]}", "must be at least 0"),
             ("ladder: {before: [2]}", "ladder: {secretariat_after: 0}", "must be at least 1"),
         ],
@@ -120,4 +120,4 @@ class TestForm:
 
     @pytest.mark.parametrize("other", ["pooled-fund-reports", "report-before-meeting"])
     def test_a_duty_is_met_by_another_of_the_same_terms(self, other):
-        assert "names no other duty of these terms" in problems("pmg", "met_by: pooled-fund-report", f"met_by: {other}")
+        assert "is not another task in this file" in problems("pmg", "met_by: pooled-fund-report", f"met_by: {other}")

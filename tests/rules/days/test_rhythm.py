@@ -174,7 +174,7 @@ def test_a_rhythm_that_names_no_kind_of_meeting_or_no_day_is_a_problem():
     with pytest.raises(TermsError) as wrong:
         read_terms({**written, "meetings": {**written["meetings"], "rhythm": rhythm}})
     said = str(wrong.value)
-    assert "is not a kind of meeting" in said
+    assert "is not a type of meeting" in said
     assert "ordinary" in said
     assert "must name one day" in said
 

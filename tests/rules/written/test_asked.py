@@ -168,7 +168,7 @@ class TestTheCommand:
     @pytest.mark.parametrize(
         ("text", "told"),
         [
-            ("member: [A, B]", "answers.yaml:1: member: is no question; there are: name, members, "),
+            ("member: [A, B]", "answers.yaml:1: member: is not a question; use one of: name, members, "),
             ("chair: Bob", "answers: chair: “Bob” is not among the members."),
             ("vote: most", "“most” is none of the answers: majority, "),
             ("holidays: Mars", "holidays: name no country or region"),

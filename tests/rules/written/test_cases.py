@@ -155,7 +155,7 @@ def test_cites_are_at_least_these_and_waiting_in_any_order(tmp_path):
         ("decision: {class: ordinary}", "act: sing", 5, "close-meeting ('sing'); did you mean 'sign'?"),
         ("cases:", "casses:", 3, "did you mean 'cases'"),
         ("{result: carried}", "{}", 7, "must expect something"),
-        ("gp: for, ", "gp: for, gp: for, ", 6, "is here twice"),
+        ("gp: for, ", "gp: for, gp: for, ", 6, "appears twice"),
         ("gp: for, ", "gp: &a for, ", 6, "anchor"),
         ("gp: for, ", "gp: !x for, ", 6, "tag"),
         ("gp: for, ", "gp: [for, ", 6, "not YAML"),
@@ -196,7 +196,7 @@ def test_a_wrong_fill_is_placed_in_the_file_of_cases(tmp_path):
     text = (CASE % "result: carried").replace("terms: cluster", "terms: pcpg\nfill: {quorum: 40, chiar: x}")
     _, _, err = run(written(tmp_path, text))
     assert "own.yaml:3: fill.quorum: must be at most 13 ('40')" in err
-    assert "own.yaml:3: fill.chiar: names no blank of these terms ('chiar'); did you mean 'chair'?" in err
+    assert "own.yaml:3: fill.chiar: is not a blank in this file ('chiar'); did you mean 'chair'?" in err
 
 
 def test_somebody_without_any_seat_may_stand_in_the_ballots_and_is_refused(tmp_path):
@@ -283,7 +283,7 @@ cases:
 """
     status, _, err = run(written(tmp_path, text))
     assert status == 2
-    assert err.count("must be a local moment such as 2026-03-02T10:00") == 2
+    assert err.count("must be a local date and time such as 2026-03-02T10:00") == 2
 
 
 def test_every_known_duty_is_in_got(tmp_path):

@@ -62,8 +62,8 @@ class TestOneSeatForEachName:
 
     def test_a_name_stands_once(self):
         assert problems(pcpg, cluster_leads="Aeron\naeron") == [
-            (("fill", "cluster_leads"), "is here twice", "Aeron"),
-            (("fill", "cluster_leads"), "is here twice", "aeron"),
+            (("fill", "cluster_leads"), "appears twice", "Aeron"),
+            (("fill", "cluster_leads"), "appears twice", "aeron"),
         ]
 
     def test_a_quorum_can_be_all_of_them_and_no_more(self):
@@ -106,6 +106,4 @@ class TestOwnNumbers:
         assert terms.classes["financial"].vote.condition == cluster().classes["financial"].vote.condition
 
     def test_members_are_as_many_as_there_are_seats(self):
-        assert problems(cluster, members=13) == [
-            (("fill", "members"), "must be 12: that is what the terms make of it", "13")
-        ]
+        assert problems(cluster, members=13) == [(("fill", "members"), "must be 12, as the clause requires", "13")]

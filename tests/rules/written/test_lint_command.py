@@ -71,7 +71,7 @@ class TestTheCommand:
         assert "allotments.yaml: no remarks." in out.getvalue()
 
     @pytest.mark.parametrize(
-        ("text", "said"), [("a: [", "is not YAML"), ("a: 1\na: 2", "is here twice"), ("", "is empty")]
+        ("text", "said"), [("a: [", "is not YAML"), ("a: 1\na: 2", "appears twice"), ("", "is empty")]
     )
     def test_what_cannot_be_read_is_named_with_its_line(self, tmp_path, text, said):
         status, out, err = run(tmp_path, text)
@@ -92,7 +92,7 @@ class TestTheCommand:
     def test_holidays_of_no_place_that_is_known(self, tmp_path):
         status, said, _ = run(tmp_path, changed(("holidays: Wales", "holidays: Wails")))
         assert status == 1
-        assert "holidays: name no country or region whose holidays are known ('Wails'); did you mean 'Wales'?" in said
+        assert "holidays: is not a country or region with known holidays ('Wails'); did you mean 'Wales'?" in said
 
     def test_a_file_that_is_not_there(self):
         assert run_lint("nowhere.yaml", out=io.StringIO(), err=io.StringIO()) == 2

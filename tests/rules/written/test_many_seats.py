@@ -44,14 +44,14 @@ def test_more_than_five_thousand_members_are_too_many():
 
 
 def test_such_seats_have_no_names_and_no_office():
-    alike = "is of seats that are all alike: neither each nor leads goes with it"
+    alike = "cannot be combined with each or leads"
     named = society(3, each={"blank": "names", "title": "Member"}) | {
         "blanks": [{"name": "names", "question": "Who?", "kind": "names"}]
     }
     assert any(alike in one for one in wrong_with(named))
     assert any(alike in one for one in wrong_with(society(3, leads="north")))
     office = society(3) | {"offices": [{"office": "chair", "seat": "member"}]}
-    assert wrong_with(office) == ["seats.1: can become several seats, so nothing else can name it ('member')"]
+    assert wrong_with(office) == ["seats.1: can become several roles, so other entries cannot refer to it ('member')"]
 
 
 @pytest.mark.parametrize(("votes_for", "result"), [(2499, Result.LOST), (2500, Result.LOST), (2501, Result.CARRIED)])

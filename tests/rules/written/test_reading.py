@@ -28,8 +28,8 @@ def test_what_yaml_would_turn_into_something_else_stays_text(word):
 @pytest.mark.parametrize(
     ("text", "line", "words"),
     [
-        ("a: 1\na: 2", 2, "is here twice ('a')"),
-        ("a: 1\nb: {c: 1, c: 2}", 2, "is here twice ('c')"),
+        ("a: 1\na: 2", 2, "appears twice ('a')"),
+        ("a: 1\nb: {c: 1, c: 2}", 2, "appears twice ('c')"),
         ("a: &x 1", 1, "no anchor"),
         ("a: &x 1\nb: *x", 2, "an alias (*) is not read ('x')"),
         ("a: &x {b: 1}\nc:\n  <<: *x", 3, "plain word ('<<')"),
@@ -72,7 +72,7 @@ def test_size_has_an_end(tmp_path):
 def test_files_that_are_no_text(tmp_path):
     path = tmp_path / "latin.yaml"
     path.write_bytes(b"a: 1\nb: caf\x81\n")
-    with pytest.raises(ReadingError, match=r"latin.yaml:2: is no text that can be read: save it as UTF-8"):
+    with pytest.raises(ReadingError, match=r"latin.yaml:2: is not readable text: save it as UTF-8"):
         read_file(path)
     with pytest.raises(ReadingError, match="cannot be read"):
         read_file(tmp_path)

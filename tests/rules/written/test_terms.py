@@ -118,7 +118,7 @@ class TestFill:
         }
 
     def test_two_offices_need_two_seats(self):
-        with pytest.raises(TermsError, match="two offices need two seats"):
+        with pytest.raises(TermsError, match="two offices need two different roles"):
             load_terms_raw("pcpg", {"chair": "county-director", "vice_chair": "county-director"})
 
     def test_a_seat_must_exist(self):
@@ -176,8 +176,8 @@ class TestProblems:
             ("who: {office: chair}", "who: {office: vice-chair}", "not held by any seat"),
             ("{blank: quorum}", "{blank: quorun}", "did you mean 'quorum'"),
             ("seat: lead", "seat: leed", "did you mean 'lead'"),
-            ("id: gp,", "id: lead,", "is here twice ('lead')"),
-            ("id: finance,", "id: gp,", "is here twice ('gp')"),
+            ("id: gp,", "id: lead,", "appears twice ('lead')"),
+            ("id: finance,", "id: gp,", "appears twice ('gp')"),
             ("reading: proxy-is-no-presence", "reading: proxy-is-no-presense", "did you mean 'proxy-is-no-presence'"),
             ("setting: proxies.per_holder", "setting: proxies.per_holders", "leads to nothing"),
             ("time_zone: Europe/London", "time_zone: Europe/Londen", "is not a time zone"),

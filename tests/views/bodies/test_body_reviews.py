@@ -44,7 +44,7 @@ def test_a_review_that_is_still_being_looked_through_is_looked_at_again_by_the_b
 
 def test_a_review_says_days_and_the_channel_in_words():
     said = read(review(brief(fill={"agreed_on": "2026-04-14"}, channel_name="blaenau"), (), SAY)["blocks"])
-    assert "- “Date Agreed:” On which day were the terms agreed? Tuesday 14 April 2026" in said
+    assert "- “Date Agreed:” When were the terms of reference agreed? Tuesday 14 April 2026" in said
     assert "- Channel: #blaenau" in said
     assert any("shared with another Slack workspace" in line for line in said)
 

@@ -44,6 +44,6 @@ def test_what_the_body_filled_in_stands_under_its_clause():
     said = read(written_terms(brief_of(load_terms("pcpg", fill)), words("en"))["blocks"])
     assert any("A meeting quorum will be 8 of members." in line for line in said)
     assert "- On which day do meetings normally take place? Thursday" in said
-    assert "- Which seat holds the chair? Director of Public Health" in said
+    assert "- Which role is the Chair? Director of Public Health" in said
     assert not any("How many?" in line or "XXX" in line for line in said)
     assert not any("Which county?" in line for line in said)

@@ -1,0 +1,173 @@
+"""Describe a quorum or a majority in words, with its numbers for a committee that has no vacancies."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from bot.rules.facts.comparing import Count
+from bot.rules.facts.conditions import AllOf, AnyOf, Condition, NotOf
+from bot.rules.facts.sets import HEADS, SUM, VOTES, is_of_heads
+from bot.text import body_words, own
+from bot.text.naming import titles_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from bot.rules.facts.sets import Sets
+    from bot.rules.terms.parts import Terms
+    from bot.text import Words
+
+_FIXED_BASES = frozenset({None, "seats", "in_post", "eligible", "entitled"})
+"""Bases whose size is known before the vote, so that a share of them is a number."""
+
+
+def count_full_turnout(terms: Terms) -> Sets:
+    """Return the sets that the rules count when every role is filled and everyone takes part."""
+    sets: dict[str, frozenset[str]] = dict.fromkeys((*HEADS, *VOTES), frozenset())
+    sets |= dict.fromkeys(("seats", "in_post", "present"), terms.seat_ids)
+    return sets | dict.fromkeys(("eligible", "entitled", "votes_cast", "responded"), terms.unit_ids)
+
+
+@dataclass(frozen=True, slots=True)
+class Describer:
+    """Puts conditions into words. In a quorum, "6 of 12 members" needs no "present" after it."""
+
+    terms: Terms
+    words: Words
+    is_quorum: bool = False
+
+    def describe(self, condition: Condition) -> str:
+        """Return a phrase that starts in lower case, such as "more than half of the votes cast in favour"."""
+        if isinstance(condition, Count):
+            return self._describe_count(condition)
+        if isinstance(condition, NotOf):
+            return self.words.say("rule-not", rule=self.describe(condition.part))
+        if isinstance(condition, AnyOf):
+            return self.words.listing(map(self._describe_part, condition.parts), of_choices=True)
+        parts = self._drop_weaker(list(_flatten(condition)))
+        officers = [part for part in parts if self.is_quorum and _names_an_officer(part)]
+        others = [part for part in parts if part not in officers]
+        if not officers or not others:
+            return self._describe_all(parts)
+        return self.words.say("rule-including", rule=self._describe_all(others), who=self._describe_all(officers))
+
+    def _describe_all(self, parts: list[Condition]) -> str:
+        return self.describe(parts[0]) if len(parts) == 1 else self.words.listing(map(self._describe_part, parts))
+
+    def _describe_part(self, part: Condition) -> str:
+        """Bracket a nested list, so that it is clear what "and" and "or" join."""
+        return self.describe(part) if isinstance(part, Count) else f"({self.describe(part)})"
+
+    def _drop_weaker(self, parts: list[Condition]) -> list[Condition]:
+        """Keep only the highest of several minimums for the same people."""
+        sets = count_full_turnout(self.terms)
+        kept: dict[object, Condition] = {}
+        highest: dict[object, int] = {}
+        for index, part in enumerate(parts):
+            key: object = index
+            if isinstance(part, Count) and _is_plain_minimum(part) and (limit := part.weigh(sets).limit) is not None:
+                key = (part.what, part.among)
+                if limit <= highest.get(key, -1):
+                    continue
+                highest[key] = limit
+            kept[key] = part
+        return list(kept.values())
+
+    def _describe_count(self, count: Count) -> str:
+        say = self.words.say
+        if count.weigh(count_full_turnout(self.terms)).limit is None:
+            return say("rule-not-set")
+        if self.is_quorum and _names_an_officer(count):
+            return say(f"rule-office-{count.offices[0]}", **body_words(self.terms))
+        is_number = count.base in _FIXED_BASES and not (count.groups and count.base)
+        has_formula = bool(count.table) or count.root
+        amount = self._describe_number(count) if is_number or has_formula else self._describe_share(count)
+        if self.is_quorum and count.what == "present" and is_number:
+            phrase = amount
+        elif count.what in {"present", "for", "against"}:
+            phrase = say(f"rule-count-{count.what}", amount=amount)
+        else:
+            phrase = say("rule-count-other", amount=amount, counted=self._name_set(count.what))
+        if count.groups is not None:
+            phrase = say("rule-each-organisation", rule=phrase)
+        notes = [*self._list_notes(count), *([say("rule-note-turnout")] if has_formula and not is_number else [])]
+        return f"{phrase} ({'; '.join(notes)})" if notes else phrase
+
+    def _describe_number(self, count: Count) -> str:
+        sets = count_full_turnout(self.terms)
+        limit = count.weigh(sets).limit or 0
+        is_heads = is_of_heads(count.what)
+        total = count.size("seats" if is_heads else "eligible", sets)
+        unit = "none"
+        if is_heads and not count.weighs:
+            unit = "voters" if self._is_voters(count.among) else "members"
+        elif self.terms.ballots.unit == "organisation" and not count.weighs:
+            unit = "organisations"
+        if not count.is_floor or count.groups is not None:
+            shape, total = ("each" if count.is_floor else "most"), limit
+        else:
+            shape = "all" if limit == total > 1 else "of"
+        unit = "votes" if unit == "none" and shape in {"each", "most"} else unit
+        number = self.words.say("rule-number", shape=shape, count=limit, total=total)
+        return number if unit == "none" else self.words.say(f"rule-unit-{unit}", number=number, total=total)
+
+    def _describe_share(self, count: Count) -> str:
+        base = self._name_set(count.base or "")
+        if count.base_among is not None and count.base_among != self.terms.voters:
+            base = f"{base} ({self._name_group(count.base_among)})"
+        if count.share == 1:
+            amount = self.words.say("rule-share-whole", op=count.op.value, base=base)
+        else:
+            share = self.words.share(count.written_share)
+            amount = self.words.say("rule-share", op=count.op.value, share=share, base=base)
+        if count.down:
+            amount = self.words.say("rule-rounded-down", amount=amount)
+        if count.plus:
+            sign = "plus" if count.plus > 0 else "minus"
+            amount = self.words.say("rule-adjusted", amount=amount, sign=sign, count=abs(count.plus))
+        return amount
+
+    def _list_notes(self, count: Count) -> Iterator[str]:
+        if count.narrowed and count.classes and not count.organisations:
+            yield self.words.say("rule-note-among", who=self.words.listing(map(_humanise, count.classes)))
+        elif count.among is not None and count.among not in (self.terms.voters, self.terms.seat_ids):
+            yield self.words.say("rule-note-among", who=self._name_group(count.among))
+        if count.measure is not None and count.weighs:
+            yield self.words.say("rule-note-weighted", by=_humanise(count.measure.by))
+        elif count.measure is not None:
+            yield self.words.say("rule-note-capped", count=count.measure.most)
+
+    def _is_voters(self, among: frozenset[str] | None) -> bool:
+        return among == self.terms.voters != self.terms.seat_ids
+
+    def _name_group(self, group: frozenset[str]) -> str:
+        names = [name for name in (*self.terms.seat_by_id, *self.terms.organisations) if name in group]
+        return self.words.listing(own(title, 100) for title in titles_of(self.terms, dict.fromkeys(names)))
+
+    def _name_set(self, name: str) -> str:
+        return self.words.listing(self.words.say(f"rule-set.{part}") for part in name.split(SUM))
+
+
+def _flatten(condition: Condition) -> Iterator[Condition]:
+    if isinstance(condition, AllOf):
+        for part in condition.parts:
+            yield from _flatten(part)
+    else:
+        yield condition
+
+
+def _is_plain_minimum(count: Count) -> bool:
+    return count.is_floor and count.base in _FIXED_BASES and count.groups is None and count.measure is None
+
+
+def _names_an_officer(part: Condition) -> bool:
+    """Return whether a condition only asks for the Chair, or another officer, to be present."""
+    if not isinstance(part, Count) or not part.offices or part.groups is not None:
+        return False
+    return part.what == "present" and part.holds(1, None) is True and part.holds(0, None) is False
+
+
+def _humanise(name: str) -> str:
+    return own(re.sub("[-_]", " ", name), 60)

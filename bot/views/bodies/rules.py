@@ -1,0 +1,267 @@
+"""The main rules of a committee as a labelled list, worked out from its terms of reference."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, NamedTuple
+
+from bot.rules.facts.conditions import AllOf, weigh
+from bot.rules.facts.record import Channel
+from bot.rules.terms.by_class import as_for
+from bot.terms.asked.answers import find_presets
+from bot.text import body_words, own
+from bot.text.naming import kind_of_meeting
+from bot.views.bodies.conditions import Describer, count_full_turnout
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from bot.rules.schema.period_slots import NoticeForm, OpenFor
+    from bot.rules.terms.parts import DecisionClass, Terms
+    from bot.rules.terms.requirements import Quorums
+    from bot.text import Words
+
+_CLASS_LABELS = {"Ordinary": "rule-ordinary", "Financial": "rule-spending"}
+"""Titles of decision types that do not work alone as labels."""
+_EXTRAORDINARY = frozenset({"extraordinary", "additional"})
+
+
+class Entry(NamedTuple):
+    """A bold label and the lines below it."""
+
+    label: str
+    lines: list[str]
+
+
+def list_rules(terms: Terms, words: Words, *, is_from_questions: bool = False) -> list[Entry]:
+    """List the rules. Those from the ten questions have no clause numbers, and answers left at a preset are marked."""
+    writer = _Writer(terms, words, cites=not is_from_questions)
+    presets = find_presets(terms) if is_from_questions else frozenset()
+    entries = []
+    for question, label, lines in writer.write_all():
+        if lines:
+            first = words.say("rule-default", rule=lines[0].removesuffix(".")) if question in presets else lines[0]
+            entries.append(Entry(label, [line[:1].upper() + line[1:] for line in (first, *lines[1:])]))
+    return entries
+
+
+@dataclass(frozen=True, slots=True)
+class _Writer:
+    terms: Terms
+    words: Words
+    cites: bool
+
+    def write_all(self) -> Iterator[tuple[str, str, list[str]]]:
+        """Yield the question that each rule answers, its label and its lines."""
+        yield "quorum", self._say("rule-quorum"), list(self._write_quorum())
+        for kind in self.terms.classes.values():
+            key = _CLASS_LABELS.get(kind.title)
+            label = self._say(key) if key else self.words.called(own(kind.title, 100))
+            yield "money" if kind.financial else "vote", label, list(self._write_class(kind))
+        if not any(kind.financial for kind in self.terms.classes.values()):
+            yield "money", self._say("rule-spending"), [self._say("rule-spending-same")]
+        yield "", self._say("rule-voting"), list(self._write_voting())
+        yield "tie", self._say("rule-tie"), self._write_tie()
+        yield "", self._say("rule-failure"), self._write_failure()
+        yield "between", self._say("rule-between"), self._write_between()
+        yield "", self._say("rule-urgent"), self._write_urgent()
+        yield "notice", self._say("rule-notice"), self._write_notice()
+        yield "conflicts", self._say("rule-interests"), list(self._write_interests())
+        deputies = self._say("rule-deputies-word", word=own(self.terms.words.get("alternate", "deputy"), 40))
+        yield "", self._say("rule-cover", deputies=deputies), list(self._write_cover(deputies))
+
+    def _say(self, key: str, **facts: object) -> str:
+        return self.words.say(key, **body_words(self.terms), **facts)
+
+    def _cite(self, rule: str, *clauses: str) -> str:
+        cited = [own(clause, 40) for clause in dict.fromkeys(clauses) if clause and self.cites]
+        if len(cited) > 1:
+            return self._say("rule-clauses", rule=rule, clauses=", ".join(cited))
+        if cited:
+            return rule + self.words.cited(cited[0])
+        return f"{rule}." if ". " in rule else rule
+
+    def _write_quorum(self) -> Iterator[str]:
+        yield from self._describe_quorums(self.terms.quorums)
+        for channel, quorums in self.terms.quorum_by_channel.items():
+            if self.terms.channels[channel].allowed:
+                for line in self._describe_quorums(quorums):
+                    yield self._say("rule-in-channel", channel=channel.value, rule=line)
+
+    def _describe_quorums(self, quorums: Quorums) -> Iterator[str]:
+        describer = Describer(self.terms, self.words, is_quorum=True)
+        if not quorums.rules:
+            yield self._say("rule-no-quorum")
+            return
+        needed = describer.describe(AllOf(tuple(rule.condition for rule in quorums.rules)))
+        yield self._cite(needed, *(rule.clause for rule in quorums.rules))
+        if (to_continue := quorums.to_go_on) is not None:
+            rule = describer.describe(to_continue.condition)
+            yield self._cite(self._say("rule-to-continue", rule=rule), to_continue.clause)
+        if (fallback := quorums.fallback) is not None:
+            when = "meeting" if fallback.at_next_meeting else "later" if fallback.from_attempt > 1 else "now"
+            rule = describer.describe(fallback.rule.condition)
+            if fallback.vote is not None:
+                vote = Describer(self.terms, self.words).describe(fallback.vote.condition)
+                rule = self._say("rule-with-vote", rule=rule, vote=vote)
+            rule = self._say("rule-then-ratified", rule=rule) if fallback.needs_ratification else rule
+            line = self._say("rule-fallback", when=when, attempt=fallback.from_attempt, rule=rule)
+            yield self._cite(line, fallback.rule.clause)
+
+    def _write_class(self, kind: DecisionClass) -> Iterator[str]:
+        describer = Describer(as_for(self.terms, kind.id), self.words)
+        vote = describer.describe(kind.vote.condition)
+        if kind.ratification_only:
+            yield self._cite(self._add_steps(self._say("rule-ratification-only"), kind), kind.clause)
+            yield self._cite(self._say("rule-if-vote-called", rule=vote), kind.vote.clause)
+        else:
+            yield self._cite(self._add_steps(vote, kind), kind.vote.clause)
+        for channel, rule in kind.vote_by_channel.items():
+            line = self._say("rule-in-channel", channel=channel.value, rule=describer.describe(rule.condition))
+            yield self._cite(line, rule.clause)
+        if kind.silence is not None:
+            yield self._cite(self._say("rule-silence", count=kind.silence.after_days), kind.silence.clause)
+        if kind.voters is not None:
+            titles = (own(seat.title, 100) for seat in self.terms.seats if seat.id in kind.voters)
+            yield self._say("rule-voters", who=self.words.listing(titles))
+        for line in self._describe_quorums(kind.quorum) if kind.quorum is not None else ():
+            yield self._say("rule-own-quorum", rule=line)
+        if kind.only_in is not None and Channel.REMOTE not in kind.only_in:
+            yield self._say("rule-not-between")
+        elif kind.open_for is not None:
+            line = self._say("rule-in-channel", channel="remote", rule=self._describe_period(kind.open_for))
+            yield self._cite(line, kind.open_for.clause)
+        if kind.notice is not None and kind.notice.notice:
+            yield self._cite(self._say("rule-own-notice", rule=self._describe_notice(kind.notice)), kind.notice.clause)
+
+    def _add_steps(self, rule: str, kind: DecisionClass) -> str:
+        if kind.needs_signature and (signature := self.terms.signature) is not None:
+            rule = self._say("rule-unless-vetoed" if signature.within_days else "rule-plus-signatory", rule=rule)
+        return self._say("rule-then-ratified", rule=rule) if kind.needs_ratification else rule
+
+    def _write_voting(self) -> Iterator[str]:
+        ballots = self.terms.ballots
+        if ballots.unit == "organisation" and ballots.by is None:
+            yield self._cite(self._say("rule-by-organisation"), ballots.clause)
+        if ballots.shown != "after-the-close":
+            yield self._cite(self._say("rule-shown", shown=ballots.shown), ballots.clause)
+        if not self.terms.channels[Channel.MEETING].allowed:
+            yield self._say("rule-not-at-meetings")
+
+    def _write_tie(self) -> list[str]:
+        tie = self.terms.tie
+        outcome: str = tie.otherwise
+        if tie.casting_vote:
+            outcome = "only-vote" if tie.only_vote else "casting"
+        elif outcome == "lost" and self.terms.failure is not None:
+            outcome = "not-carried"
+        rule = self._cite(self._say("rule-tie-outcome", outcome=outcome), tie.clause)
+        if outcome != "carried" and any(self._can_tie_carry(kind) for kind in self.terms.classes.values()):
+            return [self._say("rule-tie-can-carry"), self._say("rule-otherwise", rule=rule)]
+        return [rule]
+
+    def _can_tie_carry(self, kind: DecisionClass) -> bool:
+        """Return whether equal votes for and against can meet the majority, as they do with "at least half"."""
+        terms = as_for(self.terms, kind.id)
+        half = len(terms.units) // 2
+        votes_for, against = frozenset(terms.units[:half]), frozenset(terms.units[half : 2 * half])
+        if not half or terms.weight_of(votes_for) != terms.weight_of(against):
+            return False
+        cast = dict.fromkeys(("votes_cast", "responded"), votes_for | against)
+        sets = {**count_full_turnout(terms), **cast, "for": votes_for, "against": against}
+        return weigh(kind.vote.condition, sets, "for").met is True
+
+    def _write_failure(self) -> list[str]:
+        if (failure := self.terms.failure) is None:
+            return []
+        steps = [failure.first, *failure.in_between, failure.then]
+        rule = self._say("rule-step", step=steps[0])
+        for step in steps[1:] if len(set(steps)) > 1 else ():
+            rule = self._say("rule-next-step", rule=rule, step=self._say("rule-step", step=step))
+        return [self._cite(rule, failure.clause)]
+
+    def _write_between(self) -> list[str]:
+        channel = self.terms.channels[Channel.REMOTE]
+        if not channel.allowed:
+            return [self._cite(self._say("rule-not-allowed"), channel.clause)]
+        rule = self._describe_period(channel.open_for)
+        rule = self._say("rule-then-ratified", rule=rule) if channel.needs_ratification else rule
+        return [self._cite(rule, channel.clause, channel.open_for.clause)]
+
+    def _describe_period(self, period: OpenFor) -> str:
+        limits = {}
+        for name, days, hours in (
+            ("least", period.at_least_days, period.at_least_hours),
+            ("most", period.at_most_days, period.at_most_hours),
+        ):
+            if days or hours:
+                limits[name] = self._say("rule-length", count=hours or days, unit="hours" if hours else period.days)
+        if "most" in limits and limits["most"] == limits.get("least"):
+            return self._say("rule-open-exactly", **limits)
+        return self._say("-".join(("rule-open", *limits)), **limits)
+
+    def _write_urgent(self) -> list[str]:
+        channel = self.terms.channels[Channel.URGENT]
+        if not channel.allowed:
+            return [self._cite(self._say("rule-not-allowed"), channel.clause)]
+        rule = self._say("rule-urgent-allowed")
+        rule = self._say("rule-then-ratified", rule=rule) if channel.needs_ratification else rule
+        kinds = [kind for kind in self.terms.classes.values() if kind.taken_in(Channel.URGENT)]
+        if any(kind.financial and kind.needs_signature for kind in kinds):
+            rule = self._say("rule-urgent-spending", rule=rule)
+        lines = [self._cite(rule, channel.clause)]
+        if set(channel.opened_by) != {"chair"}:
+            who = self.words.listing((self._say(f"actor-{actor}") for actor in channel.opened_by), of_choices=True)
+            lines.append(self._say("rule-urgent-by", who=who))
+        return lines
+
+    def _write_notice(self) -> list[str]:
+        kinds = dict(sorted(self.terms.meetings.kinds.items(), key=lambda item: (item[0] != "ordinary", item[0])))
+        rules = {name: self._describe_notice(kind) for name, kind in kinds.items()}
+        clauses = {name: (kind.notice_by or kind).clause for name, kind in kinds.items()}
+        if len(set(rules.values())) == 1:
+            return [self._cite(next(iter(rules.values())), *clauses.values())]
+        other = next(iter(_EXTRAORDINARY & kinds.keys()), "")
+        if kinds.keys() == {"ordinary", other} and all(kind.clear_days for kind in kinds.values()):
+            rule = self._say("rule-notice-both", rule=rules["ordinary"], count=kinds[other].clear_days)
+            return [self._cite(rule, *clauses.values())]
+        return [
+            self._cite(
+                self._say("colon", label=kind_of_meeting(self.terms, name, self.words), said=rule), clauses[name]
+            )
+            for name, rule in rules.items()
+        ]
+
+    def _describe_notice(self, notice: NoticeForm) -> str:
+        if not notice.notice:
+            return self._say("rule-no-minimum")
+        if notice.hours:
+            unit = "hours"
+        elif notice.days:
+            unit = "working" if notice.working else "calendar"
+        else:
+            unit = "clear-working" if notice.working_days or self.terms.meetings.clear_days == "working" else "clear"
+        return self._say("rule-length", count=notice.notice, unit=unit)
+
+    def _write_interests(self) -> Iterator[str]:
+        conflicts = self.terms.conflicts
+        counts = "yes" if conflicts.counts_as_present else "no"
+        yield self._cite(self._say("rule-barred", counts=counts), conflicts.clause)
+        if conflicts.stays_in_base:
+            yield self._say("rule-barred-in-total")
+        if conflicts.members_decide:
+            yield self._say("rule-members-decide")
+
+    def _write_cover(self, deputies: str) -> Iterator[str]:
+        alternates, proxies = self.terms.alternates, self.terms.proxies
+        allowed = {(True, True): "both", (True, False): "deputies", (False, True): "proxies"}
+        rule = self._say(
+            "rule-cover-allowed", allowed=allowed.get((bool(alternates), bool(proxies)), "neither"), deputies=deputies
+        )
+        if proxies is not None:
+            rule = self._say("rule-proxy-limit", rule=rule, count=proxies.per_holder)
+        yield self._cite(rule, *(part.clause for part in (alternates, proxies) if part is not None))
+        if alternates is not None and not alternates.votes:
+            yield self._say("rule-deputies-no-vote", deputies=deputies)
+        if alternates is not None and not alternates.counts_as_present:
+            yield self._say("rule-deputies-not-counted", deputies=deputies)

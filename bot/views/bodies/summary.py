@@ -1,0 +1,143 @@
+"""What both the author and the approver of a draft see: gaps, changes, rules, people and other details."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+from datetime import date
+from typing import TYPE_CHECKING
+
+from bot.rules.schema.basics import Office
+from bot.rules.terms.filling import filled_with
+from bot.services.people.seats import signing_office
+from bot.text import body_words, own, person, stress, strong
+from bot.views.bodies.renewal import change_lines
+from bot.views.bodies.rules import Entry, list_rules
+from bot.views.bodies.setup import office_title
+from bot.views.components.blocks import Block, section
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+    from bot.rules.terms.parts import Terms
+    from bot.text import Words
+
+_MAX_SECTION_LENGTH = 2400
+_ISO_DATE = re.compile(r"\d{4}-\d{2}-\d{2}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Summary:
+    """The facts of a draft. A change of rules has no `roles` or `officers`, because the people stay as they are."""
+
+    terms: Terms | None
+    is_from_questions: bool = False
+    roles: Sequence[tuple[str, str]] = ()
+    """Each role's title, and the person in it or "", in the order of the terms of reference."""
+    officers: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    outside: Mapping[str, Sequence[Sequence[str]]] = field(default_factory=dict)
+    """The name and email address of each officer who is not in the workspace, by office."""
+    names: Mapping[str, str] = field(default_factory=dict)
+    changes: object = ()
+    about: Sequence[str] = ()
+    """Lines about the channel, the parent committee and the start date."""
+    dates: Sequence[str] = ()
+
+    def name(self, person_id: str) -> str:
+        """Return a person's name, or a mention if it is not known."""
+        return own(self.names.get(person_id, ""), 100) or person(person_id)
+
+
+def list_gaps(summary: Summary, words: Words) -> list[str]:
+    """List what is missing but does not prevent approval."""
+    terms = summary.terms
+    signed = [kind for kind in terms.classes.values() if kind.needs_signature] if terms else []
+    if terms is None or not signed or not summary.roles or _name_officers(summary, signing_office(terms)):
+        return []
+    what = "spending" if all(kind.financial for kind in signed) else "decisions"
+    return [words.say("review-no-signatory", gap=stress(words.say("review-no-signatory.gap")), what=what)]
+
+
+def list_main_entries(summary: Summary, words: Words) -> list[Entry]:
+    """List the changes, the rules and the officers."""
+    entries = [Entry(words.say("review-changes"), change_lines(summary.changes, words))]
+    if summary.terms is not None:
+        entries += list_rules(summary.terms, words, is_from_questions=summary.is_from_questions)
+    return [*entries, Entry(words.say("review-people"), list(_list_people(summary, words)))]
+
+
+def list_other_entries(summary: Summary, words: Words) -> list[Entry]:
+    """List the channel, the membership, the appointment dates and the answers that complete the terms of reference."""
+    filled = [words.say("colon", label=own(title, 100), said=summary.name(who)) for title, who in summary.roles if who]
+    vacant = [own(title, 100) for title, who in summary.roles if not who]
+    filled += [words.say("review-vacant", seats=words.listing(vacant))] if vacant else []
+    return [
+        Entry(words.say("review-body"), list(summary.about)),
+        Entry(words.say("review-seats"), filled),
+        Entry(words.say("review-days"), list(summary.dates)),
+        Entry(words.say("review-blanks"), list(_list_answers(summary.terms, words)) if summary.terms else []),
+    ]
+
+
+def render_entries(entries: Iterable[Entry]) -> list[Block]:
+    """Render each entry that has lines as a section, or as several if it is too long for one."""
+    blocks = []
+    for label, lines in (entry for entry in entries if entry.lines):
+        chunk = [strong(label)]
+        for line in lines:
+            if sum(map(len, chunk)) + len(line) > _MAX_SECTION_LENGTH:
+                blocks.append(section(*chunk))
+                chunk = []
+            chunk.append(line)
+        blocks.append(section(*chunk))
+    return blocks
+
+
+def blank_line(question: str, value: str, words: Words, *, meant: object = None) -> str:
+    """Return a question with its answer. `meant` is the number that the clause gives, if the answer differs."""
+    if meant is not None:
+        return words.say("review-own-number", question=own(question, 300), value=stress(value), meant=str(meant))
+    value = "; ".join(value.split("\n"))
+    answer = words.past(date.fromisoformat(value)) if _ISO_DATE.fullmatch(value) else own(value, 200)
+    return words.say("review-blank", question=own(question, 300), value=stress(answer))
+
+
+def channel_lines(name: str, words: Words, *, shared: bool, language: str = "") -> list[str]:
+    """Return the channel, its language, and a warning if it is shared with another workspace."""
+    lines = [words.say("review-channel", name=own(name, 80))] if name else []
+    lines += [words.say("review-language", languages=words.say(f"channel-language-{language}"))] if language else []
+    return [*lines, words.say("review-shared")] if shared else lines
+
+
+def _list_people(summary: Summary, words: Words) -> Iterator[str]:
+    if not summary.roles:
+        return
+    vacancies = sum(not who for _, who in summary.roles)
+    yield words.say("review-members", count=len(summary.roles) - vacancies, vacancies=vacancies)
+    terms = summary.terms
+    if terms is not None:
+        people = {seat.id: who for seat, (_, who) in zip(terms.seats, summary.roles, strict=False)}
+        for office in Office:
+            if names := [summary.name(people[seat]) for seat in terms.offices.get(office, ()) if people.get(seat)]:
+                yield words.say(f"review-office-{office.value}", who=words.listing(names), **body_words(terms))
+    for name in dict.fromkeys((*summary.officers, *summary.outside)):
+        if names := _name_officers(summary, name):
+            title = words.say("review-signatory") if name == "signatory" else office_title(name, words)
+            yield words.say("officer-line", office=title, who=words.listing(names))
+    if vacancies and terms is not None:
+        yield words.say("review-full-strength")
+
+
+def _name_officers(summary: Summary, office: str) -> list[str]:
+    names = [summary.name(str(who)) for who in summary.officers.get(office, ())]
+    return names + [own(f"{name} ({email})", 150) for name, email in summary.outside.get(office, ())]
+
+
+def _list_answers(terms: Terms, words: Words) -> Iterator[str]:
+    for blank in terms.blanks:
+        is_preset = blank.value is None if blank.kind == "choice" else blank.proposed == blank.value
+        answer = filled_with(blank, terms.seats, terms.organisations)
+        if answer:
+            meant = None if is_preset else blank.proposed
+            line = blank_line(blank.question, words.called(answer), words, meant=meant)
+            yield words.say("rule-default", rule=line) if is_preset else line
