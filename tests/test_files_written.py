@@ -105,7 +105,10 @@ def _issued(url):
 
 def test_what_is_not_there_is_said_plainly_and_nothing_is_written(closed, tmp_path, capsys):
     there = ("--database", closed, "--out", str(tmp_path / "out"))
-    assert _run(capsys, "minutes", "--body", "pcpg", *there)[::2] == (2, "There is no body “pcpg” in this database.\n")
+    assert _run(capsys, "minutes", "--body", "pcpg", *there)[::2] == (
+        2,
+        "There is no committee “pcpg” in this database.\n",
+    )
     status, _, err = _run(capsys, "minutes", "--body", "cluster", "--meeting", "2026-12-10", *there)
     assert (status, err) == (1, "The minutes aren’t ready until the meeting has closed.\n")
     assert _run(capsys, "minutes", "--body", "cluster", "--meeting", "2026-12-04", *there)[0] == 1

@@ -99,7 +99,7 @@ def test_a_meeting_in_the_file_may_be_written_as_people_write_it(tmp_path, held)
     file, url = own_file(tmp_path, **{"2027-01-14T19:00": held}), sqlite_url(tmp_path)
     assert run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=url) == (0, "allotments: adopted\n", "")
     again = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=url)
-    assert again == (0, "allotments: is here already, and stays as it is\n", "")
+    assert again == (0, "allotments: already exists, not changed\n", "")
 
 
 def test_a_workspace_is_named_by_its_id(tmp_path):

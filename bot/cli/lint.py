@@ -46,8 +46,8 @@ def run_lint(
 ) -> int:
     """The remarks on the terms in `file` (a path, shipped terms by name, or a file of cases), line by line.
 
-    `notes`: include notes that apply to most committees, and as it should be. Without `cases`, those named after the terms and
-    standing beside them are read. `fill`: NAME=VALUE for blanks.
+    `notes`: include notes that apply to most committees. Without `cases`, the files beside the terms that are named
+    after them are read. `fill`: NAME=VALUE for blanks.
     0: no errors, 1: errors, 2: a file cannot be read.
     """
     try:

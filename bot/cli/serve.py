@@ -63,7 +63,8 @@ async def _run_one_demo(given: argparse.Namespace, database: str, shutdown: Shut
         given.port = demo.rehearsal.port  # A restart must use the port that the open page knows.
         demo.rehearsal.guide.begin_anew = None if database else restart.set
         print(
-            f"\n  The demo workspace is open: {demo.url}\n  Press Ctrl-C to stop. To read its record from another terminal:\n"
+            f"\n  The demo workspace is open: {demo.url}\n"
+            "  Press Ctrl-C to stop. To read its record from another terminal:\n"
             f"  {_get_command_name()} explain {demo.opened or 'REF'} --database {demo.database}\n",
             flush=True,
         )

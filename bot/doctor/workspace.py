@@ -25,7 +25,7 @@ MAX_CHANNELS = 40
 """Asked about at a time: Slack allows some fifty such questions a minute."""
 _HISTORY = frozenset({"channels:history", "groups:history", "im:history"})
 _KINDS = {
-    "not_allowed_token_type": "This is the wrong type of token. Copy the bot token (xoxb-...) from “OAuth & Permissions”.",
+    "not_allowed_token_type": "Wrong type of token. Copy the bot token (xoxb-...) from “OAuth & Permissions”.",
     "token_revoked": "Install the app again, and set the new token.",
     "token_expired": "Turn token rotation off in the app's settings, install it again, and set the new token.",
     "account_inactive": "The app was removed from the workspace. Install it again, and set the new token.",

@@ -60,11 +60,11 @@ def test_the_empty_workbook_is_written_filled_in_and_taken_in(tmp_path, known, l
     status, _, err = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=known)
     assert (status, "cannot be read: No such file" in err) == (2, True)
     status, out, _ = run(tmp_path, "adopt", file, "--workbook", DATABASE_URL=known)
-    assert (status, out.startswith(f"{path}: the empty workbook is there.")) == (0, True)
+    assert (status, out.startswith(f"{path}: empty workbook created.")) == (0, True)
     assert heading in [cell.value for cell in load_workbook(path)[sheet][3]]
 
     filled(path, sheet, ["Mend the gate", "Sian Maddocks", "1 May 2027"], ["Paint it", "Sian Madocks"])
-    assert "stays as it is" in run(tmp_path, "adopt", file, "--workbook", DATABASE_URL=known)[1]
+    assert "not changed" in run(tmp_path, "adopt", file, "--workbook", DATABASE_URL=known)[1]
     status, out, err = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=known)
     assert (status, out) == (1, "")
     said = "Correct the name. No one in this workspace is called “Sian Madocks”. Similar names: Siân Maddocks."
@@ -83,7 +83,7 @@ def test_the_empty_workbook_is_written_filled_in_and_taken_in(tmp_path, known, l
 def test_where_no_body_names_a_workbook_it_is_said_how(tmp_path):
     status, out, err = run(tmp_path, "adopt", own_file(tmp_path), "--workbook")
     assert (status, out) == (2, "")
-    assert "Write earlier: NAME.xlsx below one of them." in err
+    assert "Add earlier: NAME.xlsx to one of them." in err
 
 
 @pytest.mark.parametrize(("listed", "said"), [("Role,Name\n", "has a heading but no rows"), ("", "is no table")])

@@ -37,8 +37,7 @@ async def send_for_activation(workspace, user):
     """Send the review off, once its terms have been looked through."""
     while "still being checked" in shown(workspace, user)[1]:
         await workspace.slack.submit(user, {})
-    assert (await workspace.slack.submit(user, {})).result == "update"
-    assert "Sent." in shown(workspace, user)[1]
+    assert (await workspace.slack.submit(user, {})).result == "clear"
 
 
 async def set_up(workspace, user="U0SECRETARY"):
@@ -50,9 +49,10 @@ async def set_up(workspace, user="U0SECRETARY"):
     assert (await slack.submit(user, first)).result == "update"
     await slack.close(user)
     await slack.command(user, GENERAL, "/quorate setup")
-    assert "Go on with Blaenau Cluster" in shown(workspace, user)[1]
+    assert "Continue: Blaenau Cluster" in shown(workspace, user)[1]
     await slack.press_view(user, "setup.resume")
     assert (await slack.submit(user, {})).result == "update"
+    await slack.press_view(user, "setup.defaults")
     wrong = await slack.submit(user, {**BLANKS, "fill.majority": "13"})
     assert wrong.errors == {"fill.majority": "This must be from 1 to 12, as the clause requires."}
     assert (await slack.submit(user, BLANKS)).result == "update"

@@ -13,19 +13,20 @@ async def test_a_body_without_a_file_answers_ten_questions_and_decides_by_them(w
     slack, user = workspace.slack, "U0SECRETARY"
     slack.stage.world.join(slack.stage.world.channels[GENERAL], slack.stage.world.app.bot_user)
     await slack.command(user, GENERAL, "/quorate setup")
-    first = {"source": "questions", "name": "Village Hall", "key": "hall", "channel": GENERAL, "language": "en"}
+    first = {"source": "questions", "name": "Village Hall", "key": "hall"}
     assert (await slack.submit(user, first)).result == "update"
     name, seen = shown(workspace, user)
     assert name == "setup.questions"
-    assert "How many must be there for a quorum?" in seen
-    assert "Village Hall" in seen
+    assert "What is the quorum?" in seen
+    assert "Step 2 of 6" in seen
+    assert "asked.name" not in seen
 
     members = "Chair\nTreasurer\nTrustee x2\nClerk (no vote)"
     answers = {"asked.members": members, "asked.quorum": "3", "asked.money": "two-thirds", "asked.money_from": "500"}
     wrong = await slack.submit(user, {**answers, "asked.chair": "Carys", "asked.quorum": "5"})
     assert wrong.errors == {
-        "asked.chair": "“Carys” is not among the members. Write the post as it stands there, such as “Chair”.",
-        "asked.quorum": "A quorum is from 1 to 4: so many members have a vote.",
+        "asked.chair": "Enter a role from your list, such as “Chair”. “Carys” is not on it.",
+        "asked.quorum": "Choose a quorum from 1 to 4, the number of voting members.",
     }
     assert (await slack.submit(user, {**answers, "asked.chair": "Chair, Treasurer"})).result == "update"
     assert shown(workspace, user)[0] == "setup.people"
@@ -34,10 +35,18 @@ async def test_a_body_without_a_file_answers_ten_questions_and_decides_by_them(w
     await slack.submit(user, {"roster": ROSTER})
     while shown(workspace, user)[0] != "setup.review":
         assert (await slack.submit(user, {})).result == "update"
+    await slack.press_view(user, "setup.to.questions")
+    assert (await slack.submit(user, {"asked.tie": "lost"})).result == "update"
+    while shown(workspace, user)[0] != "setup.review":
+        assert (await slack.submit(user, {})).result == "update"
     await send_for_activation(workspace, user)
-    await workspace.answer("U0LEAD", "asks you to check and approve it", "setup.activate")
-    await workspace.told(user, "has approved what you sent: Village Hall")
+    request = (await workspace.told("U0LEAD", "Approve the rules for Village Hall"))["text"]
+    assert "Quorum for decisions: 3 of 4 members\n" in request, "changing one answer keeps the others"
+    assert "Tied vote: The motion falls. No casting vote.\n" in request
+    assert "Notice of meetings: 7 clear days (default)" in request
+    await workspace.answer("U0LEAD", "Approve the rules for", "setup.activate")
+    await workspace.told(user, "approved the rules for Village Hall")
     await slack.command("U0DENTAL", GENERAL, "/quorate clauses")
     read = shown(workspace, "U0DENTAL")[1]
-    assert "3 members are a quorum." in read
+    assert "The quorum is 3 members." in read
     assert "Spending of £500 or more" in read

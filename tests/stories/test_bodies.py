@@ -17,9 +17,9 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     assert (await slack.submit(user, {"roster": listed})).result == "update"
     name, seen = shown(workspace, user)
     assert name == "setup.list"
-    assert "3 rows of your list are not clear to me" in seen
+    assert "3 rows are unclear" in seen
     assert "Row 6: there’s no role called “dentl”. The closest is “Dental Collaborative Lead”." in seen
-    assert "Carys Llewellyn, since Wednesday 1 April 2026" in seen
+    assert "Carys Llewellyn, since 1 Apr" in seen
     said = {"place.6": "nobody", "person.7": "nobody", "person.8": "U0NURSING"}
     assert (await slack.submit(user, said)).result == "update"
     assert shown(workspace, user)[0] == "setup.officers"
@@ -33,18 +33,19 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     assert "isn’t in the future" in (await slack.submit(user, {"since.all": late.isoformat()})).errors["since.all"]
     assert (await slack.submit(user, {"since.all": "2026-05-05"})).result == "update"
     assert shown(workspace, user)[0] == "setup.review"
-    assert "Written in the channel: Welsh and English" in shown(workspace, user)[1]
+    assert "Language: Welsh and English" in shown(workspace, user)[1]
     assert "Regional Board" in shown(workspace, user)[1]
     await send_for_activation(workspace, user)
-    asked = await workspace.told("U0LEAD", "asks you to check and approve it")
+    await workspace.until(lambda: any("Sent for approval." in m["text"] for m in slack.messages(GENERAL, user)), "sent")
+    asked = await workspace.told("U0LEAD", "Approve the rules for Blaenau Cluster")
     home = await slack.home("U0LEAD")
     assert "Check the new body Blaenau Cluster, and start it" in str(home["blocks"])
     assert "setup.activate" in str(home["blocks"])
     assert "Dental Collaborative Lead: " in asked["text"]
-    assert "since Wednesday 1 April 2026" in asked["text"]
-    assert "Everybody else: since Tuesday 5 May 2026" in asked["text"]
-    await workspace.answer("U0LEAD", "asks you to check and approve it", "setup.activate")
-    await workspace.told(user, "has approved what you sent: Blaenau Cluster")
+    assert "since 1 Apr" in asked["text"]
+    assert "Everyone else: since 5 May" in asked["text"]
+    await workspace.answer("U0LEAD", "Approve the rules for Blaenau Cluster", "setup.activate")
+    await workspace.told(user, "approved the rules for Blaenau Cluster")
     await workspace.until(
         lambda: any("Blaenau Cluster now decides" in m["text"] for m in slack.messages(GENERAL, user)), "the channel"
     )
@@ -55,6 +56,37 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     assert "Ann Lee (ann@example.org), not in Slack" in members
     await slack.command("U0LEAD", GENERAL, "/quorate report")
     assert "This goes to Regional Board, which is not in this Slack" in shown(workspace, "U0LEAD")[1]
+
+
+async def test_the_first_steps_ask_only_what_is_not_known_yet(workspace):
+    slack, user = workspace.slack, "U0SECRETARY"
+
+    def fields():
+        return {block["block_id"]: block["element"] for block in slack.view(user)["blocks"] if block["type"] == "input"}
+
+    await slack.command(user, CHANNEL, "/quorate setup")
+    assert "initial_conversation" not in fields()["channel"], "another committee uses this channel"
+    assert fields()["language"]["initial_option"]["value"] == "en"
+    uninvited = await slack.submit(user, {"source": "cluster", "name": "Blaenau Cluster", "channel": GENERAL})
+    assert "channel" in uninvited.errors
+    await slack.close(user)
+    slack.stage.world.join(slack.stage.world.channels[GENERAL], slack.stage.world.app.bot_user)
+    await slack.command(user, CHANNEL, "/quorate setup")
+    await slack.press_view(user, "setup.resume")
+    assert (await slack.submit(user, {})).result == "update"
+    assert list(fields()) == ["fill.other_members", "fill.agreed_on", "fill.review_on"]
+    dates = {"fill.agreed_on": "2026-04-14", "fill.review_on": "2027-04-14"}
+    await slack.submit(user, {**dates, "fill.other_members": "Carers’ Champion"})
+    await slack.submit(user, {"seats.lead": "U0LEAD"})
+    await slack.submit(user, {})
+    assert list(fields()) == ["since.all"]
+    await slack.press_view(user, "setup.each-date")
+    assert "since.seats.lead" in fields()
+    await slack.submit(user, {})
+    review = shown(workspace, user)[1]
+    assert "7 of 13 members, including the Lead" in review
+    assert "What is the cluster called? *Blaenau Cluster*" in review
+    assert "submit" in slack.view(user)
 
 
 async def test_whoever_submitted_cannot_activate_and_the_second_person_can_send_it_back(workspace):
@@ -68,16 +100,16 @@ async def test_whoever_submitted_cannot_activate_and_the_second_person_can_send_
     await slack.home("U0LEAD")
     await slack.press_view("U0LEAD", "setup.return", home=True)
     assert "Blaenau Cluster: please look" not in str((await slack.home("U0LEAD"))["blocks"])
-    assert "Go on with it" in str((await slack.home(user))["blocks"])
-    await workspace.told(user, "has sent Blaenau Cluster back to you")
-    await workspace.told("U0LEAD", "has sent it back")
+    assert "setup.resume" in str((await slack.home(user))["blocks"])
+    await workspace.told(user, "asked for changes to the rules for Blaenau Cluster")
+    await workspace.told("U0LEAD", "asked for changes")
 
 
 async def test_a_new_version_of_the_terms_holds_from_its_day_and_open_decisions_keep_theirs(workspace):
     slack = workspace.slack
     before = await workspace.demo.bot.store.bodies()
     await slack.command("U0SECRETARY", "C0PCPG", "/quorate terms")
-    assert "The terms as they are" in shown(workspace, "U0SECRETARY")[1]
+    assert "Keep the current ones" in shown(workspace, "U0SECRETARY")[1]
     day = (await workspace.demo.bot.store.now()).date() + timedelta(days=2)
     agreed = {"source": "kept", "holds_from": day.isoformat(), "agreed": "The meeting of 10 December, minute 4"}
     assert (await slack.submit("U0SECRETARY", agreed)).result == "update"
@@ -85,8 +117,8 @@ async def test_a_new_version_of_the_terms_holds_from_its_day_and_open_decisions_
         await slack.submit("U0SECRETARY", {"fill.chair": "county-director", "fill.vice_chair": "director-of-planning"})
     ).errors == {}
     await send_for_activation(workspace, "U0SECRETARY")
-    await workspace.answer("U0DIRECTOROFPUBLICHEALTH", "new terms of reference", "setup.activate")
-    await workspace.told("U0SECRETARY", "has approved")
+    await workspace.answer("U0DIRECTOROFPUBLICHEALTH", "Approve the new rules", "setup.activate")
+    await workspace.told("U0SECRETARY", "approved the rules")
     assert [one.terms for one in await workspace.demo.bot.store.bodies()] == [one.terms for one in before]
     await workspace.move(seconds=3 * 86400)
     changed = {one.key: one.terms for one in await workspace.demo.bot.store.bodies()}
@@ -169,6 +201,5 @@ async def test_terms_of_ones_own_are_pasted_in_parts_and_what_is_wrong_is_said_w
     parts.append("\n".join(part))
     done = await slack.submit(user, {f"own.{n}": text for n, text in enumerate(parts, start=1)})
     assert done.errors == {}
-    assert shown(workspace, user)[0] == "setup.blanks"
-    await slack.submit(user, {})
+    assert shown(workspace, user)[0] == "setup.people", "these terms leave nothing to complete"
     assert "Chair" in shown(workspace, user)[1]

@@ -54,7 +54,7 @@ async def other_members_are_included(room):
     day = room.day(10).isoformat()
     await room.sends("SECRETARY", source="kept", holds_from=day, agreed="The meeting on the frost plan")
     shown = await room.sends("SECRETARY", **{"fill.other_members": "Carers’ Champion, Carers Wales"})
-    assert "New member: Carers’ Champion, Carers Wales" in shown
+    assert "New role: Carers’ Champion, Carers Wales" in shown
     assert "How many? 13" in shown
 
 
@@ -67,4 +67,4 @@ async def the_body_says_what_a_majority_is(room):
     )
     shown = await room.sends("SECRETARY", **{"fill.majority_of": "votes", "fill.majority": "6"})
     assert "Those who vote at a quorate meeting" in shown
-    assert "6 (the clause itself comes to 7)" in shown
+    assert "6 (the clause works out at 7)" in shown

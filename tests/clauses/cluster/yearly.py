@@ -32,7 +32,7 @@ async def the_spending_plan_is_owed_before_the_year_begins(room):
 async def needs_and_priorities_are_looked_at(room):
     """The Lead is reminded each year to look at the assessment of needs, the priorities and the cluster's own arrangements."""
     await room.wakes_on(date(2027, 4, 13))
-    await _owes(room, "LEAD", "Look at the assessment of needs")
+    await _owes(room, "LEAD", "Review the needs assessment")
 
 
 @clause("3.3.4")

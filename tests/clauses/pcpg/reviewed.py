@@ -47,8 +47,8 @@ async def agreements_quality_and_risks_are_looked_at_each_year(room):
     """The Chair is reminded each year of the assurance on partnership agreements, the plan for engagement, the quality framework, and the risks."""
     await _reminded(room, CHAIR, "Assurance from the Joint Management Boards", "2")
     await _reminded(room, CHAIR, "Review the public, user and carer engagement plan", "2")
-    await _reminded(room, CHAIR, "Look at the quality and performance framework", "2")
-    await _reminded(room, CHAIR, "Look at the risks", "2")
+    await _reminded(room, CHAIR, "Review the quality and performance framework", "2")
+    await _reminded(room, CHAIR, "Review risks", "2")
 
 
 @clause("4")
@@ -68,13 +68,13 @@ async def the_terms_are_reviewed_each_year(room):
     """The Chair owes a yearly review of the terms. A change holds from a day on, once a second person has approved it; decisions that are open keep the old terms."""
     await _reminded(room, CHAIR, "Review the terms of reference", "8")
     await room.types(CHAIR, "/quorate terms")
-    kept = room.choice(CHAIR, "The terms as they are")
+    kept = room.choice(CHAIR, "Keep the current ones")
     await room.sends(CHAIR, source=kept, holds_from="2027-12-01", agreed="The meeting of 18 November 2027")
     await room.sends(CHAIR, **{"fill.quorum": "8"})
     while "still being checked" in room.window(CHAIR):
         await room.sends(CHAIR)
     await room.sends(CHAIR)
-    await room.taps("SECRETARY", "setup.activate", on="asks you to check and approve new terms of reference")
+    await room.taps("SECRETARY", "setup.activate", on="Approve the new rules for")
     await room.said("new terms of reference from")
     await room.leaves()
     assert "A meeting quorum will be 7 of members" in await room.types("SENIORAHP", "/quorate clauses")

@@ -12,5 +12,5 @@ async def each_cluster_has_its_lead_at_the_table(room):
     day = room.day(1).isoformat()
     await room.sends("SECRETARY", source="kept", holds_from=day, agreed="The meeting of May")
     shown = await room.sends("SECRETARY", **{"fill.cluster_leads": "Rhydfelin\nBlaenau\nGlan-y-môr"})
-    assert "New member: Cluster Lead (Blaenau)" in shown
-    assert "New member: Cluster Lead (Glan-y-môr)" in shown
+    assert "New role: Cluster Lead (Blaenau)" in shown
+    assert "New role: Cluster Lead (Glan-y-môr)" in shown

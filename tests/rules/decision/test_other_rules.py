@@ -61,14 +61,14 @@ class TestProblems:
             ("{count: for, at_least: 1/2, of: eligible, plus: 1, minus: 1}", "one of: plus, minus"),
             ("{count: for, at_least: table, of: eligible}", "needs the threshold `table`, and rows"),
             ("{count: for, at_least: 1/2, of: eligible, table: [{number: 1}]}", "needs the threshold `table`"),
-            ("{count: for, at_least: table, of: eligible, table: [{up_to: 3, number: 1}]}", "only its last row"),
+            ("{count: for, at_least: table, of: eligible, table: [{up_to: 3, number: 1}]}", "every row but the last"),
             (
                 "{count: for, at_least: table, of: eligible, table: [{up_to: 3, number: 1}, {up_to: 2, number: 1}, {number: 2}]}",
-                "must go up",
+                "must be in ascending order",
             ),
             ("{count: for, by: shares, at_least: 2}", "is not a weight in this file"),
             ("{count: for, each: organisation, each_organisation_at_most: 1, at_least: 2}", "one of: by, each"),
-            ("{count: for, at_least: 3/2, of: eligible}", "more than the whole goes only with"),
+            ("{count: for, at_least: 3/2, of: eligible}", "a share above 1 is allowed only with"),
         ],
     )
     def test_what_makes_no_sense_is_refused(self, rule, words):
@@ -78,20 +78,20 @@ class TestProblems:
     @pytest.mark.parametrize(
         ("old", "new", "words"),
         [
-            ("quorum: " + NONE, "quorum: {}", "must say to_meet or to_decide, or none"),
+            ("quorum: " + NONE, "quorum: {}", "must have to_meet, to_decide or none"),
             (
                 "quorum: " + NONE,
                 'quorum: {none: {clause: "2"}, to_meet: {clause: "2", words: x, rule: {count: present, at_least: 1}}}',
                 "or none",
             ),
             ("financial: false\n", "financial: false\n    needs_ratification: true\n", "needs ratification"),
-            ("financial: false\n", "financial: false\n    quorum: {}\n", "classes.0.quorum: must say to_meet"),
-            ("remote: {allowed: true, ", "remote: {allowed: true, quorum: {}, ", "remote.quorum: must say to_meet"),
-            ("ballots: {}", "ballots: {by: shares}", "names no weight"),
+            ("financial: false\n", "financial: false\n    quorum: {}\n", "classes.0.quorum: must have to_meet"),
+            ("remote: {allowed: true, ", "remote: {allowed: true, quorum: {}, ", "remote.quorum: must have to_meet"),
+            ("ballots: {}", "ballots: {by: shares}", "is not a known weight"),
             (
                 "chair, title: Chair,",
                 "chair, title: Chair, weights: {shares: 3},",
-                "a weight that this one does not have",
+                "a weight that this entry does not have",
             ),
             ("tie: {casting_vote: false}", "tie: {casting_vote: false, only_vote: true}", "only_vote goes with"),
             ("tie: {casting_vote: false}", "tie: {casting_vote: true, otherwise: carried}", "otherwise goes with"),
@@ -108,7 +108,7 @@ class TestProblems:
             changed(old, new, quorum=NONE, rule=rule)
 
     def test_votes_of_organisations_are_not_capped_by_organisation(self):
-        with pytest.raises(ReadingError, match="one vote here; count heads"):
+        with pytest.raises(ReadingError, match="one vote, so count attendance"):
             changed(
                 "ballots: {}",
                 "ballots: {unit: organisation}",

@@ -127,7 +127,7 @@ class TestProblems:
             (
                 "offices: [{office: chair, seat: chair}]",
                 "offices: [{office: chair, seat: 5}]",
-                "must be a name in small",
+                "must be a lower-case name",
             ),
             (
                 "membership: {}",
@@ -137,7 +137,7 @@ class TestProblems:
             (
                 "meeting: {allowed: true, opened_by: [member]}",
                 "meeting: {allowed: true}",
-                "must say who opens a decision",
+                "must say who can start a decision",
             ),
             (
                 "remote: {allowed: true, opened_by: [member], }",
@@ -147,17 +147,17 @@ class TestProblems:
             (
                 "membership: {}",
                 "membership: {}\nreadings: [{name: n, number: 1, words: x, setting: tie.casting_vote.more}]",
-                "leads to nothing",
+                "does not match anything",
             ),
             (
                 "membership: {}",
                 "membership: {}\nreadings: [{name: n, number: 1, words: x, setting: seats.chair.title.of}]",
-                "leads to nothing",
+                "does not match anything",
             ),
             (
                 "membership: {}",
                 "membership: {}\nreadings: [{name: n, number: 1, words: x, setting: channels.meeting.opened_by.member}]",
-                "leads to nothing",
+                "does not match anything",
             ),
         ],
     )

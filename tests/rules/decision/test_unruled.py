@@ -191,6 +191,4 @@ def test_a_case_can_say_that_nobody_ruled():
     assert [one.differences for one in check(CASES)] == [()] * 4
     file = read_case_file(CASES)
     for case in file.cases:
-        assert any(
-            "on which nobody has ruled: Dental" in line for line in facts_of(file.terms, record_of(case), words())
-        )
+        assert any("ruling awaited: Dental" in line for line in facts_of(file.terms, record_of(case), words()))

@@ -48,7 +48,7 @@ def test_lint_says_in_one_line_that_it_reads_one_file_of_terms():
     said = StringIO()
     assert run_lint(str(TERMS[0]), [TERMS[1]], out=said, err=said) == 2
     (line,) = said.getvalue().splitlines()
-    assert "one file of terms at a time" in line
+    assert "one set at a time" in line
 
 
 @pytest.mark.e2e

@@ -151,10 +151,10 @@ class TestTheCommand:
         assert main(["new-terms", "--name", "Hall Committee", "--members", "Chair, Treasurer, Trustee x3"]) == 0
         out = capsys.readouterr().out
         assert "Written: hall-committee.yaml, and hall-committee-cases.yaml with" in out
-        assert "hall-committee.yaml: no remarks." in out
+        assert "hall-committee.yaml: no problems found." in out
         assert len(load_terms("hall-committee.yaml").seats) == 5
         assert main(["new-terms", "hall-committee.yaml"]) == 2
-        assert "is there already" in capsys.readouterr().err
+        assert "already exists" in capsys.readouterr().err
 
     def test_answers_stand_in_a_file_and_flags_go_before_them(self, tmp_path):
         answers = tmp_path / "answers.yaml"
@@ -169,9 +169,9 @@ class TestTheCommand:
         ("text", "told"),
         [
             ("member: [A, B]", "answers.yaml:1: member: is not a question; use one of: name, members, "),
-            ("chair: Bob", "answers: chair: “Bob” is not among the members."),
-            ("vote: most", "“most” is none of the answers: majority, "),
-            ("holidays: Mars", "holidays: name no country or region"),
+            ("chair: Bob", "“Bob” is not on it"),
+            ("vote: most", "instead of “most”: majority, "),
+            ("holidays: Mars", "holidays: is not a country or region"),
         ],
     )
     def test_what_is_wrong_is_said_and_nothing_is_written(self, tmp_path, text, told):
@@ -187,8 +187,8 @@ class TestTheCommand:
         out = io.StringIO()
         assert new_terms(tmp_path / "hall.yaml", {}, None, ask=lambda _: next(typed), out=out, err=out) == 0
         assert list(typed) == []
-        assert "“Bob” is not among the members" in out.getvalue()
-        assert "10. What about a member with a conflict of interest?" in out.getvalue()
+        assert "“Bob” is not on it" in out.getvalue()
+        assert "10. Does a member barred by an interest count towards the quorum?" in out.getvalue()
         terms = load_terms(str(tmp_path / "hall.yaml"))
         assert (terms.title, list(terms.classes), terms.tie.casting_vote) == ("Hall", ["ordinary"], False)
         assert terms.meetings.kinds["ordinary"].clear_days == 3

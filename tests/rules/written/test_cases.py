@@ -332,7 +332,7 @@ cases:
     status, out, err = run(written(tmp_path, text))
     assert status == 0, out + err
     _, _, err = run(written(tmp_path, text.replace("{boiler-test:", "{boilertest:")))
-    assert "names no duty of these terms ('boilertest'); did you mean 'boiler-test'?" in err
+    assert "is not a known duty ('boilertest'); did you mean 'boiler-test'?" in err
 
 
 def test_an_act_of_which_nothing_more_is_to_say_needs_no_more_facts(tmp_path):

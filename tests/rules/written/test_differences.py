@@ -87,21 +87,29 @@ def set_first(key, **values):
     [
         (
             lambda data: data.update(approval={"clause": "9", "words": "Partners may have to agree."}),
-            "Other rules for approval by a member’s organisation",
-            "Rheolau eraill ar gyfer cymeradwyaeth gan sefydliad aelod",
+            "Rules changed: approval by a member’s organisation",
+            "Rheolau wedi newid: cymeradwyaeth gan sefydliad aelod",
         ),
-        (lambda data: data.update(guidance=[{"title": "Nolan principles"}]), "the guidance", "y canllawiau"),
-        (set_first("offices", seat="gp"), "who takes the chair", "pwy sy’n cadeirio"),
-        (set_first("seats", classes=["core", "clinical"]), "for a member: ", "gwahanol i aelod: "),
-        (set_first("attendees", title="Observer"), "for an attendee: Observer", "sy’n bresennol: Observer"),
+        (
+            lambda data: data.update(guidance=[{"title": "Nolan principles"}]),
+            "guidance and principles",
+            "canllawiau ac",
+        ),
+        (set_first("offices", seat="gp"), "the Chair and Vice-Chair", "y Cadeirydd a’r Is-gadeirydd"),
+        (set_first("seats", classes=["core", "clinical"]), "for a member: ", "pleidlais neu sefydliad wedi newid: "),
+        (set_first("attendees", title="Observer"), "organisation changed: Observer", "sy’n bresennol: Observer"),
         (lambda data: data.update(time_zone="Europe/Dublin"), "the time zone", "y gylchfa amser"),
-        (lambda data: data.update(ladder={"of": {"action": {"before": [2]}}}), "when reminders", "pryd mae nodiadau"),
+        (
+            lambda data: data.update(ladder={"of": {"action": {"before": [2]}}}),
+            "timing of reminders",
+            "amseru nodiadau",
+        ),
         (
             set_first(
                 "classes", seconded={"clause": "9", "words": "Three must ask.", "rule": {"count": "for", "at_least": 3}}
             ),
-            "must support a request",
-            "gorfod cefnogi cais",
+            "support needed for a request",
+            "sydd ei hangen i gais",
         ),
     ],
 )

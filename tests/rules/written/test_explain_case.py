@@ -72,7 +72,7 @@ def test_the_sum_is_shown_with_clause_and_reading(capsys, own):
     assert "8 took part. Half of 12 is 6, so 6 were needed for a quorum (clause 3.1.1)." in out
     assert "3.1.1: “A quorum shall consist of" in out
     assert "A recused member leaves the head count and the base" in out
-    assert out.endswith("The case expects this.\n")
+    assert out.endswith("This is the expected result.\n")
 
 
 def test_every_fact_is_told_in_words(capsys, own):
@@ -80,7 +80,7 @@ def test_every_fact_is_told_in_words(capsys, own):
     for line in (
         "Financial decision, taken at a meeting",
         "Represented by a deputy: General Practice",
-        "Represented by a deputy who had not been notified: Allied Health",
+        "Represented by a deputy not named in advance: Allied Health",
         "Ruled to have a conflict: Community Pharmacy",
         "Medicines Management representative gave a proxy to Cluster Lead: For",
         "Community Nursing Collaborative Lead gave a proxy to General Practice Collaborative Lead, who is free",
@@ -93,17 +93,14 @@ def test_every_fact_is_told_in_words(capsys, own):
         assert f"  - {line}" in out
     _, out, _ = run(capsys, "explain", own, "alone")
     for line in (
-        "this time included: 2",
-        "Decided alone by: Cluster Lead",
+        "Attempt: 2",
+        "Chair’s action by: Cluster Lead",
         "Vacant: General",
-        "Who takes the chair: Cluster",
+        "In the chair: Cluster",
     ):
         assert line in out
     assert "Needs authority before agreeing: Allied" in out
-    assert (
-        "Members were asked whether they agree, and nobody objected"
-        in run(capsys, "explain", own, "everybody agreed")[1]
-    )
+    assert "Consensus was sought, and no one objected" in run(capsys, "explain", own, "everybody agreed")[1]
 
 
 def test_a_case_that_expects_otherwise_says_in_what(capsys, own):
@@ -136,10 +133,10 @@ def test_every_case_of_every_kind_can_be_explained(body):
 @pytest.mark.parametrize(
     ("case", "words"),
     [
-        ("7", "the file has 6, by name or by number"),
-        ("0", "the file has 6"),
+        ("7", "a number from 1 to 6"),
+        ("0", "a number from 1 to 6"),
         ("Nine of elven carry it", "Did you mean “Nine of eleven carry it”?"),
-        ("eleven", "could be several cases: 1 (Nine of eleven carry it) and 2"),
+        ("eleven", "matches several cases: 1 (Nine of eleven carry it) and 2"),
         ("", "there is no case “”"),
     ],
 )
@@ -166,7 +163,7 @@ def test_three_arguments_are_none_of_the_two(capsys, own):
 def test_one_ballot_the_other_way_loses_it(capsys, own):
     status, out, _ = run(capsys, "whatif", own, "1", "--ballots", "dental=against")
     assert status == 0
-    assert "As it is: Carried, but not final" in out
+    assert "Current result: Carried, but not final" in out
     assert "Dental Collaborative Lead: Against" in out
     assert "Result: Not carried." in out
     assert "8 of 11 in favour. 75% of 11 is 8.25, so 9 were needed" in out
@@ -192,19 +189,19 @@ def test_alone_counts_only_what_is_given(capsys, own):
 
 def test_votes_put_an_end_to_consensus(capsys, own):
     _, out, _ = run(capsys, "whatif", own, "Everybody agreed", "--ballots", "lead=for")
-    assert "As it is: Carried." in out
+    assert "Current result: Carried." in out
     assert "Result: Not carried." in out
 
 
 @pytest.mark.parametrize(
     ("given", "words"),
     [
-        ("--ballots=leed=for", "“leed” is not a seat of: Cluster meeting. Did you mean “lead”?"),
-        ("--ballots=zzz=for", "“zzz” is not a seat of: Cluster meeting."),
+        ("--ballots=leed=for", "“leed” is not a role in Cluster meeting. Did you mean “lead”?"),
+        ("--ballots=zzz=for", "“zzz” is not a role in Cluster meeting."),
         ("--conflicts=gpp", "Did you mean “gp”?"),
-        ("--ballots=lead", "please write a seat, =, and for, against, abstain or none, such as lead=for"),
+        ("--ballots=lead", "Write a role, = and for, against, abstain or none, such as lead=for"),
         ("--ballots=lead=agianst", "Did you mean “against”?"),
-        ("--ballots=lead=for,lead=against", "“lead” has two votes here"),
+        ("--ballots=lead=for,lead=against", "“lead” is given two votes"),
     ],
 )
 def test_what_cannot_be_read_is_named(capsys, own, given, words):
@@ -216,4 +213,4 @@ def test_what_cannot_be_read_is_named(capsys, own, given, words):
 def test_nothing_is_voted_on_in_an_act(capsys, own):
     status, _, err = run(capsys, "whatif", own, "An act")
     assert status == 2
-    assert "is not about a decision" in err
+    assert "is not a case about a decision" in err

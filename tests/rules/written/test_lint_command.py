@@ -18,19 +18,19 @@ class TestTheShippedTerms:
         out = io.StringIO()
         assert run_lint("cluster", out=out, err=io.StringIO()) == 0
         said = out.getvalue()
-        assert "6 members are a quorum, and too few to carry a vote (Ordinary): 7 votes" in said
-        assert "too few to carry a vote (Financial and Agreed in the plan (IMTP)): 9 votes" in said
-        assert "It can carry nothing contested" in said
-        assert "One ballot turns what the plan settled into an ordinary vote" in said
-        assert "No clause says what becomes of a tie" in said
+        assert "A quorum of 6 is too small to carry a vote (Ordinary): 7 in favour" in said
+        assert "too small to carry a vote (Financial and Agreed in the plan (IMTP)): 9 in favour" in said
+        assert "can decide only by consensus" in said
+        assert "Items already in the plan are approved unless a member votes" in said
+        assert "No clause covers a tie" in said
 
     def test_the_groups_terms_cannot_be_used_before_the_quorum_and_the_chair_are_filled(self):
         out = io.StringIO()
         assert run_lint("pcpg", out=out, err=io.StringIO()) == 1
         filled = ["quorum=7", "chair=county-director", "vice_chair=cluster-lead"]
         assert run_lint("pcpg", fill=filled, out=io.StringIO(), err=io.StringIO()) == 0
-        assert "want every member to have an alternate" in out.getvalue()
-        assert "13 seats have none named" in out.getvalue()
+        assert "Every member needs an alternate" in out.getvalue()
+        assert "13 roles have none" in out.getvalue()
 
     def test_a_blank_that_is_filled_with_a_gap_is_remarked_on_as_if_nobody_had_filled_it(self):
         told = {}
@@ -59,16 +59,16 @@ class TestTheCommand:
             "expect: {due: {minutes: '2026-03-26'}}}\n"
         )
         status, out, _ = run(tmp_path, TERMS)
-        assert (status, "No case shows" in out) == (0, False)
+        assert (status, "No case tests" in out) == (0, False)
         status, out, _ = run(tmp_path, TERMS, notes=True)
         assert status == 0
-        assert out.count("No case shows what this clause does") == 6
+        assert out.count("No case tests this clause") == 6
         assert "(clause 7)" not in out
 
     def test_a_file_of_cases_stands_for_the_terms_it_names(self):
         out = io.StringIO()
         assert run_lint(str(EXAMPLE.with_name("allotments-cases.yaml")), out=out, err=io.StringIO()) == 0
-        assert "allotments.yaml: no remarks." in out.getvalue()
+        assert "allotments.yaml: no problems found." in out.getvalue()
 
     @pytest.mark.parametrize(
         ("text", "said"), [("a: [", "is not YAML"), ("a: 1\na: 2", "appears twice"), ("", "is empty")]
@@ -117,4 +117,4 @@ class TestTheCommand:
         cases = EXAMPLE.with_name("allotments-cases.yaml")
         (tmp_path / "own-cases.yaml").write_text(cases.read_text("utf-8").replace("allotments.yaml", "own.yaml"))
         simple = changed(*ABSENT["against-makes-quorum"], (TWO_THIRDS, TWO_THIRDS.replace("eligible", "votes_cast")))
-        assert run(tmp_path, simple)[:2] == (0, f"{tmp_path / 'own.yaml'}: no remarks.\n")
+        assert run(tmp_path, simple)[:2] == (0, f"{tmp_path / 'own.yaml'}: no problems found.\n")

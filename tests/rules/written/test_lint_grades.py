@@ -39,7 +39,7 @@ def test_notes_are_told_to_whoever_asks_for_all(tmp_path):
     assert (status, "A vote against can carry" in out, "note: " in out) == (0, False, False)
     status, out, _ = run(tmp_path, changed(), notes=True)
     assert (status, "note: A vote against can carry" in out) == (0, True)
-    assert "no errors, one warning." in out
+    assert "no errors, 1 warning." in out
 
 
 def test_a_tie_is_remarked_on_for_the_class_that_it_holds_for():

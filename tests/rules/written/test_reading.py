@@ -38,7 +38,7 @@ def test_what_yaml_would_turn_into_something_else_stays_text(word):
         ("? [a]\n: 1", 1, "a key must be a plain word"),
         ("a: 1\n---\nb: 2", 2, "more than one document"),
         ("a: [1, 2", 2, "not YAML"),
-        ("a:\n\t- b", 2, "begins with a tab"),
+        ("a:\n\t- b", 2, "starts with a tab"),
         ('a: "x', 1, "not YAML"),
     ],
 )  # fmt: skip

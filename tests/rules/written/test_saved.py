@@ -50,7 +50,7 @@ def test_what_a_page_or_a_chat_puts_around_text_makes_no_difference(copied):
     ("text", "said"),
     [
         ('quorum:\n\tclause: "2"\n', "own.yaml:2: starts with a tab: use spaces instead"),
-        ("quorum:\n  to_meet:\n  \tclause: 2\n", "own.yaml:3: begins with a tab"),
+        ("quorum:\n  to_meet:\n  \tclause: 2\n", "own.yaml:3: starts with a tab"),
         ("a: {words: “Seven clear days’ notice, in writing.”}", "own.yaml:1: a.words: has a curly quote"),
         ("a: “2", "own.yaml:1: a: has a curly quote"),
     ],

@@ -37,7 +37,7 @@ def test_a_title_that_nothing_bears_is_refused_with_its_line_and_its_near_miss()
     (line,) = caught.value.lines()
     number = text.splitlines().index(next(one for one in text.splitlines() if "Dentla" in one)) + 1
     assert line.startswith(f"own.yaml:{number}: ")
-    assert "names no title of these terms" in line
+    assert "is not a known title" in line
     assert "did you mean 'Dental Collaborative Lead'?" in line
 
 

@@ -23,7 +23,7 @@ async def enters(world, by=SECRETARY, **facts):
 
 
 async def test_what_the_terms_only_name_is_entered_by_those_in_charge_and_read_by_all(either):
-    assert "Nobody has entered where it can be read" in await read(either, PEOPLE["gp"])
+    assert "No link or text yet" in await read(either, PEOPLE["gp"])
     refused(await enters(either, by=PEOPLE["gp"]), "not-in-charge", "2.2")
     await enters(either)
     await enters(either, title="House rules", words="We begin on time.")

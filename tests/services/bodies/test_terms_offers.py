@@ -46,8 +46,8 @@ async def test_chair_and_secretariat_are_told_once_what_would_change(either):
     assert {one["to"] for one in told} == {PEOPLE["lead"], SECRETARY}
     assert len(told) == 2
     shown = terms_offer(None, told[0]["data"], SAY).text
-    assert "3.1.1: The deputy whom the Lead nominates can be another member." in shown
-    assert "You are asked: “A majority vote (50% + 1)" in shown
+    assert "counts once and has only their own vote (clause 3.1.1)" in shown
+    assert "New question: “A majority vote (50% + 1)" in shown
 
 
 async def test_a_cluster_whose_planned_spending_needs_only_a_majority_is_warned_until_it_adopts_the_correction(world):
@@ -65,6 +65,25 @@ async def test_a_cluster_whose_planned_spending_needs_only_a_majority_is_warned_
     await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
     await world.do(answer_draft, AnswerDraft, PEOPLE["lead"], draft=draft, activate=True)
     assert await check_shipped_terms(world.store, await world.store.bodies()) == []
+
+
+async def test_reworded_explanations_cause_no_offer_and_no_warning_and_hide_no_real_change(world):
+    data = copy.deepcopy(dict(terms_data()))
+    for reading in data["readings"]:
+        reading["words"] = f"In other words: {reading['words']}"
+    for entry in (*data["duties"], *data["blanks"]):
+        entry |= {key: f"{entry[key]} (earlier)" for key in ("title", "question") if key in entry}
+    data["titles"] = {}
+    world.body = ""
+    await world.adopt(key="reworded", channel="C0OLDER", terms=data)
+    assert not await offered(world)
+    assert await check_shipped_terms(world.store, await world.store.bodies()) == []
+
+    data["proxies"]["per_holder"] = 2
+    world.body = ""
+    await world.adopt(key="changed", channel="C0CHANGED", terms=data)
+    assert await offered(world)
+    assert (await world.parcels("terms-offer"))[0]["data"]["changes"] == [["part", "3.2.2", "proxies"]]
 
 
 async def test_a_body_with_the_shipped_terms_or_terms_of_its_own_is_offered_none(world):

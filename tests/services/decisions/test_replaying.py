@@ -54,7 +54,7 @@ class TestWhatIf:
         await world.votes(decision, SEATS[:9])
         status, out, err = await what_if(world, decision, ["medicines=for"])
         assert (status, out) == (2, "")
-        assert "How people voted on cluster-2026-1 is secret until it closes" in err
+        assert "The votes on cluster-2026-1 are secret" in err
 
     async def test_nor_after_the_close_where_the_terms_never_show_a_vote(self, world):
         """With one ballot taken away, the numbers would tell how it was cast."""
@@ -83,7 +83,7 @@ class TestWhatIf:
         told = [await what_if(world, decision, given, alone=True) for decision in (first, second)]
         assert told[0][0] == 0
         assert "Outcome: Carried, but not final" in told[0][1]
-        assert "As it is" not in told[0][1]
+        assert "Current result" not in told[0][1]
         assert told[0][1].replace("2026-1", "2026-2") == told[1][1]
 
     async def test_a_recusal_that_everybody_knows_counts_while_it_is_open(self, world):
@@ -98,7 +98,7 @@ class TestWhatIf:
         before = await world.rows()
         status, out, _ = await what_if(world, "cluster-2026-1", ["gp=against,ahp=none"])
         assert status == 0
-        assert "As it is: Carried" in out
+        assert "Current result: Carried" in out
         assert "For 8, against 1, abstained 0." in out
         assert "Result: Not carried." in out
         assert await world.rows() == before
@@ -117,7 +117,7 @@ class TestReplay:
         await world.opened(date="2026-12-20")
         status, out, _ = await replayed(world, "cluster")
         assert status == 0
-        assert "One past decision, and it would be the same." in out
+        assert "1 past decision: it would be the same." in out
 
     async def test_a_higher_majority_is_told_with_its_numbers_and_its_clause(self, world, tmp_path):
         await carried(world)
@@ -130,9 +130,9 @@ class TestReplay:
         assert status == 1
         assert "It was: Carried, but not final" in out
         assert "It would be: Not carried." in out
-        assert "Votes for needed: 9; it would be 11." in out
+        assert "Needed in favour: 9; it would be 11." in out
         assert re.search(r"Not met: 10 of 12 in favour. .*, so 11 were needed \(clause 3.2.4\)", out)
-        assert "One past decision, and it would differ." in out
+        assert "1 past decision: it would differ." in out
 
     async def test_a_class_or_a_seat_that_the_draft_does_not_know_is_said_so(self, world, tmp_path):
         await carried(world)
@@ -162,7 +162,7 @@ class TestReplay:
         await world.close(decision)
         status, out, _ = await replayed(world, "cluster", body="other")
         assert status == 0
-        assert "One more is left out" in out
+        assert "1 more is left out" in out
 
     async def test_a_body_that_is_not_there(self, world):
         status, _, err = await replayed(world, "cluster", body="nobody")

@@ -64,7 +64,7 @@ STANDING_IN = (
 INTERESTS = (
     Step(who=PHARMACIST, types="/quorate interests", keeps=True),
     Step(who=PHARMACIST, at=OPEN, taps="interest.declare", fills=SHOP, sees=("Added to the register",)),
-    Step(who=PHARMACIST, types="/quorate clauses", shows=("Terms of reference", "Clause 3.2.4", "How it is read")),
+    Step(who=PHARMACIST, types="/quorate clauses", shows=("Terms of reference", "Clause 3.2.4", "Interpretation:")),
     Step(who=PHARMACIST, types="/quorate members", sees=("Members of", "Terms of reference")),
     Step(who=PHARMACIST, on=("Members of", "Terms of reference"), taps="terms.read", shows=("Clause 3.2.4",)),
     Step(who=PHARMACIST, types="/quorate interests", keeps=True, shows=("Desai Chemists",)),
@@ -93,7 +93,7 @@ LANGUAGES = (
 GUIDE = {"which": "Financial Guide", "words": "https://guide.example"}
 GUIDANCE = (
     Step(who=SECRETARY, types="/quorate clauses", keeps=True, shows=("Guidance and principles",)),
-    Step(who=SECRETARY, at=OPEN, taps="guidance.enter", fills=GUIDE, shows=("finds it with the clauses",)),
+    Step(who=SECRETARY, at=OPEN, taps="guidance.enter", fills=GUIDE, shows=("Guidance saved",)),
 )
 YEARS_MONEY = {"name": "The year’s money", "source": "The PCPG", "begins": "2026-04-01", "ends": "2027-03-31"}
 BUDGETS = (
@@ -142,19 +142,19 @@ IN_CHARGE = (
         who=SECRETARY,
         on=("Members of Rhydfelin Cluster",),
         taps="terms.change",
-        shows=("From which day does the change apply",),
+        shows=("When does the change apply from",),
     ),
     Step(
         who=SECRETARY,
         types="/quorate terms",
-        fills={"source": "as they are", "holds_from": "2027-06-01", "agreed": "Minute 4"},
+        fills={"source": "Keep the current", "holds_from": "2027-06-01", "agreed": "Minute 4"},
         keeps=True,
-        shows=("leave some things open",),
+        shows=("Complete the details",),
     ),
     Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Applies from",)),
-    Step(who=SECRETARY, at=OPEN, taps="setup.to.blanks", keeps=True, shows=("leave some things open",)),
+    Step(who=SECRETARY, at=OPEN, taps="setup.to.blanks", keeps=True, shows=("Complete the details",)),
     Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Applies from",)),
-    Step(who=SECRETARY, at=OPEN, taps="setup.drop", shows=("has been given up",)),
+    Step(who=SECRETARY, at=OPEN, taps="setup.drop", shows=("has been discarded",)),
 )
 
 
@@ -173,7 +173,7 @@ def founding() -> tuple[Step, ...]:
     """A body is set up, looked back on, handed in, taken back and given up; another is begun meanwhile."""
     where = {"at": "general"}
     first = {
-        "source": "Our own terms",
+        "source": "Paste your own file",
         "name": "Allotments",
         "key": "allotments",
         "channel": "general",
@@ -181,35 +181,33 @@ def founding() -> tuple[Step, ...]:
     }
     roster = "chair,Carys Llewellyn\nsecretary,Huw Bevan\ntreasurer,Anita Desai\nsecretariat,Mair Hopkin"
     return (
-        Step(who=SECRETARY, **where, types="/quorate setup", fills=first, keeps=True, shows=("Paste the file",)),
-        Step(who=SECRETARY, at=OPEN, fills=own_terms(), keeps=True, shows=("leave some things open",)),
-        Step(who=SECRETARY, at=OPEN, sends=True, shows=("Who sits where?",)),
-        Step(who=SECRETARY, **where, types="/quorate setup", keeps=True, shows=("Go on with Allotments",)),
+        Step(who=SECRETARY, **where, types="/quorate setup", fills=first, keeps=True, shows=("Paste your YAML file",)),
+        Step(who=SECRETARY, at=OPEN, fills=own_terms(), shows=("Paste your membership list",)),
+        Step(who=SECRETARY, **where, types="/quorate setup", keeps=True, shows=("Allotments",)),
         Step(
             who=SECRETARY,
             at=OPEN,
             taps="setup.new",
-            fills={**first, "source": "We have no file", "name": "Hall", "key": "hall"},
+            fills={**first, "source": "Answer ten questions", "name": "Hall", "key": "hall"},
             keeps=True,
-            shows=("The usual answers are filled in",),
+            shows=("Change any preset answer",),
         ),
-        Step(who=SECRETARY, at=OPEN, fills={"asked.money_from": "£500"}, shows=("Who sits where?",)),
-        Step(who=SECRETARY, **where, types="/quorate setup", keeps=True, shows=("Go on with Allotments",)),
-        Step(who=SECRETARY, at=OPEN, taps="setup.resume", keeps=True, shows=("Under which terms",)),
-        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Paste the file",)),
-        Step(who=SECRETARY, at=OPEN, fills=own_terms(), keeps=True, shows=("leave some things open",)),
-        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Who sits where?",)),
-        Step(who=SECRETARY, at=OPEN, fills={"roster": roster}, keeps=True, shows=("how I read your list",)),
-        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("two people",)),
-        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Since when",)),
+        Step(who=SECRETARY, at=OPEN, fills={"asked.money_from": "£500"}, shows=("Paste your membership list",)),
+        Step(who=SECRETARY, **where, types="/quorate setup", keeps=True, shows=("Allotments",)),
+        Step(who=SECRETARY, at=OPEN, taps="setup.resume", keeps=True, shows=("Step 1 of 6",)),
+        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Paste your YAML file",)),
+        Step(who=SECRETARY, at=OPEN, fills=own_terms(), keeps=True, shows=("Paste your membership list",)),
+        Step(who=SECRETARY, at=OPEN, fills={"roster": roster}, keeps=True, shows=("Check the list before",)),
+        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("different people",)),
+        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("When were people appointed",)),
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Check and send",)),
     )
 
 
 HANDED_IN = (
-    Step(who=SECRETARY, at=OPEN, sends=True, shows=("Sent.",)),
-    Step(who=SECRETARY, at="general", types="/quorate setup", keeps=True, shows=("Take Allotments back",)),
-    Step(who=SECRETARY, at=OPEN, taps="setup.take-back", shows=("Under which terms",)),
+    Step(who=SECRETARY, at=OPEN, sends=True, sees=("Sent for approval.",)),
+    Step(who=SECRETARY, at="general", types="/quorate setup", keeps=True, shows=("Waiting for approval",)),
+    Step(who=SECRETARY, at=OPEN, taps="setup.take-back", shows=("Step 1 of 6",)),
     Step(who=SECRETARY, at="general", types="/quorate move cluster", sees=("now uses this channel",)),
 )
 
@@ -217,7 +215,7 @@ HANDED_IN = (
 async def look_again(window) -> None:
     """Ask for the review anew until its terms have been looked through, which takes as long as it takes."""
     checked = window.dialog.get_by_text("still being checked")
-    ready = window.dialog.get_by_text("Everything is there")
+    ready = window.dialog.get_by_text("Nothing takes effect until")
     for _ in range(20):
         await expect(checked.or_(ready).first).to_be_visible()
         if await ready.count():

@@ -29,15 +29,15 @@ async def test_somebody_sets_up_a_body_from_a_workbook(workspace):
     slack, user = workspace.slack, "U0SECRETARY"
     await set_up(workspace)
     old = await slack.submit(user, {"file": [slack.hand_in("people.xlsx", b"\xd0\xcf\x11\xe0" + bytes(100))]})
-    assert "save it as .xlsx without a password" in old.errors["file"]
+    assert "Save the workbook as .xlsx without a password" in old.errors["file"]
     none = await slack.submit(user, {"file": [slack.hand_in("people.csv", bytes(range(4)) * 100)]})
-    assert "I cannot read a table in this file" in none.errors["file"]
+    assert "No table was found in this file" in none.errors["file"]
 
     taken = {"roster": "lead, Huw Bevan", "file": [slack.hand_in("people.xlsx", workbook())]}
     assert (await slack.submit(user, taken)).result == "update"
     name, seen = shown(workspace, user)
     assert name == "setup.list"
-    assert "Carys Llewellyn, since Wednesday 1 April 2026" in seen, "the file takes the place of what was pasted"
+    assert "Carys Llewellyn, since 1 Apr" in seen, "the file takes the place of what was pasted"
     assert (await slack.submit(user, {})).result == "update"
     assert shown(workspace, user)[0] == "setup.officers"
 

@@ -12,7 +12,7 @@ from bot.services.read_models.drafts import remarks_on
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.terms.reading import load_terms
 from bot.views.bodies import setup as founding
-from bot.views.bodies.review import review, submitted
+from bot.views.bodies.review import confirm_sent, review
 from bot.views.bodies.setup import first_days
 from bot.views.messages import RENDER
 from bot.views.people import contacts, members
@@ -37,7 +37,10 @@ def views(own):
     yield "review", review(brief(own), remarks_on(draft(own)), SAY)
     yield "review of a change", review(dataclasses.replace(change, wanting={}), (), SAY)
     yield "review while it is looked through", review(brief(own), None, SAY)
-    yield "submitted", submitted(PEOPLE, SAY)
+    yield "discarded", founding.render_discarded(SAY)
+    yield "ten questions", founding.questions(brief(own), SAY)
+    yield "short details", founding.blanks(brief(own), SAY, is_short=True)
+    yield "short dates", first_days(brief(own), SAY, is_short=True)
     yield "appointing", members.appointing(membership(own), SAY)
     yield "people outside", contacts.keeping(membership(own), SAY)
     yield "which body", members.which_body([("B0", own), ("B1", own)], "members.appoint", SAY)
@@ -61,6 +64,8 @@ def told(own):
         "holds_from": "2026-12-01", "agreed": own, "by": "U0SIGNATORY", "state": "submitted", "channel_name": own, "shared": True,
     }  # fmt: skip
     yield "activation-request", {**body, **asked}
+    rules = {"written": DATA["cluster"], "fill": {"quorum": 4}, "outside": [["signatory", [[own, "ann@example.org"]]]]}
+    yield "activation-request", {**body, **asked, **rules, "parent": own}
     yield "activation-request", {**body, **asked, "change": True}
     for state in ("activated", "open", "dropped"):
         yield "activation-request", {**body, **asked, "state": state, "answered_by": "U0LEAD"}
@@ -99,6 +104,7 @@ def told(own):
 def messages(own):
     for kind, data in told(own):
         yield kind, RENDER[kind](None, data, SAY)
+    yield "sent for approval", confirm_sent(PEOPLE, SAY)
     yield "card-direct", RENDER["card-direct"](b.opened(reader=b.reader(), title=own, body=b.body(name=own)), {}, SAY)
     yield "members", members.members([membership(own)] * 3, SAY)
     yield "no members", members.members([], SAY)

@@ -1,9 +1,12 @@
-"""A body that is set up is looked through as a whole before a second person activates it."""
+"""The set-up review and the approver's message."""
 
 from __future__ import annotations
 
 import dataclasses
 
+import pytest
+
+from bot.compat.setup import submitted
 from bot.services.read_models.drafts import remarks_on
 from bot.views.bodies.review import is_looking, review
 from bot.views.messages import RENDER
@@ -11,63 +14,99 @@ from tests.views.bodies.test_bodies import told
 from tests.views.body_briefs import SAY, brief
 from tests.views.reading import buttons, read
 
+NO_SIGNATORY = "No signatory yet. Spending can’t be signed off until you add one."
 
-def test_a_review_with_something_wanting_cannot_be_sent_and_leads_back_to_each_step():
+
+def ready(**changes):
+    return dataclasses.replace(brief(**changes), wanting={}, names={"U0LEAD": "Carys Llewellyn"})
+
+
+def request(**changes):
+    (_, data), *_ = told("Blaenau")
+    return RENDER["activation-request"](None, {**data, **changes}, SAY)
+
+
+def test_a_review_with_problems_starts_with_them_cannot_be_sent_and_leads_back_to_each_step():
     view = review(brief(), (), SAY)
     assert "submit" not in view
-    assert read(view["blocks"])[1] == "This cannot be sent yet. Still needed:"
-    assert [one["action_id"] for one in buttons(view["blocks"])] == [
-        "setup.to.terms", "setup.to.blanks", "setup.to.people", "setup.to.officers", "setup.to.days", "setup.drop",
+    assert read(view["blocks"])[:2] == ["Blaenau Cluster", "Fix these before you send"]
+    assert [button["action_id"] for button in buttons(view["blocks"])] == [
+        "setup.to.blanks", "setup.to.people", "setup.to.officers", "setup.to.days", "setup.to.terms", "setup.drop",
     ]  # fmt: skip
 
 
-def test_a_review_in_which_nothing_is_wanting_names_who_activates():
-    made = dataclasses.replace(brief(), wanting={})
-    view = review(made, remarks_on(made.draft), SAY)
-    assert view["submit"]["text"] == "Ask for approval"
-    said = read(view["blocks"])
-    assert said[1] == "Everything is there. When you send it, @U0LEAD is asked to check and approve it."
-    assert "Good to know about these terms" in said
+def test_a_complete_review_names_the_people_and_the_approver():
+    draft = ready()
+    view = review(draft, remarks_on(draft.draft), SAY)
+    assert view["submit"]["text"] == "Send for approval"
+    lines = read(view["blocks"])
+    assert lines[1] == "Check these rules against your terms of reference."
+    assert lines[lines.index("People") :][:7] == [
+        "People",
+        "1 member, 11 vacancies",
+        "Lead: Carys Llewellyn",
+        "Secretary: @U0SIGNATORY",
+        "Signatory: Blaenau Cluster (ann@example.org)",
+        "The numbers above assume that every role is filled.",
+        "Nothing takes effect until Carys Llewellyn approves.",
+    ]
+    assert "Worth checking" in lines
     assert "casting_vote" not in str(view["blocks"])
-    warned = "Anybody in this Slack can join that channel"
-    assert [warned in str(review(made, (), SAY, public=public)["blocks"]) for public in (True, False)] == [True, False]
-    nobody = review(dataclasses.replace(made, asked=()), (), SAY)
-    assert "submit" not in nobody
+    warning = "Anyone in the workspace can join this channel"
+    assert [warning in str(review(draft, (), SAY, public=public)) for public in (True, False)] == [True, False]
+    assert "submit" not in review(dataclasses.replace(draft, asked=()), (), SAY)
 
 
-def test_a_review_that_is_still_being_looked_through_is_looked_at_again_by_the_button_that_sends_it_then():
-    view = review(dataclasses.replace(brief(), wanting={}), None, SAY)
-    assert view["submit"]["text"] == "Look again"
+def test_a_missing_signatory_comes_first_and_only_where_one_is_needed():
+    assert read(review(ready(outside={}), (), SAY)["blocks"])[1] == NO_SIGNATORY
+    for draft in (ready(), ready(outside={}, officers={"signatory": ["U0GP"]}), ready(outside={}, source="pmg")):
+        assert NO_SIGNATORY not in read(review(draft, (), SAY)["blocks"])
+
+
+def test_a_review_that_is_still_being_checked_refreshes_instead_of_sending():
+    view = review(ready(), None, SAY)
+    assert view["submit"]["text"] == "Refresh"
     assert is_looking(view)
-    assert not is_looking(review(dataclasses.replace(brief(), wanting={}), (), SAY))
+    assert not is_looking(review(ready(), (), SAY))
 
 
-def test_a_review_says_days_and_the_channel_in_words():
-    said = read(review(brief(fill={"agreed_on": "2026-04-14"}, channel_name="blaenau"), (), SAY)["blocks"])
-    assert "- “Date Agreed:” When were the terms of reference agreed? Tuesday 14 April 2026" in said
-    assert "- Channel: #blaenau" in said
-    assert any("shared with another Slack workspace" in line for line in said)
-
-
-def test_the_second_person_sees_everything_and_two_buttons():
-    (_, data), *_ = told("Blaenau")
-    drawn = RENDER["activation-request"](None, data, SAY)
-    assert [(one["action_id"], one["value"]) for one in buttons(drawn.blocks)] == [
-        ("setup.activate", "DRAFT00001"),
-        ("setup.return", "DRAFT00001"),
+def test_a_review_shows_dates_the_channel_and_which_answers_are_defaults():
+    fill = {"agreed_on": "2026-04-14", "vacant_seats": "counted", "majority": 7, "three_quarters": 10}
+    lines = read(review(brief(fill=fill, channel_name="blaenau"), (), SAY)["blocks"])
+    assert "“Date Agreed:” When were the terms of reference agreed? 14 Apr 2026" in lines
+    assert "Channel: #blaenau" in lines
+    assert "Language: Welsh and English" in lines
+    assert any("shared with another Slack workspace" in line for line in lines)
+    for ending in ("? 7 (default)", "? 10 (the clause works out at 9)", "? Yes, all roles count", "? No (default)"):
+        assert any(line.endswith(ending) for line in lines), ending
+    assert [line for line in lines if "since" in line] == [
+        "Cluster Lead: @U0LEAD, since 1 Apr 2026",
+        "Everyone else: since 5 May 2026",
     ]
-    assert [block["type"] for block in drawn.blocks][:2] == ["rich_text", "actions"]
-    assert read(drawn.blocks)[0] == "@U0SIGNATORY has set up Blaenau, and asks you to check and approve it."
-    done = RENDER["activation-request"](None, {**data, "state": "activated", "answered_by": "U0LEAD"}, SAY)
-    assert buttons(done.blocks) == []
+    assert "Appointment dates" not in read(review(brief(since={}), (), SAY)["blocks"])
 
 
-def test_the_review_says_since_when_and_in_which_language():
-    said = read(review(brief(), (), SAY)["blocks"])
-    assert "- Written in the channel: Welsh and English" in said
-    assert [one for one in said if ", since" in one or "else: since" in one] == [
-        "- Cluster Lead: @U0LEAD, since Wednesday 1 April 2026",
-        "- Everybody else: since Tuesday 5 May 2026",
+@pytest.mark.parametrize("source", ["cluster", "pcpg", "pmg"])
+def test_the_approver_sees_the_same_rules_as_the_author(source):
+    draft = ready(source=source, outside={})
+    author = read(review(draft, (), SAY)["blocks"])
+    approver = read(request(written=draft.draft.terms, fill=dict(draft.terms.fill)).blocks)
+    assert approver[0] == "Approve the rules for Blaenau"
+    assert approver[1 : approver.index("People")] == author[1 : author.index("People")]
+    assert "Quorum for decisions" in approver
+
+
+def test_a_request_queued_without_the_rules_still_shows_its_answers_and_buttons():
+    message = request()
+    assert "Blaenau Blaenau" in read(message.blocks)
+    assert [(button["action_id"], button["value"], button.get("style")) for button in buttons(message.blocks)] == [
+        ("setup.activate", "DRAFT00001", "primary"),
+        ("setup.return", "DRAFT00001", None),
     ]
-    live = read(review(brief(since={}), (), SAY)["blocks"])
-    assert "- Everybody: from the day on which the body starts" in live
+    answered = request(state="activated", answered_by="U0LEAD")
+    assert read(answered.blocks) == ["@U0LEAD approved the rules for Blaenau."]
+    assert buttons(answered.blocks) == []
+
+
+def test_the_released_confirmation_page_names_the_approver():
+    assert "You’ll get a message when @U0LEAD responds." in read(submitted(["U0LEAD"], SAY)["blocks"])

@@ -56,8 +56,8 @@ def test_what_was_answered_stands_there_again():
 @pytest.mark.parametrize(
     ("language", "said"),
     [
-        ("en", "Carys Llewellyn, since Wednesday 1 April 2026"),
-        ("cy", "Carys Llewellyn, ers dydd Mercher 1 Ebrill 2026"),
+        ("en", "Carys Llewellyn, since 1 Apr 2026"),
+        ("cy", "Carys Llewellyn, ers 1 Ebr 2026"),
     ],
 )
 def test_what_is_certain_stands_in_a_table(language, said):
@@ -68,5 +68,11 @@ def test_what_is_certain_stands_in_a_table(language, said):
 
 def test_what_was_not_used_is_said():
     text = str(drawn())
-    assert "Left out, because no place or person stands there: In attendance" in text
+    assert "Skipped, with no role or name: In attendance" in text
     assert "Members name their own deputies" in text
+
+
+def test_a_role_written_partly_as_initials_is_suggested_before_one_that_is_only_spelt_like_it():
+    roster = read_roster("Cluster Lead\tCarys Llewellyn\nGP lead\tTomos Vaughan", TERMS, FOLK, {})
+    options = asked(listed("D1", roster, TERMS, words())["blocks"])["place.2"]["element"]["options"]
+    assert options[1]["text"]["text"] == "General Practice Collaborative Lead"

@@ -15,7 +15,10 @@ def test_a_number_that_the_terms_work_out_is_filled_in_to_be_confirmed():
     assert field()["element"]["initial_value"] == "9"
     assert field()["hint"]["text"] == "Clause 3.2.4."
     other = field(three_quarters=10)
-    assert (other["element"]["initial_value"], other["hint"]["text"]) == ("10", "Clause 3.2.4. Your terms come to 9.")
+    assert (other["element"]["initial_value"], other["hint"]["text"]) == (
+        "10",
+        "Clause 3.2.4. The clause works out at 9.",
+    )
 
 
 def test_only_what_can_stay_empty_is_said_to_be_optional_unless_not_all_of_it_is_known_yet():
