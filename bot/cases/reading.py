@@ -140,7 +140,7 @@ def _uses(terms: Terms, case: Case, seats: Sequence[str], people: Sequence[str])
             yield ("with", "class"), [case.with_.class_], tuple(terms.classes), "decision class"
             yield ("with", "lost"), case.with_.lost, tuple(terms.classes), "decision class"
         for key in ("conflicts", "vacant", "alternates", "agreed_by", "acts_for", "asked_by", "seconded_by"):
-            yield ("with", key), getattr(case.with_, key, ()) or (), people, "seat"
+            yield ("with", key), getattr(case.with_, key, ()) or (), people, "role"
         for key in ("for_seat", "holds_seat", "presiding", "of", "holder"):
             word = getattr(case.with_, key, None)
             yield ("with", key), [word] if word else [], people, "seat"

@@ -43,7 +43,7 @@ def test_each_message_of_the_rules_and_of_the_reader_is_in_the_catalogue_under_i
 
 def test_what_is_filled_in_stays_as_it_was_written():
     assert problem_in_words("must be at least 4", CY) == "rhaid iddo fod yn 4 o leiaf"
-    assert problem_in_words("must be a name in small letters, or {blank: name}", CY).endswith("neu {blank: name}")
+    assert problem_in_words("must be a lower-case name, or {blank: name}", CY).endswith("neu {blank: name}")
     assert problem_in_words("must be at least 4", EN) == "must be at least 4"
     assert problem_in_words("something that nobody has written", CY) == "something that nobody has written"
 
@@ -69,11 +69,12 @@ def test_the_body_calls_its_chair_by_its_own_word_in_every_sentence():
     """`chair` alone is a word of ours: of a key of the terms, of other offices, or where the word itself is defined."""
     meant = {"word-chair", "word-chairperson", "role-vice-chair", "actor-vice-chair", "actor-alternate-chair"}
     meant |= {"lint-tie-unsettled", "members-vice-chair", "members-alternate-chair"}
+    meant |= {"terms-part-offices", "terms-part-stand_in", "publish-not-yet"}
     found = set()
     before_there_is_a_body = ("asked-", "finding-asked-")
     for entry in re.split(r"^(?=[a-z])", source("en"), flags=re.MULTILINE):
         said = re.sub(
-            r"\{[^{}]*\}|\(chair\)|vice-chairs?|(takes?|[Ii]n|[Hh]and over) the chair|chair’s action",
+            r"\{[^{}]*\}|\(chair\)|[Vv]ice-[Cc]hairs?|(takes?|[Ii]n|[Hh]and over) the chair|[Cc]hair’s action",
             "",
             "\n".join(line for line in entry.partition("=")[2].splitlines() if not line.startswith("#")),
         )

@@ -136,7 +136,7 @@ def _lead(path: Path, seat: SeatForm, led: set[str]) -> Iterator[Problem]:
 def _offices(form: TermsForm) -> Iterator[Problem]:
     for index, office in enumerate(form.offices):
         if isinstance(office.seat, str):
-            yield from unknown(("offices", index, "seat"), office.seat, (seat.id for seat in form.seats), "seat")
+            yield from unknown(("offices", index, "seat"), office.seat, (seat.id for seat in form.seats), "role")
         if office.apart_from is not None and office.apart_from not in {one.office for one in form.offices}:
             where: Path = ("offices", index, "apart_from")
             yield Problem(where, "is not held by any role", office.apart_from.value)

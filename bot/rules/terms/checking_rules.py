@@ -141,7 +141,7 @@ def who_problems(form: TermsForm, path: Path, who: WhoForm | None) -> Iterator[P
     known = {
         ("classes", "class"): {name for seat in form.seats for name in seat.classes},
         ("organisations", "organisation"): {one.id for one in form.organisations},
-        ("seats", "seat"): {seat.id for seat in form.seats},
+        ("seats", "role"): {seat.id for seat in form.seats},
     }
     for (field, what), names in known.items():
         for index, name in enumerate(getattr(who, field)):
@@ -156,7 +156,7 @@ def duty_problems(form: TermsForm) -> Iterator[Problem]:
     names = [duty.name for duty in form.duties]
     known = [blank.name for blank in form.blanks]
     if (above := form.parent_blank) is not None and above not in known:
-        yield Problem(("parent_blank",), "is not a blank in this file", above, near(above, known))
+        yield Problem(("parent_blank",), "is not a known blank", above, near(above, known))
     if form.agreed is not None and form.agreed not in days:
         yield Problem(("agreed",), "is not a blank for a date", form.agreed, near(form.agreed, days))
     for index, duty in enumerate(form.duties):

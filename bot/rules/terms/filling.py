@@ -24,7 +24,7 @@ def fill_problems(form: TermsForm, fill: Mapping[str, object]) -> Iterator[Probl
     for name, value in fill.items():
         path = ("fill", name)
         if name not in blanks:
-            yield Problem(path, "is not a blank in this file", name, near(name, blanks))
+            yield Problem(path, "is not a known blank", name, near(name, blanks))
         else:
             yield from (replace(one, path=path) for one in _unfit(form, blanks[name], value))
     held = [fill.get(one.seat.blank) for one in form.offices if isinstance(one.seat, BlankRef)]
@@ -47,9 +47,9 @@ def _unfit(form: TermsForm, blank: BlankForm, value: object) -> Iterator[Problem
 def _known(form: TermsForm, blank: BlankForm) -> tuple[str, Sequence[str]] | None:
     """What can fill a blank that names something, after the words for what is nothing of the kind."""
     if blank.kind == "seat":
-        return "is not a role in this file", [seat.id for seat in form.seats]
+        return "is not a known role", [seat.id for seat in form.seats]
     if blank.kind == "organisation":
-        return "is not an organisation in this file", [NO_ORGANISATION, *(one.id for one in form.organisations)]
+        return "is not a known organisation", [NO_ORGANISATION, *(one.id for one in form.organisations)]
     if blank.kind == "choice":
         answers = [one.name for one in blank.answers]
         return "must be one of: " + ", ".join(answers), answers

@@ -425,9 +425,11 @@ rule-deputies-not-counted = { $deputies }: ddim yn cyfrif tuag at y cworwm
 
 ## A quorum or majority in the list of rules
 
-rule-count-present = { $amount } yn bresennol
-rule-count-for = { $amount } o blaid
-rule-count-against = { $amount } yn erbyn
+rule-count = { $amount } { $what ->
+    [present] yn bresennol
+    [against] yn erbyn
+   *[for] o blaid
+ }
 rule-count-other = { $counted }: { $amount }
 rule-number = { $shape ->
     [each] { $count }
@@ -480,21 +482,20 @@ rule-note-among = gan gyfrif y rhain yn unig: { $who }
 rule-note-weighted = wedi’u pwysoli yn ôl { $by }
 rule-note-capped = gan gyfrif hyd at { $count } o bob sefydliad
 rule-note-turnout = os bydd pawb yn cymryd rhan
-rule-set =
-    .for = y pleidleisiau o blaid
-    .against = y pleidleisiau yn erbyn
-    .abstain = y rhai sy’n ymatal
-    .votes_cast = y pleidleisiau a fwriwyd
-    .responded = y rhai sy’n pleidleisio neu’n ymatal
-    .silent = y rhai nad ydynt yn ymateb
-    .eligible = y rhai sy’n cael pleidleisio
-    .entitled = yr aelodau sydd â phleidlais
-    .seats = yr aelodaeth lawn
-    .in_post = yr aelodau sydd mewn swydd
-    .present = y rhai sy’n bresennol
-    .absent = y rhai sy’n absennol
-    .recused = y rhai sydd wedi’u hatal oherwydd buddiant
-    .vacant = y swyddi gwag
+rule-set-for = y pleidleisiau o blaid
+rule-set-against = y pleidleisiau yn erbyn
+rule-set-abstain = y rhai sy’n ymatal
+rule-set-votes_cast = y pleidleisiau a fwriwyd
+rule-set-responded = y rhai sy’n pleidleisio neu’n ymatal
+rule-set-silent = y rhai nad ydynt yn ymateb
+rule-set-eligible = y rhai sy’n cael pleidleisio
+rule-set-entitled = yr aelodau sydd â phleidlais
+rule-set-seats = yr aelodaeth lawn
+rule-set-in_post = yr aelodau sydd mewn swydd
+rule-set-present = y rhai sy’n bresennol
+rule-set-absent = y rhai sy’n absennol
+rule-set-recused = y rhai sydd wedi’u hatal oherwydd buddiant
+rule-set-vacant = y swyddi gwag
 
 ## Approval
 

@@ -443,9 +443,11 @@ rule-deputies-not-counted = { $deputies } don’t count towards the quorum
 
 ## A quorum or majority in the list of rules
 
-rule-count-present = { $amount } present
-rule-count-for = { $amount } in favour
-rule-count-against = { $amount } against
+rule-count = { $amount } { $what ->
+    [present] present
+    [against] against
+   *[for] in favour
+ }
 rule-count-other = { $counted }: { $amount }
 rule-number = { $shape ->
     [each] { $count }
@@ -498,21 +500,20 @@ rule-note-among = counting only: { $who }
 rule-note-weighted = weighted by { $by }
 rule-note-capped = counting up to { $count } per organisation
 rule-note-turnout = if everyone takes part
-rule-set =
-    .for = the votes in favour
-    .against = the votes against
-    .abstain = the abstentions
-    .votes_cast = the votes cast
-    .responded = those who vote or abstain
-    .silent = those who don’t respond
-    .eligible = those who can vote
-    .entitled = the voting members
-    .seats = the full membership
-    .in_post = the members in post
-    .present = those present
-    .absent = those absent
-    .recused = those barred by an interest
-    .vacant = the vacancies
+rule-set-for = the votes in favour
+rule-set-against = the votes against
+rule-set-abstain = the abstentions
+rule-set-votes_cast = the votes cast
+rule-set-responded = those who vote or abstain
+rule-set-silent = those who don’t respond
+rule-set-eligible = those who can vote
+rule-set-entitled = the voting members
+rule-set-seats = the full membership
+rule-set-in_post = the members in post
+rule-set-present = those present
+rule-set-absent = those absent
+rule-set-recused = those barred by an interest
+rule-set-vacant = the vacancies
 
 ## Approval
 

@@ -87,7 +87,7 @@ class Describer:
         if self.is_quorum and count.what == "present" and is_number:
             phrase = amount
         elif count.what in {"present", "for", "against"}:
-            phrase = say(f"rule-count-{count.what}", amount=amount)
+            phrase = say("rule-count", what=count.what, amount=amount)
         else:
             phrase = say("rule-count-other", amount=amount, counted=self._name_set(count.what))
         if count.groups is not None:
@@ -147,7 +147,7 @@ class Describer:
         return self.words.listing(own(title, 100) for title in titles_of(self.terms, dict.fromkeys(names)))
 
     def _name_set(self, name: str) -> str:
-        return self.words.listing(self.words.say(f"rule-set.{part}") for part in name.split(SUM))
+        return self.words.listing(self.words.say(f"rule-set-{part}") for part in name.split(SUM))
 
 
 def _flatten(condition: Condition) -> Iterator[Condition]:

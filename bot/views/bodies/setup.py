@@ -281,7 +281,7 @@ def first_days(brief: DraftBrief, words: Words, *, is_short: bool = False) -> Bl
     all_posts = list(posts(brief.draft, brief.terms))[:MAX_HOLDERS] if brief.terms else []
     shown = [post for post in all_posts if since.get(post.name) or not is_short]
     for post in shown:
-        name, label = brief.names.get(post.person, ""), place_of(post, words)
+        name, label = brief.names.get(post.person, ""), words.called(place_of(post, words))
         label = words.say("colon", label=label, said=own(name, 60)) if name else label
         field = Field(name=f"since.{post.name}", label=label[:1].upper() + label[1:], optional=True)
         asked.append(form.day(field, entered=str(since.get(post.name, ""))))

@@ -66,7 +66,7 @@ class TestProblems:
                 "{count: for, at_least: table, of: eligible, table: [{up_to: 3, number: 1}, {up_to: 2, number: 1}, {number: 2}]}",
                 "must be in ascending order",
             ),
-            ("{count: for, by: shares, at_least: 2}", "is not a weight in this file"),
+            ("{count: for, by: shares, at_least: 2}", "is not a known weight"),
             ("{count: for, each: organisation, each_organisation_at_most: 1, at_least: 2}", "one of: by, each"),
             ("{count: for, at_least: 3/2, of: eligible}", "a share above 1 is allowed only with"),
         ],

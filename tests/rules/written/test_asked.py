@@ -150,7 +150,7 @@ class TestTheCommand:
         monkeypatch.setattr("sys.stdin", io.StringIO())
         assert main(["new-terms", "--name", "Hall Committee", "--members", "Chair, Treasurer, Trustee x3"]) == 0
         out = capsys.readouterr().out
-        assert "Written: hall-committee.yaml, and hall-committee-cases.yaml with" in out
+        assert "Created hall-committee.yaml and hall-committee-cases.yaml. All" in out
         assert "hall-committee.yaml: no problems found." in out
         assert len(load_terms("hall-committee.yaml").seats) == 5
         assert main(["new-terms", "hall-committee.yaml"]) == 2

@@ -144,13 +144,13 @@ def test_cites_are_at_least_these_and_waiting_in_any_order(tmp_path):
         ("result: carried", "resalt: carried", 7, "did you mean 'result'"),
         ("result: carried", "result: caried", 7, "did you mean 'carried'"),
         ("decision:", "decison:", 5, "('decison'); did you mean 'decision'"),
-        ("gp: for", "zebra: for", 6, "names no seat or place in attendance of these terms ('zebra')"),
+        ("gp: for", "zebra: for", 6, "is not a known member or attendee ('zebra')"),
         ("{result: carried}", "{refused: {nurssing: recused}}", 7, "did you mean 'nursing'"),
         ("{result: carried}", "{refused: {zebra: no-seat}}", 7, "('zebra')"),
         ("terms: cluster", "terms: clutser", 2, "did you mean 'cluster'"),
         ("terms: cluster", "terms: nowhere.yaml", 2, "cannot be read: No such file or directory ('nowhere.yaml')"),
         ("decision: {class: ordinary}", "decision: {class: ordinary, attempt: 0}", 5, "must be at least 1 ('0')"),
-        ("decision: {class: ordinary}", "year: {from: 2026-02-01, to: 2026-01-01}", 5, "not end before it begins"),
+        ("decision: {class: ordinary}", "year: {from: 2026-02-01, to: 2026-01-01}", 5, "not end before it starts"),
         ("decision: {class: ordinary}", "act: {x: 1}", 5, "must be one of: open-decision, cast-ballot"),
         ("decision: {class: ordinary}", "act: sing", 5, "close-meeting ('sing'); did you mean 'sign'?"),
         ("cases:", "casses:", 3, "did you mean 'cases'"),
@@ -196,7 +196,7 @@ def test_a_wrong_fill_is_placed_in_the_file_of_cases(tmp_path):
     text = (CASE % "result: carried").replace("terms: cluster", "terms: pcpg\nfill: {quorum: 40, chiar: x}")
     _, _, err = run(written(tmp_path, text))
     assert "own.yaml:3: fill.quorum: must be at most 13 ('40')" in err
-    assert "own.yaml:3: fill.chiar: is not a blank in this file ('chiar'); did you mean 'chair'?" in err
+    assert "own.yaml:3: fill.chiar: is not a known blank ('chiar'); did you mean 'chair'?" in err
 
 
 def test_somebody_without_any_seat_may_stand_in_the_ballots_and_is_refused(tmp_path):
@@ -258,7 +258,7 @@ def test_acts_of_a_secretariats_own(tmp_path, act, by, facts, expected):
         ("cast-ballot", "secretariate", "channel: remote", "did you mean 'secretariat'"),
         ("give-proxy", "gp", "holder: lead, holder_has: -1", "must be at least 0 ('-1')"),
         ("cast-ballot", "gp", "chanel: remote", "did you mean 'channel'"),
-        ("sign", "gp", "channel: remote", "these can be: decided_by, conflicts"),
+        ("sign", "gp", "channel: remote", "use one of: decided_by, conflicts"),
         ("cast-ballot", "role:minister", "channel: remote", "secretariat"),
         ("open-decision", "gp", "class: finance", "did you mean 'financial'"),
         ("rule-on-conflict", "gp", "of: lad", "did you mean 'lead'"),

@@ -96,8 +96,12 @@ def set_first(key, **values):
             "canllawiau ac",
         ),
         (set_first("offices", seat="gp"), "the Chair and Vice-Chair", "y Cadeirydd a’r Is-gadeirydd"),
-        (set_first("seats", classes=["core", "clinical"]), "for a member: ", "pleidlais neu sefydliad wedi newid: "),
-        (set_first("attendees", title="Observer"), "organisation changed: Observer", "sy’n bresennol: Observer"),
+        (
+            set_first("seats", classes=["core", "clinical"]),
+            "vote or organisation changed: ",
+            "pleidlais neu sefydliad wedi newid: ",
+        ),
+        (set_first("attendees", title="Observer"), "organisation changed: Observer", "mynychwr wedi newid: Observer"),
         (lambda data: data.update(time_zone="Europe/Dublin"), "the time zone", "y gylchfa amser"),
         (
             lambda data: data.update(ladder={"of": {"action": {"before": [2]}}}),

@@ -71,7 +71,7 @@ def test_the_sum_is_shown_with_clause_and_reading(capsys, own):
     assert out.count("9 of 11 in favour. 75% of 11 is 8.25, so 9 were needed (clause 3.2.4).") == 1
     assert "8 took part. Half of 12 is 6, so 6 were needed for a quorum (clause 3.1.1)." in out
     assert "3.1.1: “A quorum shall consist of" in out
-    assert "A recused member leaves the head count and the base" in out
+    assert "A member barred by an interest counts towards neither" in out
     assert out.endswith("This is the expected result.\n")
 
 
@@ -81,14 +81,14 @@ def test_every_fact_is_told_in_words(capsys, own):
         "Financial decision, taken at a meeting",
         "Represented by a deputy: General Practice",
         "Represented by a deputy not named in advance: Allied Health",
-        "Ruled to have a conflict: Community Pharmacy",
+        "Barred by an interest: Community Pharmacy",
         "Medicines Management representative gave a proxy to Cluster Lead: For",
         "Community Nursing Collaborative Lead gave a proxy to General Practice Collaborative Lead, who is free",
         "For (9): Cluster Lead",
         "Against (1): Community Pharmacy",
         "Casting vote: For",
-        "The signatory has declined to sign",
-        "The next meeting has ratified it",
+        "The signatory declined to sign",
+        "Ratified at the next meeting",
     ):
         assert f"  - {line}" in out
     _, out, _ = run(capsys, "explain", own, "alone")
@@ -114,7 +114,7 @@ def test_a_case_that_expects_otherwise_says_in_what(capsys, own):
 def test_an_act_is_explained_with_its_clause(capsys, own):
     status, out, _ = run(capsys, "explain", own, "5")
     assert status == 0
-    assert "Act: give proxy, by General Practice Collaborative Lead" in out
+    assert "Action: give proxy, by General Practice Collaborative Lead" in out
     assert "Not met: Cluster Lead already holds 1 proxy, the most allowed (clause 3.2.2)." in out
     assert "by the secretariat" in run(capsys, "explain", own, "6")[1]
 
@@ -163,7 +163,7 @@ def test_three_arguments_are_none_of_the_two(capsys, own):
 def test_one_ballot_the_other_way_loses_it(capsys, own):
     status, out, _ = run(capsys, "whatif", own, "1", "--ballots", "dental=against")
     assert status == 0
-    assert "Current result: Carried, but not final" in out
+    assert "Current result: Carried, subject to a signature" in out
     assert "Dental Collaborative Lead: Against" in out
     assert "Result: Not carried." in out
     assert "8 of 11 in favour. 75% of 11 is 8.25, so 9 were needed" in out
@@ -177,7 +177,7 @@ def test_a_ballot_can_be_taken_away_and_a_proxy_counts_instead(capsys, own):
 
 def test_one_more_conflict_changes_base_and_need(capsys, own):
     _, out, _ = run(capsys, "whatif", own, "1", "--conflicts", "dental", "--conflicts", "ahp")
-    assert "ruled to have a conflict: Allied Health" in out
+    assert "barred by an interest: Allied Health" in out
     assert "8 of 9 in favour. 75% of 9 is 6.75, so 7 were needed" in out
 
 

@@ -42,7 +42,7 @@ class TestTheShippedTerms:
     def test_a_question_ends_with_its_own_mark(self):
         out = io.StringIO()
         run_lint("cluster", out=out, err=io.StringIO())
-        assert "The blank “cluster_name” is open: What is the cluster called?\n" in out.getvalue()
+        assert "The blank “cluster_name” is empty: What is the cluster called?\n" in out.getvalue()
         assert "How many? (clause 3.1.1).\n" in out.getvalue()
         assert "?." not in out.getvalue()
 

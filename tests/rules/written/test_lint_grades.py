@@ -83,8 +83,8 @@ def test_a_majority_of_one_group_in_the_quorum_is_no_error_though_who_comes_can_
 def test_a_blank_that_the_cases_fill_is_no_error(tmp_path):
     text = changed(("# 1 ", BLANK), (FOUR, FOUR.replace("4", "{blank: least}")))
     status, out, _ = run(tmp_path, text)
-    assert (status, "error: The blank “least” is open" in out) == (1, True)
+    assert (status, "error: The blank “least” is empty" in out) == (1, True)
     case = "{name: x, clause: '2', decision: {class: ordinary}, expect: {result: inquorate}}"
     (tmp_path / "own-cases.yaml").write_text(f"terms: own.yaml\nfill: {{least: 4}}\ncases: [{case}]\n", "utf-8")
     status, out, _ = run(tmp_path, text)
-    assert (status, "warning: The blank “least” is open" in out) == (0, True)
+    assert (status, "warning: The blank “least” is empty" in out) == (0, True)

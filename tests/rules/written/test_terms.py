@@ -172,7 +172,7 @@ class TestProblems:
             ("at_least: 3/4", "at_least: 3/4, more_than: 1/2", "exactly one of: at_least, more_than"),
             ("at_least: 3/4, of: eligible", "at_least: 3/4, of: eligable", "did you mean 'eligible'"),
             ("{count: for, at_least: 3/4", "{all: [], count: for, at_least: 3/4", "must not be empty"),
-            ("count: present, who: {office: chair}", "count: for, who: {office: chair}", "set that can be counted"),
+            ("count: present, who: {office: chair}", "count: for, who: {office: chair}", "cannot be counted here"),
             ("who: {office: chair}", "who: {office: vice-chair}", "not held by any role"),
             ("{blank: quorum}", "{blank: quorun}", "did you mean 'quorum'"),
             ("seat: lead", "seat: leed", "did you mean 'lead'"),

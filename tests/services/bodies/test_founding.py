@@ -157,7 +157,11 @@ async def test_the_first_answers_are_kept_while_the_channel_is_seen_to(world):
     first = {**NEW, "terms": {}, "channel": "C0NOWHERE"}
     assert isinstance(await world.do(keep_answers, ChooseTerms, SECRETARY, draft=draft, **first), DraftSaved)
     (kept,) = await world.ask(my_drafts, DraftsQuery, SECRETARY)
-    assert (kept.name, kept.key, kept.source, kept.channel) == ("North Cluster", "north", "cluster", "")
+    assert (kept.name, kept.key, kept.source, kept.channel) == ("North Cluster", "north", "cluster", "C0NOWHERE")
+    await world.do(choose_terms, ChooseTerms, SECRETARY, draft=draft, **NEW)
+    await world.do(keep_answers, ChooseTerms, SECRETARY, draft=draft, **first)
+    (kept,) = await world.ask(my_drafts, DraftsQuery, SECRETARY)
+    assert kept.channel == NEW["channel"], "an unchecked channel never replaces a checked one"
     refused(await world.do(keep_answers, ChooseTerms, COLLEAGUE, draft=draft, **first), "not-your-draft")
 
 

@@ -23,7 +23,7 @@ async def test_a_new_member_reads_what_they_can_vote_on_and_when_the_next_meetin
     (told,) = await world.parcels("appointed")
     message = drawn(told)
     said = read(message.blocks)
-    assert "You can vote now on “A fridge”, until Tuesday 1 December 2026 at 17:00 GMT." in said
+    assert said[said.index("A fridge") + 1] == "Vote by Tue 1 Dec 2026, 5pm"
     assert not any("kettle" in line for line in said)
     assert any(line.startswith("Next meeting: ") for line in said)
     assert [one["action_id"] for one in buttons(message.blocks)] == ["home.duties", "interest.declare"]
@@ -53,6 +53,6 @@ async def test_each_member_of_a_new_body_gets_one_message_of_what_it_is(either):
     await either.do(answer_draft, AnswerDraft, PEOPLE["lead"], draft=draft, activate=True)
     told = {one["to"]: drawn(one).text for one in await either.parcels("body-joined")}
     assert set(told) == {PEOPLE["lead"], PEOPLE["gp"]}
-    assert f"<@{PEOPLE['lead']}> takes the chair." in told[PEOPLE["gp"]]
-    assert "takes the chair" not in told[PEOPLE["lead"]]
+    assert f"Lead: <@{PEOPLE['lead']}>" in told[PEOPLE["gp"]]
+    assert "\nLead: " not in told[PEOPLE["lead"]]
     assert "North Cluster" in told[PEOPLE["gp"]]

@@ -128,8 +128,8 @@ class TestReplay:
         status, out, err = await replayed(world, path)
         assert err == ""
         assert status == 1
-        assert "It was: Carried, but not final" in out
-        assert "It would be: Not carried." in out
+        assert "Recorded: Carried, but not final" in out
+        assert "Under the draft: Not carried." in out
         assert "Needed in favour: 9; it would be 11." in out
         assert re.search(r"Not met: 10 of 12 in favour. .*, so 11 were needed \(clause 3.2.4\)", out)
         assert "1 past decision: it would differ." in out

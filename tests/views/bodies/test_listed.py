@@ -57,7 +57,7 @@ def test_what_was_answered_stands_there_again():
     ("language", "said"),
     [
         ("en", "Carys Llewellyn, since 1 Apr 2026"),
-        ("cy", "Carys Llewellyn, ers 1 Ebr 2026"),
+        ("cy", "Carys Llewellyn, ers 1 Ebrill 2026"),
     ],
 )
 def test_what_is_certain_stands_in_a_table(language, said):
