@@ -101,7 +101,7 @@ class _Events:
         if getattr(event, "anchor", None):
             self._wrong(event, path, "must have no anchor (&)", str(getattr(event, "anchor", "")))
         if getattr(event, "tag", None):
-            self._wrong(event, path, "must have no tag (!)", str(getattr(event, "tag", "")))
+            self._wrong(event, path, "must have no YAML tag", str(getattr(event, "tag", "")))
         if isinstance(event, yaml.ScalarEvent):
             if event.implicit[0] and unquoted(event.value) is None:
                 self._wrong(event, path, CURLY, event.value)

@@ -157,7 +157,7 @@ def _blanks(form: TermsForm) -> Iterator[Problem]:
         if isinstance(use, BlankRef):
             yield from unknown(path, use.blank, declared, "blank")
             if use.blank in declared and declared[use.blank].kind != kind:
-                yield Problem(path, f"needs a blank of kind {kind}", use.blank)
+                yield Problem(path, f"needs a blank of type {kind}", use.blank)
     targets = ("", "members", "quorum", *(one.id for one in form.classes))
     for i, blank in enumerate(form.blanks):
         if blank.confirms not in targets:
@@ -244,7 +244,9 @@ def _channels(form: TermsForm) -> Iterator[Problem]:
                 yield from _quorum((*path, "quorum"), one.quorum, form.ratification)
             early = one.early_close
             if early is not None and early.when == "outcome-certain" and form.ballots.may_change:
-                yield Problem((*path, "early_close", "when"), "nothing is certain while ballots.may_change is true")
+                yield Problem(
+                    (*path, "early_close", "when"), "cannot be used while votes can be changed (may_change: true)"
+                )
             if one.needs_ratification and form.ratification is None:
                 yield Problem(path, "needs ratification, but there is no ratification section")
 

@@ -136,7 +136,7 @@ def growth_problems(form: TermsForm) -> Iterator[Problem]:
     for path, blank in asked:
         yield from unknown(path, blank, blanks, "blank")
         if blanks.get(blank, "names") != "names":
-            yield Problem(path, "needs a blank of kind names", blank)
+            yield Problem(path, "needs a blank of type names", blank)
     for at, seat in enumerate(form.seats):
         if seat.number is not None and (seat.each is not None or seat.leads is not None):
             yield Problem(("seats", at, "number"), "cannot be combined with each or leads")

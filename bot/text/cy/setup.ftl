@@ -386,11 +386,13 @@ rule-step = { $step ->
 rule-next-step = { $rule }. Os na chaiff ei dderbyn eto: { $step }
 
 rule-between = Pleidleisiau rhwng cyfarfodydd
-rule-open = mae hawl
-rule-open-least = ar agor am o leiaf { $least }
-rule-open-exactly = ar agor am { $least }
-rule-open-most = ar agor am hyd at { $most }
-rule-open-least-most = ar agor am o leiaf { $least } a hyd at { $most }
+rule-open = { $limits ->
+    [least] ar agor am o leiaf { $least }
+    [exactly] ar agor am { $least }
+    [most] ar agor am hyd at { $most }
+    [least-most] ar agor am o leiaf { $least } a hyd at { $most }
+   *[none] mae hawl
+ }
 rule-urgent = Penderfyniad brys y cadeirydd
 rule-urgent-allowed = Mae hawl os oes brys
 rule-urgent-spending = { $rule }. Mae angen llofnodwr ar gyfer gwariant

@@ -123,7 +123,7 @@ asked-next =
     1. Add your own wording and clause numbers to { $terms }, then check it: quorate lint { $terms }
     2. Edit or add cases, then run them: quorate check { $cases }
     3. In Slack, type /quorate setup and choose “Paste your own file”.
-asked-comment = Generated from ten answers. Replace the wording and clause numbers with your own.
+asked-comment = Generated from ten answers. Replace the clauses and their numbers with your own.
 asked-comment-cases = Expected outcomes under these rules. Edit or add cases, then run: quorate check
 asked-title-ordinary = Ordinary
 asked-title-money = { $what ->
@@ -401,11 +401,13 @@ rule-step = { $step ->
 rule-next-step = { $rule }. If not carried again, { $step }
 
 rule-between = Votes between meetings
-rule-open = allowed
-rule-open-least = open for at least { $least }
-rule-open-exactly = open for { $least }
-rule-open-most = open for up to { $most }
-rule-open-least-most = open for between { $least } and { $most }
+rule-open = { $limits ->
+    [least] open for at least { $least }
+    [exactly] open for { $least }
+    [most] open for up to { $most }
+    [least-most] open for between { $least } and { $most }
+   *[none] allowed
+ }
 rule-urgent = Chair’s action
 rule-urgent-allowed = Allowed if urgent
 rule-urgent-spending = { $rule }. Spending needs a signatory

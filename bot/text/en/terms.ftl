@@ -90,7 +90,7 @@ lint-no-summer-time = “{ $zone }” has no summer time.
     .mend = Write Europe/London.
 lint-meetings-uncalled = Decisions can be made at meetings, but no one can call a meeting.
     .why = Quorate needs at least one type of meeting before a meeting can decide anything.
-    .mend = Add one under meetings.kinds, such as ordinary, with called_by and its notice period.
+    .mend = Add one under “meetings.kinds”, such as ordinary, with called_by and its notice period.
 lint-veto-unused = Nothing can be vetoed.
     .why = A veto applies only to decisions that need a signature, and none does.
     .mend = Write needs_signature: true in each class that can be vetoed.
@@ -118,7 +118,7 @@ lint-never-carried = A proposal would not be carried even with all { $for } vote
    *[other] The rule needs { $needed } votes, so it
  } can never be met.
     .mend = Lower the number, or correct the total that the share is taken of.
-lint-quorum-too-small = A quorum of { $present } is too small to carry a vote ({ $class }): { $needed ->
+lint-quorum-too-small = A quorum of { $present } is too small to carry a proposal ({ $class }): { $needed ->
     [0] even a unanimous vote would not be enough
    *[other] { $needed } in favour are needed
  }.
@@ -213,7 +213,7 @@ problem-twice = appears twice
 problem-one-organisation = has a vote, so it must belong to exactly one organisation
 problem-two-leads = already has a lead
 problem-lead-of-another = must be this role's organisation, and the role must have a vote
-problem-blank-kind = needs a blank of kind { $kind }
+problem-blank-kind = needs a blank of type { $kind }
 problem-no-number = has no number
 problem-seats-alike = cannot be combined with each or leads
 problem-seats-too-many = has more than { $most } members
@@ -229,7 +229,7 @@ problem-rhythm-day = must name one day, such as thursday, second-tuesday or last
 problem-quorum-or-none = must have to_meet, to_decide or none
 problem-who-opens = must say who can start a decision
 problem-alone = must be true for urgent, and only there
-problem-never-certain = nothing is certain while ballots.may_change is true
+problem-never-certain = cannot be used while votes can be changed (may_change: true)
 problem-nothing-there = is empty
 problem-too-large = is larger than { $size } KiB
 problem-yaml = is not YAML: { $reason }
@@ -246,7 +246,7 @@ problem-too-deep = is nested more than { $most } deep
 problem-two-documents = holds more than one document
 problem-alias = must be written out; an alias (*) is not read
 problem-anchor = must have no anchor (&)
-problem-tag = must have no tag (!)
+problem-tag = must have no YAML tag
 problem-name-or-blank = must be a lower-case name, or { "{" }blank: name{ "}" }
 problem-true-or-blank = must be true or false, or { "{" }blank: name{ "}" }
 problem-number-or-blank = must be a whole number, a share such as "3/4", all, or { "{" }blank: name{ "}" }

@@ -196,9 +196,8 @@ class _Writer:
         ):
             if days or hours:
                 limits[name] = self._say("rule-length", count=hours or days, unit="hours" if hours else period.days)
-        if "most" in limits and limits["most"] == limits.get("least"):
-            return self._say("rule-open-exactly", **limits)
-        return self._say("-".join(("rule-open", *limits)), **limits)
+        shape = "exactly" if len(limits) > len(set(limits.values())) else "-".join(limits) or "none"
+        return self._say("rule-open", limits=shape, least=limits.get("least", ""), most=limits.get("most", ""))
 
     def _write_urgent(self) -> list[str]:
         channel = self.terms.channels[Channel.URGENT]

@@ -98,7 +98,7 @@ class TestProblems:
             (
                 "opened_by: [member], }",
                 "opened_by: [member], early_close: {when: outcome-certain}}",
-                "nothing is certain while",
+                "cannot be used while votes can be changed",
             ),
         ],
     )

@@ -176,7 +176,7 @@ class TestUnseatedChair:
         ("{count: for, at_least: -1}", "must be a whole number"),
         ("{count: for, at_least: true}", "must be a whole number"),
         ("{count: for, at_least: {blank: nothing}}", "is not a known blank"),
-        ("{count: for, at_least: {blank: cluster_name}}", "needs a blank of kind number"),
+        ("{count: for, at_least: {blank: cluster_name}}", "needs a blank of type number"),
         ("{count: for, at_least: 1, reading: nothing}", "is not a known reading"),
         ("[]", "must have some of these keys: all, any, not, count"),
     ],

@@ -18,8 +18,8 @@ class TestTheShippedTerms:
         out = io.StringIO()
         assert run_lint("cluster", out=out, err=io.StringIO()) == 0
         said = out.getvalue()
-        assert "A quorum of 6 is too small to carry a vote (Ordinary): 7 in favour" in said
-        assert "too small to carry a vote (Financial and Agreed in the plan (IMTP)): 9 in favour" in said
+        assert "A quorum of 6 is too small to carry a proposal (Ordinary): 7 in favour" in said
+        assert "too small to carry a proposal (Financial and Agreed in the plan (IMTP)): 9 in favour" in said
         assert "can decide only by consensus" in said
         assert "Items already in the plan are approved unless a member votes" in said
         assert "No clause covers a tie" in said
