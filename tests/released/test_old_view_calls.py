@@ -37,7 +37,7 @@ def test_the_parts_of_a_card():
     assert read([view("card:deadline", briefs.opened(closes_at=None))]) == [WORDS.say("card-no-deadline")]
     standing = view("describe:standing", brief)
     assert "5 of 12" in standing
-    assert "quorum" in standing
+    assert "quor" in standing  # "quorum" in the first release, "quorate" now
     assert view("room:how_far", brief) == ("Answered:", standing)
 
 

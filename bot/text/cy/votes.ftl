@@ -138,7 +138,6 @@ button-petition-stop = Gofyn am atal y bleidlais
 button-again = Dechrau pleidlais newydd
 button-next-agenda = Ychwanegu at yr agenda
 button-home-decisions = Log penderfyniadau
-button-conflict = Datgan buddiant
 button-proxy-revoke = Canslo’r procsi
 button-declare-for-vote = Datgan ar y bleidlais
 
@@ -184,7 +183,6 @@ receipt-change-open = Gallwch ei newid nes i’r bleidlais gau.
 receipt-stands = Ni allwch ei newid.
 receipt-shown-as-cast = Gall pawb ei gweld ar y cerdyn.
 receipt-no-vote = Dim ond os bydd aelod yn galw pleidlais y bydd eich pleidlais yn cyfrif.
-receipt-replaced = Mae’n cymryd lle eich pleidlais flaenorol: { $choice }.
 receipt-overtaken = Nid yw’r bleidlais hon yn cyfrif, am eich bod wedi pleidleisio eto wedyn.
 receipt-changed = Rydych wedi newid y bleidlais hon ers hynny.
 receipt-ended = Nid yw’r bleidlais hon yn cyfrif bellach.
@@ -297,7 +295,6 @@ said-position = { $organisation } ({ $seat }): { $choice }.
 said-position-words = { $organisation } ({ $seat }): { $choice }. “{ $words }”
 said-view = { $seat }: “{ $words }”
 details-background = Cefndir
-card-opened-by = Cynigydd: { $who }. Dyddiad: { $date }.
 card-plan = Yn y cynllun: { $plan }
 card-falls-under = Daw o dan: { $plan }
 card-reason = Pam nawr: { $reason }
@@ -429,7 +426,6 @@ position-choice = Safbwynt eich sefydliad
 position-words = Sylwadau
     .hint = Gall pob aelod ddarllen eich safbwynt a’ch sylwadau.
 position-done = Safbwynt wedi’i gofnodi. Gall yr aelodau ei ddarllen yn Manylion.
-    .hint = Gall pob aelod ddarllen hyn.
 views-done = Mae eich barn wedi’i rhannu. Nid yw’n cyfrif fel pleidlais.
 lacking-done = Cofnodwyd: mae angen awdurdod arnoch cyn cytuno â { $ref }.
 authority-given-done = Awdurdod wedi’i gadarnhau. Gallwch nawr bleidleisio ar { $ref }.
@@ -475,15 +471,11 @@ objection-withdrawn = Mae { $who } wedi tynnu’r gwrthwynebiad yn ôl. Mae’r 
 
 ## Deputies and proxies on one vote
 
-alternate-accepted = Bydd { $who } yn pleidleisio ar eich rhan: { $decision }.
-alternate-declined = Ni all { $who } bleidleisio ar eich rhan: { $decision }. Pleidleisiwch eich hun, neu gofynnwch i rywun arall.
-alternate-declined-conflict = Ni all { $who } bleidleisio ar eich rhan: { $decision }. Gallwch ofyn i rywun arall.
-alternate-you = Pleidleisiwch ar ran { $seat } erbyn { $moment }: { $decision }.
-alternate-you-conflict = Ni chaiff yr aelod bleidleisio, oherwydd buddiant. Os oes gennych yr un buddiant, dewiswch { $declare } yn lle pleidleisio.
-proxy-accepted = Mae { $who } yn dal eich procsi: { $decision }. Mae’n cyfrif oni bai eich bod yn pleidleisio eich hun neu’n ei ganslo cyn { $moment }.
-proxy-accepted-free = Mae { $who } yn dal eich procsi ac yn dewis sut i bleidleisio: { $decision }. Gallwch bleidleisio eich hun neu ei ganslo cyn { $moment }.
-proxy-instructed = Eich cyfarwyddyd: { $choice } (cyfeirnod { $proxy }).
-proxy-declined = Ni all { $who } ddal eich procsi: { $decision }. Pleidleisiwch eich hun, neu gofynnwch i aelod arall.
+cover-deputy-declined = Ni all { $who } bleidleisio ar eich rhan.
+cover-proxy-declined = Ni all { $who } ddal eich procsi.
+cover-vote-or-ask = Pleidleisiwch eich hun, neu gofynnwch i rywun arall.
+cover-ask-another = Gallwch ofyn i rywun arall.
+request-member-barred = Mae gan yr aelod fuddiant. Os oes gennych yr un buddiant, dewiswch Datgan buddiant yn lle pleidleisio.
 
 ## After the close
 
@@ -504,8 +496,6 @@ card-vetoed = Rhoddodd { $who } feto arno: { $date }.
 card-unopposed = Ni roddodd neb feto mewn pryd.
 card-ratified = Cadarnhawyd { MEDDAL($date) }.
 card-not-ratified = Heb ei gadarnhau: { $date }.
-card-ratified-short = Cadarnhawyd.
-card-not-ratified-short = Heb ei gadarnhau.
 above-has-it = Wedi’i gyfeirio at y rhiant-bwyllgor i’w benderfynu.
 above-to-send = Y rhiant-bwyllgor fydd yn penderfynu. Bydd yr ysgrifennydd yn ei gyfeirio gyda /quorate report.
 nobody-signs = Nid oes neb mewn swydd a all lofnodi hyn. { $count ->

@@ -159,7 +159,6 @@ button-petition-stop = Ask to stop this vote
 button-again = Start a new vote
 button-next-agenda = Add to agenda
 button-home-decisions = Decision log
-button-conflict = Declare an interest
 button-proxy-revoke = Cancel proxy
 button-declare-for-vote = Declare for this vote
 
@@ -205,7 +204,6 @@ receipt-change-open = You can change it until voting closes.
 receipt-stands = You can’t change it.
 receipt-shown-as-cast = Everyone can see it on the card.
 receipt-no-vote = It counts only if a member calls a vote.
-receipt-replaced = This replaces your earlier vote: { $choice }.
 receipt-overtaken = This vote does not count, because you voted again later.
 receipt-changed = You have since changed this vote.
 receipt-ended = This vote no longer counts.
@@ -328,7 +326,6 @@ said-position = { $organisation } ({ $seat }): { $choice }.
 said-position-words = { $organisation } ({ $seat }): { $choice }. “{ $words }”
 said-view = { $seat }: “{ $words }”
 details-background = Background
-card-opened-by = Proposed by { $who } on { $date }.
 card-plan = In the plan: { $plan }
 card-falls-under = Falls under: { $plan }
 card-reason = Why now: { $reason }
@@ -460,7 +457,6 @@ position-choice = Your organisation’s position
 position-words = Comments
     .hint = All members can read your position and comments.
 position-done = Position recorded. Members can read it in Details.
-    .hint = All members can read these.
 views-done = Views shared. They don’t count as a vote.
 lacking-done = Recorded: you need authority before you can agree to { $ref }.
 authority-given-done = Authority confirmed. You can now vote on { $ref }.
@@ -506,15 +502,11 @@ objection-withdrawn = { $who } has withdrawn their objection. The recorded vote 
 
 ## Deputies and proxies on one vote
 
-alternate-accepted = { $who } will vote on your behalf: { $decision }.
-alternate-declined = { $who } can’t vote on your behalf: { $decision }. Vote yourself, or ask someone else.
-alternate-declined-conflict = { $who } can’t vote on your behalf: { $decision }. You can ask someone else.
-alternate-you = Vote on behalf of { $seat } by { $moment }: { $decision }.
-alternate-you-conflict = The member can’t vote, because of an interest. If you share it, choose { $declare } instead of voting.
-proxy-accepted = { $who } holds your proxy: { $decision }. It counts unless you vote yourself or cancel it by { $moment }.
-proxy-accepted-free = { $who } holds your proxy and decides how to vote: { $decision }. You can vote yourself or cancel it by { $moment }.
-proxy-instructed = Your instruction: { $choice } (reference { $proxy }).
-proxy-declined = { $who } can’t hold your proxy: { $decision }. Vote yourself, or ask another member.
+cover-deputy-declined = { $who } can’t vote on your behalf.
+cover-proxy-declined = { $who } can’t hold your proxy.
+cover-vote-or-ask = Vote yourself, or ask someone else.
+cover-ask-another = You can ask someone else.
+request-member-barred = The member has an interest. If you share it, choose Declare an interest instead of voting.
 
 ## After the close
 
@@ -535,8 +527,6 @@ card-vetoed = Vetoed by { $who } on { $date }.
 card-unopposed = No one vetoed it in time.
 card-ratified = Ratified on { $date }.
 card-not-ratified = Not ratified on { $date }.
-card-ratified-short = Ratified.
-card-not-ratified-short = Not ratified.
 above-has-it = Referred to the parent committee to decide.
 above-to-send = The parent committee decides instead. The secretary refers it with /quorate report.
 nobody-signs = No one in post can sign this. { $count ->

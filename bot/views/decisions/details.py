@@ -6,33 +6,16 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.text import Words, linked, own, own_lines
-from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, spaced
 from bot.views.decisions.consensus import deadline_words
 from bot.views.decisions.consulted import consulted
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.periods import discussed
-from bot.views.decisions.titles import by_names
-from bot.views.decisions.wording import FIRST_WORDS, kind, may_change, reason_kept, secrecy, until
+from bot.views.decisions.wording import may_change, reason_kept, secrecy, until
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from bot.services.read_models.decision import DecisionBrief
 
 TEXT = 2900
-
-
-def proposal(brief: DecisionBrief, words: Words, ending: str) -> Block:
-    """What is proposed, by whom, and for how much; `ending` is the key of the words where a long text is cut."""
-    text = quote(own_lines(brief.text, TEXT, words.say(ending))) if brief.text else None
-    return rich(text, *(paragraph(line) for line in spaced(known(brief, words))))
-
-
-def known(brief: DecisionBrief, words: Words) -> list[str]:
-    """List the type of decision and who proposed it, then its background."""
-    date = words.past(brief.opened_at, brief.zone)
-    opened = words.say("card-opened-by", who=by_names(brief, [brief.opened_by], words), date=date)
-    return [f"{words.say('colon', label=brief.ref, said=kind(brief, words))}. {opened}", *list_background(brief, words)]
 
 
 def list_background(brief: DecisionBrief, words: Words) -> list[str]:
@@ -105,11 +88,3 @@ def deadline(brief: DecisionBrief, words: Words) -> list[str]:
     """Until when, whether a vote can be changed, and when choices are shown."""
     vote = [words.say(may_change(brief)), words.say(secrecy(brief))]
     return [by_when(brief, words), " ".join(deadline_words(brief, words) if brief.consenting else vote)]
-
-
-def proposing(brief: DecisionBrief, asked: str, after: Sequence[str], *rows: Block) -> Message:
-    """What is asked, the words that are to be decided, what follows from an answer, and the buttons."""
-    text = own(brief.text, FIRST_WORDS)
-    lines = [line for line in after if line]
-    shown = rich(paragraph(f"{asked}\n"), quote(text) if text else None, *map(paragraph, spaced(lines)))
-    return message([asked, text, *lines], [shown, *rows])

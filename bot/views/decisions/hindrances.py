@@ -100,8 +100,3 @@ def nobody_signs(brief: DecisionBrief, words: Words) -> str:
     people = brief.unsigned.people
     who = by_names(brief, people, words, of_choices=True)
     return words.say("nobody-signs", body=own(brief.unsigned.body, 100), who=who, count=len(people))
-
-
-def hindrances(brief: DecisionBrief, words: Words) -> list[str]:
-    """All that stands in the way, a sentence each."""
-    return [said for said in (objections(brief, words), nobody_signs(brief, words)) if said]

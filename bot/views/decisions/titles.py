@@ -26,14 +26,6 @@ def in_short(brief: DecisionBrief, words: Words) -> str:
     return words.say("named-money", title=title, amount=words.money(brief.amount_pence))
 
 
-def heading(brief: DecisionBrief, words: Words) -> str:
-    """To stand alone: Wound-care clinic: £12,500."""
-    title = words.called(own(brief.title, TITLE))
-    if not brief.amount_pence:
-        return title
-    return words.say("colon", label=title, said=words.money(brief.amount_pence))
-
-
 def some(names: Sequence[str], words: Words) -> str:
     """Several by name; of a great many the first, and how many more there are."""
     if len(names) <= MAX_NAMES:

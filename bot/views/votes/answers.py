@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, own_lines, person, spoken, strong
+from bot.text import Words, own, own_lines, spoken, strong
 from bot.views.components.blocks import (
     Message,
-    actions,
     bullets,
-    discreetly,
     header,
     message,
     note,
@@ -20,16 +18,17 @@ from bot.views.components.blocks import (
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import member_barred
-from bot.views.decisions.details import closing_time, proposing, to_read
+from bot.views.decisions.details import closing_time
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.periods import is_veto
 from bot.views.decisions.readers import proxy_quorum, signing
 from bot.views.decisions.result import result
-from bot.views.decisions.titles import by_names, in_short, sitting
+from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.vote_blocks import render_notice
-from bot.views.decisions.wording import instruction, named, running, until
+from bot.views.decisions.wording import instruction, named, running
 from bot.views.votes.refused import decision_of, instead, knowing, name_act
+from bot.views.votes.requests import render_request, spent
 
 if TYPE_CHECKING:
     from bot.services.people.seated import Seated
@@ -62,50 +61,42 @@ def private_answer(brief: DecisionBrief | None, data: Data, words: Words) -> Mes
 
 
 def alternate_answered(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To whoever nominated: the alternate has accepted or declined."""
-    offer = next((n for n in brief.nominations if n.id == text_of(data, "nomination")), None)
+    """Tell the member whether their deputy accepted. A deputy who has accepted gets the request to vote instead."""
+    offer = next((made for made in brief.nominations if made.id == text_of(data, "nomination")), None)
     accepted = _accepted(data, offer.state if offer else "")
     if accepted and offer and brief.reader and brief.reader.person.id == offer.person:
-        return _now_acting(brief, offer, words)
-    who = person(offer.person if offer else text_of(data, "person"))
-    facts = {"who": who, "decision": in_short(brief, words)}
+        return _ask_deputy_to_vote(brief, offer, words)
+    who = by_names(brief, [offer.person if offer else text_of(data, "person")], words)
     if accepted:
-        return note([words.say("alternate-accepted", **facts)])
-    barred = offer is not None and member_barred(brief, offer.seat)
-    return note([words.say("alternate-declined-conflict" if barred else "alternate-declined", **facts)])
+        return render_notice(brief, words, [words.say("you-vote-by", who=who)])
+    is_barred = offer is not None and member_barred(brief, offer.seat)
+    advice = words.say("cover-ask-another" if is_barred else "cover-vote-or-ask")
+    return render_notice(brief, words, [words.say("cover-deputy-declined", who=who), advice if running(brief) else ""])
 
 
-def _now_acting(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
-    seat = sitting(brief, offer.seat, words)
-    said = words.say("alternate-you", seat=seat, decision=in_short(brief, words), moment=until(brief, words))
+def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
     if not running(brief):
-        return note([said])
-    if brief.needs_no_vote:
-        said = f"{said} {words.say('must-plan')}"
-    declare = words.say("button-conflict")
-    barred = words.say("alternate-you-conflict", declare=declare) if member_barred(brief, offer.seat) else ""
-    own = actions("declare", buttons.about(brief, "conflict.declare", declare, words))
-    return proposing(brief, said, [to_read(brief, words), barred], buttons.voting(brief, words), own)
+        return spent(brief, {}, words)
+    on_behalf = words.say("request-as-deputy", seat=sitting(brief, offer.seat, words))
+    warning = words.say("request-member-barred") if member_barred(brief, offer.seat) else ""
+    return render_request(brief, words, on_behalf, warning)
 
 
 def proxy_answered(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """To the member who gave the proxy; accepted, it can be taken back from here."""
-    proxy = next((p for p in brief.proxies if p.id == text_of(data, "proxy")), None)
-    accepted = _accepted(data, proxy.state if proxy else "")
-    who = person(proxy.holder_person if proxy else text_of(data, "holder"))
-    facts = {"who": who, "decision": in_short(brief, words), "moment": until(brief, words)}
-    if not accepted:
-        return note([words.say("proxy-declined", **facts)])
-    free = proxy is not None and proxy.id in brief.free_proxies
-    said = [lead := words.say("proxy-accepted-free" if free else "proxy-accepted", **facts)]
-    if not free:
-        said.append(words.say(proxy_quorum(brief)))
-    if proxy is not None and proxy.instruction is not None:
-        said.append(words.say("proxy-instructed", choice=instruction(proxy.instruction, words), proxy=proxy.id))
-    if proxy is None or not running(brief) or proxy.state != "accepted":
-        return discreetly(note(said), lead)
-    row = buttons.answer(words, "proxy", proxy.id, ("proxy.revoke", "button-proxy-revoke"))
-    return discreetly(note(said, row), lead)
+    """Tell the member whether their proxy was accepted. The notification never has their instruction."""
+    proxy = next((given for given in brief.proxies if given.id == text_of(data, "proxy")), None)
+    who = by_names(brief, [proxy.holder_person if proxy else text_of(data, "holder")], words)
+    if not _accepted(data, proxy.state if proxy else ""):
+        advice = words.say("cover-vote-or-ask") if running(brief) else ""
+        return render_notice(brief, words, [words.say("cover-proxy-declined", who=who), advice])
+    lines = [words.say("you-lodged", who=who), words.say(proxy_quorum(brief))]
+    if proxy is None:
+        return render_notice(brief, words, lines)
+    is_known = proxy.instruction is not None or proxy.id in brief.free_proxies
+    instructed = words.say("you-instructed", choice=instruction(proxy.instruction, words)) if is_known else ""
+    can_cancel = running(brief) and proxy.state == "accepted"
+    rows = [buttons.answer(words, "proxy", proxy.id, ("proxy.revoke", "button-proxy-revoke"))] if can_cancel else []
+    return render_notice(brief, words, [lines[0], instructed, lines[1]], *rows, summary=lines)
 
 
 def result_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:

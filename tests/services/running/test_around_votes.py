@@ -52,7 +52,10 @@ async def test_members_are_asked_to_read_it_and_then_once_to_vote(world):
     begins = world.now + 2 * DAY
     await at(world, begins - TICK * 9)
     assert {one["data"]["slot"] for one in await world.parcels("reminder")} == {"discussion"}
-    assert "Please read" in (await read(world, "reminder", decision, PEOPLE["gp"], slot="discussion")).text
+    assert (
+        "You’ll be asked to vote when voting opens."
+        in (await read(world, "reminder", decision, PEOPLE["gp"], slot="discussion")).text
+    )
     card = await read(world, "card", decision)
     assert "Voting opens Thu 26 Nov" in card.text
     assert "vote.for" not in str(card.blocks)
@@ -128,7 +131,7 @@ async def carried(world):
 async def test_a_veto_ends_it_until_the_days_have_passed(world, off, vetoed):
     await where(world, signature=VETO)
     decision = await carried(world)
-    assert "can veto this until Fri 11 Dec" in (await read(world, "result", decision)).text
+    assert "can sign or veto until Fri 11 Dec" in (await read(world, "result", decision)).text
     assert (await read(world, "signature-request", decision, SIGNATORY)).text.startswith("You can veto")
     world.now += 10 * DAY + off - TICK
     answer = await world.do(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="Not in the plan.")

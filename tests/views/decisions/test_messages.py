@@ -107,19 +107,16 @@ def test_an_alternate_is_asked_and_then_told_that_they_can_vote():
         b.opened(nominations=(accepted,), reader=them),
         {"nomination": "N000000001", "accepted": True},
     )
-    assert told[0] == [
-        f"Vote on behalf of @U0OPTOMETRY by {UNTIL}: {IT}.",
-        TEXT,
-    ]
-    assert told[1] == [*VOTING, "conflict.declare"]
+    assert told[0][3:5] == ["You’re voting on behalf of @U0OPTOMETRY.", TEXT]
+    assert told[1][:4] == [*VOTING, "conflict.declare"]
 
 
 def test_the_member_is_told_what_the_alternate_answered():
     brief = b.opened(nominations=(b.nomination(),), reader=b.reader("optometry"))
     yes = as_read("alternate-answered", brief, {"nomination": "N000000001", "accepted": True})[0]
     no = as_read("alternate-answered", brief, {"nomination": "N000000001", "accepted": False})[0]
-    assert yes == [f"@U0ALTERNATE1 will vote on your behalf: {IT}."]
-    assert no[0].endswith("Vote yourself, or ask someone else.")
+    assert yes[:2] == ["Wound-care clinic", "@U0ALTERNATE1 will vote on your behalf."]
+    assert no[2].endswith("Vote yourself, or ask someone else.")
 
 
 def test_a_proxy_request_says_who_asks_on_what_and_until_when():
@@ -152,8 +149,8 @@ def test_whoever_gave_a_proxy_sees_how_it_votes_and_counts_as_answered_for_on_th
     given = b.proxy(state=b.OfferState.ACCEPTED, instruction=b.Choice.AGAINST)
     brief = b.opened(proxies=(given,), reader=b.reader("ahp", owes=False))
     told = as_read("proxy-answered", brief, {"proxy": "P000000001", "accepted": True})[0]
-    assert told[1] == "A proxy does not count towards the quorum."
-    assert told[2].startswith("Your instruction: Against (reference P000000001).")
+    assert told[3] == "A proxy does not count towards the quorum."
+    assert told[2].startswith("Your instruction: Against.")
     seat = "@U0AHP"
     page = read(pages.needed(brief, SAY)["blocks"])
     assert page[1].endswith("holds your proxy.")

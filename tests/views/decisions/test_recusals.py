@@ -110,8 +110,8 @@ def test_whoever_is_sent_because_of_a_conflict_is_told_of_it_and_can_declare_the
     accepted = dataclasses.replace(offer, state=b.OfferState.ACCEPTED)
     brief = dataclasses.replace(brief, nominations=(accepted,), reader=acts)
     told, tapped = said("alternate-answered", brief, {"nomination": offer.id, "accepted": True})
-    assert told[-1].startswith("The member can’t vote, because of an interest.")
-    assert tapped == ALL[:4]
+    assert told[4].startswith("The member has an interest. If you share it,")
+    assert tapped == ALL
 
 
 def test_a_member_with_a_conflict_is_not_told_to_vote_when_nobody_comes_instead():
@@ -119,4 +119,4 @@ def test_a_member_with_a_conflict_is_not_told_to_vote_when_nobody_comes_instead(
     offer = b.nomination(seat="dental", nominated_by="U0DENTAL", state=b.OfferState.DECLINED)
     brief = b.opened(conflicts=(ruled,), nominations=(offer,), reader=b.reader("dental", recused=True))
     told, _ = said("alternate-answered", brief, {"nomination": offer.id, "accepted": False})
-    assert told[0].endswith("(£12,500). You can ask someone else.")
+    assert told[1:3] == ["@U0ALTERNATE1 can’t vote on your behalf.", "You can ask someone else."]
