@@ -120,7 +120,7 @@ async def test_no_reference_is_missing_from_the_register(world):
     found = rows(await tree(world, "decisions"), "decisions")
     assert [(one["reference"], one["status"]) for one in found] == [
         ("cluster-2026-2", "Withdrawn"),
-        ("cluster-2026-1", "Still open"),
+        ("cluster-2026-1", "Open"),
     ]
     assert rows(await tree(world, "log"), "log") == []
 
