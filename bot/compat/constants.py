@@ -57,3 +57,4 @@ FIRST_HELP_BUTTONS = {
     "meeting": "home.meetings",
     "alternate": "decision.chosen",
 }
+WELCOME_STEPS = ("vote", "others", "clock")

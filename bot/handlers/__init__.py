@@ -53,6 +53,7 @@ from bot.handlers.personal import (
     home_buttons,
     interests,
     notices,
+    shortcuts,
     tasks,
 )
 from bot.handlers.votes import (
@@ -114,6 +115,7 @@ HANDLERS = (
     typing_votes,
     tasks,
     home_buttons,
+    shortcuts,
     inviting,
     papers,
     files,

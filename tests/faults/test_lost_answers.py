@@ -65,7 +65,7 @@ async def test_what_slack_takes_long_after_we_gave_up_waiting_is_one_message(dat
 async def test_where_the_history_may_not_be_read_a_message_still_comes(database_url):
     async with open_workspace(database_url) as workspace:
         await workspace.card_says("5 of 12 have voted")
-        await workspace.said("Try this first")
+        await workspace.said("Quorate runs its votes")
         await _idle(workspace.demo.bot.store)
         workspace.slack.weather.add(method="conversations.history", kind="error", code="missing_scope")
         workspace.slack.weather.add(method="chat.postMessage", kind="dropped", count=1)

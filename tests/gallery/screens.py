@@ -31,7 +31,8 @@ class Screen:
 
 
 def from_view(view: dict, note: str) -> Screen:
-    title, submit = ((view.get(key) or {}).get("text", "") for key in ("title", "submit"))
+    labels = (view.get(key) or "" for key in ("title", "submit"))  # The simulator reports them as plain strings.
+    title, submit = (label if isinstance(label, str) else label["text"] for label in labels)
     kind = view.get("callback_id") or view["type"]
     return Screen(kind=kind, note=note, surface=view["type"], blocks=view["blocks"], title=title, submit=submit)
 

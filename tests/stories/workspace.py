@@ -187,7 +187,7 @@ async def _start(demo: Demo, stack: AsyncExitStack) -> Workspace:
         if demo.story:
             await workspace.until(workspace.cards, "the card")
             await workspace.card_says("5 of 12 have voted")
-            await workspace.said("Try this first")
+            await workspace.said("Quorate runs its votes")
     return workspace
 
 

@@ -1,13 +1,16 @@
 from __future__ import annotations
 
+import re
 from collections import Counter
 
-from bot.handlers import ACTIONS, VERBS
+import pytest
+
+from bot.handlers import VERBS
+from bot.services.people.in_body import Standing
 from bot.text import words
-from bot.views.components.help import ALIASES, FIRST, GROUPS, IN_WELSH, MEANT, first, page
-from bot.views.duties.home import PAGES
+from bot.views.components.help import ALIASES, GROUPS, IN_WELSH, MEANT, UNLISTED, first, page
 from tests.text.written import parsed
-from tests.views.reading import buttons
+from tests.views.reading import buttons, read
 
 
 def test_every_sub_verb_stands_in_the_help_once_and_no_other():
@@ -18,52 +21,46 @@ def test_every_sub_verb_stands_in_the_help_once_and_no_other():
     assert not wrong, "\n".join(["not every /quorate ... is in the help once", *wrong])
 
 
-def test_the_help_says_in_both_languages_what_each_sub_verb_is_for():
-    missing = [
-        f"add help-{group}-{verb} to bot/text/{language}/help.ftl"
-        for language in ("en", "cy")
-        for group, verbs in GROUPS.items()
-        for verb in verbs
-        if f"help-{group}-{verb}" not in parsed(language)
-    ]
-    assert not missing, "\n".join(["the help does not say what it is for", *missing])
+def list_commands(message):
+    return re.findall(r"^`/quorate (\S+)`", "\n".join(read(message.blocks)), re.MULTILINE)
 
 
-def test_the_help_shows_each_sub_verb_in_both_languages():
-    for language in ("en", "cy"):
-        text = page(words(language)).text
-        assert all(f"/quorate {verb}" in text for verbs in GROUPS.values() for verb in verbs), language
+@pytest.mark.parametrize(
+    ("standing", "commands"),
+    [
+        (Standing.NONE, "setup"),
+        (Standing.MEMBER, "vote declare away meetings decisions todo"),
+        (Standing.OFFICER, "vote declare away meetings decisions todo new run admin"),
+    ],
+)
+def test_help_lists_the_commands_of_a_role(standing, commands):
+    assert list_commands(first(words(), standing=standing)) == commands.split()
+    assert [IN_WELSH[name] for name in list_commands(first(words("cy"), standing=standing))] == commands.split()
 
 
-def test_the_help_begins_with_what_most_people_want_each_with_its_button():
-    shown = first(words())
-    assert "vote, duties, decisions, open, meeting, alternate." in shown.text
-    tapped = [(one["action_id"], one["value"]) for one in buttons(shown.blocks)]
-    assert tapped == [*((action, verb) for verb, action in FIRST.items()), ("home.help", "all")]
-    assert {action for action, _ in tapped} <= ACTIONS.keys()
-    for row in shown.blocks[1:]:
-        assert len({one["action_id"] for one in row["elements"]}) == len(row["elements"]), "Slack takes each once a row"
+@pytest.mark.parametrize("language", ["en", "cy"])
+def test_the_full_list_describes_every_listed_command(language):
+    listed = [IN_WELSH.get(name, name) for name in list_commands(page(words(language)))]
+    assert sorted(listed) == sorted(verb for verbs in GROUPS.values() for verb in verbs if verb not in UNLISTED)
+    assert [verb for verb in listed if f"help-{verb}" not in parsed(language)] == []
 
 
-def test_what_was_not_understood_is_named_with_the_nearest():
-    assert "“/quorate votte”, so nothing was done. Did you mean /quorate vote?" in first(words(), "votte").text
-    near = first(words(), "vot", "cluster-2026-1")
-    assert near.text == (
-        "I do not know “/quorate vot”, so nothing was done. Did you mean /quorate vote cluster-2026-1?"
-    )
-    assert [(one["action_id"], one["value"]) for one in buttons(near.blocks)] == [
-        ("decision.chosen", "vote cluster-2026-1"),
-        ("home.help", "all"),
-    ]
+def test_help_links_to_home_and_to_the_full_list():
+    home, everything = buttons(first(words(), home_url="slack://app?tab=home").blocks)
+    assert (home["text"]["text"], home["url"]) == ("Open Home", "slack://app?tab=home")
+    assert (everything["text"]["text"], everything["action_id"]) == ("All commands", "home.help")
+
+
+def test_an_unknown_command_is_named_above_the_help_with_a_button_for_the_nearest():
+    message = first(words(), "vot", "cluster-2026-1")
+    assert read(message.blocks)[:2] == ["There’s no command called “vot”.", "What do you want to do?"]
+    nearest = buttons(message.blocks)[0]
+    assert (nearest["action_id"], nearest["value"]) == ("decision.chosen", "vote cluster-2026-1")
     welsh = buttons(first(words("cy"), "cyfarfd").blocks)[0]
     assert (welsh["text"]["text"], welsh["value"]) == ("/quorate cyfarfod", "meeting")
-    assert first(words(), "xyzzy").text.startswith("I do not know “/quorate xyzzy”, so nothing was done. What would")
+    assert [button["action_id"] for button in buttons(first(words(), "xyzzy").blocks)] == ["home.help"]
 
 
 def test_what_people_call_a_sub_verb_is_none_itself_and_leads_to_one():
     assert set(MEANT.values()) <= VERBS.keys()
     assert not MEANT.keys() & {*VERBS, *IN_WELSH}
-
-
-def test_every_page_that_the_home_tab_offers_can_be_opened():
-    assert {f"home.{name}" for name in PAGES} == {name for name in ACTIONS if name.startswith("home.")}

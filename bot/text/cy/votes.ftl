@@ -597,10 +597,7 @@ practice-next = I ddechrau pleidlais go iawn, teipiwch /quorate new.
 
 ## The demo
 
-welcome = Croeso i Quorate. Eich pwyllgor: { $body }. Rhowch gynnig ar hyn yn gyntaf:
-welcome-vote = Pleidleisiwch ar y cynnig isod.
-welcome-others = Dewiswch aelodau eraill ar y brig, a phleidleisiwch yn eu lle.
-welcome-clock = Symudwch y cloc i’r dyddiad cau i weld y canlyniad.
+welcome = Croeso: { $body }. Mae Quorate yn cynnal ei bleidleisiau, ei gyfarfodydd a’i gofnodion yn ôl ei gylch gorchwyl.
 
 ## Fields of a proposal
 

@@ -634,10 +634,7 @@ practice-next = To start a real vote, type /quorate new.
 
 ## The demo
 
-welcome = Welcome to { $body }. Try this first:
-welcome-vote = Vote on the proposal below.
-welcome-others = Choose other members at the top, and vote as them.
-welcome-clock = Move the clock to the deadline to see the result.
+welcome = Welcome to { $body }. Quorate runs its votes, meetings and minutes by its terms of reference.
 
 ## Fields of a proposal
 

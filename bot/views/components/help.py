@@ -173,7 +173,7 @@ def first(
     words: Words, unknown: str = "", rest: str = "", *, standing: Standing = Standing.MEMBER, home_url: str = ""
 ) -> Message:
     """Render the commands for a role. If `unknown` was typed, followed by `rest`, offer the nearest command first."""
-    lists = {"help-first": ("setup",) if standing is Standing.NONE else FOR_MEMBERS}
+    lists: dict[str, Sequence[str]] = {"help-first": ("setup",) if standing is Standing.NONE else FOR_MEMBERS}
     lists |= {"help-officers": FOR_OFFICERS} if standing is Standing.OFFICER else {}
     lines, blocks = _list_commands(lists, words)
     home = {**button(OPEN_HOME, words.say("button-open-home"), "home"), "url": home_url} if home_url else None

@@ -8,9 +8,6 @@ from typing import TYPE_CHECKING
 from bot.text import Words, own, own_lines, spoken, strong
 from bot.views.components.blocks import (
     Message,
-    bullets,
-    header,
-    message,
     note,
     quote,
     rich,
@@ -135,14 +132,9 @@ def withdrawn(brief: DecisionBrief, data: Data, words: Words) -> Message:
     return render_notice(brief, words, lines, *([rich(quote(reason))] if reason else []), summary=summary)
 
 
-WELCOME = ("vote", "others", "clock")
-
-
 def welcome(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """To the channel of a rehearsal: what to do first, in a few short lines."""
-    lead = words.say("welcome", body=own(text_of(data, "body"), 100))
-    steps = [words.say(f"welcome-{step}") for step in WELCOME]
-    return message([lead, *steps], [header(lead), rich(bullets(steps, numbered=True))])
+    """Tell the demo's channel what Quorate is."""
+    return note([words.say("welcome", body=own(text_of(data, "body"), 100))])
 
 
 def _accepted(data: Data, state: str) -> bool:

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
-from bot.views.components.help import FIRST
 from tests.stories.deciding.talks import answered, opens, page, workspace
 from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
@@ -66,17 +63,6 @@ async def test_where_none_has_closed_what_is_open_is_one_tap_away(workspace):
     shown = answered(workspace, "U0GP", CHANNEL, "No vote has closed here yet")
     await workspace.slack.press("U0GP", CHANNEL, shown["ts"], "decision.needed")
     assert f"cluster-{YEAR}-1" in page(workspace, "U0GP")
-
-
-@pytest.mark.parametrize(("verb", "action"), FIRST.items())
-async def test_each_button_of_the_help_does_what_it_says(workspace, verb, action):
-    slack = workspace.slack
-    await slack.command("U0LEAD", CHANNEL, "/quorate help")
-    shown = answered(workspace, "U0LEAD", CHANNEL, "What would you like to do?")
-    rows = {one["action_id"] + one["value"]: row["block_id"] for row in shown["blocks"][1:] for one in row["elements"]}
-    before = len(slack.messages(CHANNEL, "U0LEAD"))
-    await slack.press("U0LEAD", CHANNEL, shown["ts"], action, block_id=rows[action + verb])
-    assert slack.view("U0LEAD") or len(slack.messages(CHANNEL, "U0LEAD")) > before
 
 
 async def test_who_has_voted_is_offered_no_cover_for_that_vote(workspace):

@@ -229,8 +229,9 @@ def test_the_rehearsal_begins_with_three_things_to_do():
     said, _, _ = as_read(
         "welcome", None, {"body": "Rhydfelin Cluster", "words": {"alternate": "deputy", "chair": "Lead"}}
     )
-    assert said[0] == "Welcome to Rhydfelin Cluster. Try this first:"
-    assert len(said) == 4
+    assert said == [
+        "Welcome to Rhydfelin Cluster. Quorate runs its votes, meetings and minutes by its terms of reference."
+    ]
 
 
 def test_where_the_corrected_question_came_as_a_second_one_the_first_says_so_in_one_line():

@@ -1,0 +1,62 @@
+"""Help by role, the words that people try as commands, and typing in the Messages tab."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.stories.acts import Step, play
+from tests.stories.workspace import CHANNEL, shown
+
+MEMBER, CHAIR = "U0DENTAL", "U0LEAD"
+
+
+async def type_command(demo, user, command):
+    await demo.slack.command(user, CHANNEL, f"/quorate {command}")
+    return demo.slack.messages(CHANNEL, user)[-1]
+
+
+async def test_help_depends_on_the_role(demo):
+    for user, count in (("U0STRANGER", 1), ("U0FINANCE", 6), (MEMBER, 6), (CHAIR, 9), ("U0SECRETARY", 9)):
+        assert (await type_command(demo, user, ""))["text"].count("/quorate") == count, user
+
+
+async def test_the_buttons_of_help_work(demo):
+    message = await type_command(demo, MEMBER, "awy")
+    await demo.slack.press(MEMBER, CHANNEL, message["ts"], "open-home")
+    await demo.slack.press(MEMBER, CHANNEL, message["ts"], "decision.chosen")
+    assert demo.slack.view(MEMBER)["title"] == "I’m away"
+    await demo.slack.close(MEMBER)
+    await demo.slack.press(MEMBER, CHANNEL, message["ts"], "home.help")
+    assert "/quorate budgets" in str(demo.slack.view(MEMBER)["blocks"])
+
+
+async def test_words_that_people_try_open_the_right_screen(demo):
+    titles = {"nominate": "I’m away", "status": "Vote details", "quorum": "Vote details", "poll": "Start a vote"}
+    for command, title in (titles | {"extraordinary": "Call a meeting", "new": "New decision"}).items():
+        await type_command(demo, CHAIR, command)
+        assert demo.slack.view(CHAIR)["title"] == title, command
+        await demo.slack.close(CHAIR)
+
+
+async def test_without_an_open_vote_quorum_shows_the_rules(demo):
+    await demo.slack.command(CHAIR, "C0PCPG", "/quorate quorum")
+    assert demo.slack.view(CHAIR)["title"] == "Terms of reference"
+
+
+@pytest.mark.parametrize(("text", "is_warned"), [("help", False), ("When is the meeting?", False), ("Agreed", True)])
+async def test_the_messages_tab_answers_with_help(demo, text, is_warned):
+    await demo.slack.say(MEMBER, demo.slack.dm_channel(MEMBER), text)
+    answer = await demo.told(MEMBER, "What do you want to do?")
+    assert ("No vote was recorded" in shown(answer)) is is_warned
+
+
+async def test_each_short_command_opens_its_screen(visit):
+    window, chair = await visit(CHAIR), "Carys Llewellyn"
+    screens = {"away": "What will you miss?", "new": "Urgent vote", "admin": "Budgets", "status": "Yet to vote"}
+    screens |= {"quorum": "Yet to vote", "extraordinary": "Extraordinary"}
+    await play(window, [Step(who=chair, types=f"/quorate {verb}", shows=(text,)) for verb, text in screens.items()])
+    await play(window, [Step(who=chair, types="/quorate ratify", sees=("has closed here yet",))])
+    await window.type("/quorate todo")
+    await window.type("/quorate help")
+    await window.tap(await window.sees("What do you want to do?"), "open-home")
+    await window.page.locator("#home-blocks").get_by_text("Coming up").wait_for()
