@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from bot.papers.paper import Part, Runs
 
 TREES = Path(__file__).parent / "trees"
-HASH = re.compile(r"\b[0-9a-f]{64}\b|(?<=at entry )\d+ \([^)]+\)|(?<=cofnodiad )\d+ \([^)]+\)")
+HASH = re.compile(r"\b[0-9a-f]{64}\b|(?:(?<=at entry )|(?<=cofnodiad ))\d+\. [\w ]+: [a-z]+(?:-[a-z]+){3}")
 """What is another in each record: its hashes, and the words that stand for one."""
 
 
