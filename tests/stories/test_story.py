@@ -126,7 +126,7 @@ async def _reminder(workspace):
 async def _close(workspace):
     close = next(one for one in await workspace.moments() if one.endswith(":close"))
     await workspace.move(moment=close)
-    result = await workspace.said("Carried, not yet final: ")
+    result = await workspace.said("to sign by")
     assert "Alun Griffiths to sign by" in result["text"]
     await workspace.tap("U0GP", "decision.explain")
     explained = str(workspace.slack.view("U0GP"))

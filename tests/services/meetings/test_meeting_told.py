@@ -39,12 +39,12 @@ async def test_a_decision_by_consensus_names_those_who_were_there_and_nobody_as_
     assert "Consensus: 7 members took part, and no one objected." in said
     assert "Did not vote" not in said
     away = said[said.index("Absent") + 1 :]
-    assert away[:5] == [
-        f"- Person {PEOPLE[seat]}"
+    assert away[0].split(", ") == [
+        f"Person {PEOPLE[seat]}"
         for seat in ("third-sector", "mental-health", "medicines", "senior-manager", "development-manager")
     ]
     for shown in (result(brief, SAY), signature_request(brief, {}, SAY)):
-        assert "7 members took part" in shown.text
+        assert "Agreed by consensus, 7 present" in shown.text
         assert "0 members" not in str(shown)
 
 
@@ -68,7 +68,7 @@ async def test_whoever_was_there_and_did_not_vote_is_told_apart_from_whoever_was
     said = read(pages.explanation(await world.brief(decision), SAY)["blocks"])
     silent, away = said.index("Did not vote"), said.index("Absent")
     assert said[silent + 1 : away] == [f"Person {PEOPLE['ahp']}"]
-    assert [line[:2] for line in said[away + 1 :]][:6].count("- ") == 5
+    assert len(said[away + 1].split(", ")) == 5
 
 
 async def test_a_vote_that_cannot_be_carried_by_those_there_is_told_before_it_is_put_and_while_it_is_open(world):

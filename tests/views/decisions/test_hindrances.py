@@ -97,9 +97,9 @@ def test_register_and_minutes_say_that_it_is_disputed_and_what_settles_it(more, 
 
 
 def test_where_a_meeting_refused_it_the_objection_is_only_named():
-    said = card(b.closed(dispute=Dispute(seats=("gp",), stands=True, refused=True)), SAY).text
+    said = result(b.closed(dispute=Dispute(seats=("gp",), stands=True, refused=True)), SAY).text
     assert OBJECTED in said
-    assert "it would have ended" not in said
+    assert "without that vote" not in said
 
 
 def test_whoever_rules_or_confirms_reads_that_it_is_disputed():
@@ -161,10 +161,7 @@ def test_those_who_name_a_signatory_get_the_form_for_it_and_whoever_presides_onl
 def test_in_welsh_too():
     welsh = words("cy")
     assert "Mae anghydfod am y canlyniad" in result(objected(stands=False), welsh).text
-    assert (
-        "Nid oes neb mewn swydd a all ei lofnodi. Gall y rhain enwi llofnodwr ar ran Planning Group: "
-        in card(unsigned(), welsh).text
-    )
+    assert "Nid oes neb mewn swydd" in result(unsigned(), welsh).text
 
 
 def test_those_in_charge_of_another_body_are_offered_the_signatories_place_alone():

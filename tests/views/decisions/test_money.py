@@ -57,7 +57,7 @@ def test_the_signatory_reads_that_nobody_has_named_a_sum_and_what_the_member_sai
     assert "“The hub charges rent.” The cost is not known. If you need the cost first, decline" in said
     known = {**SAID, "money": b.money_said(amount_pence=4_000_000)}
     said = " ".join(read(RENDER["signature-request"](b.closed(amount_pence=None, **known), {}, SAY).blocks))
-    assert "At most £40,000." in said
+    assert "Up to £40,000." in said
 
 
 @pytest.mark.parametrize("needs_no_vote", [True, False])
@@ -138,7 +138,7 @@ def test_a_message_that_is_drawn_anew_still_tells_what_it_told_and_offers_no_sec
     assert "It is free." not in told.text
     assert buttons(told.blocks) == []
     latest = RENDER["rule-changed"](brief, {"word": back.id}, SAY)
-    assert "commits no money after all:" in latest.text
+    assert "involves no spending." in latest.text
     assert buttons(latest.blocks)
 
 
@@ -148,11 +148,11 @@ def test_a_word_on_money_that_was_taken_back_still_stands_on_the_pages():
     ruled = dataclasses.replace(back, person="U0LEAD", seat="lead", words="It is free.")
     member = "@U0DENTAL (Dental Collaborative Lead)"
     for word, after in (
-        (back, f"{member} says that this commits no money after all."),
-        (ruled, "@U0LEAD (Cluster Lead) has ruled that this commits no money: “It is free.”"),
+        (back, f"{member} now says this involves no spending."),
+        (ruled, "@U0LEAD (Cluster Lead) has ruled that this involves no spending: “It is free.”"),
     ):
         money = MoneyBrief(word=word, takes_back=frozenset(), earlier=(first,))
-        told = f"{member} says that this commits money: “{WHY}” {after}"
+        told = f"{member} says this involves spending: “{WHY}” {after}"
         assert told in " ".join(read(pages.explanation(b.closed(money=money), SAY)["blocks"])).replace("\n", " ")
         open_still = pages.needed(b.opened(**HIDDEN, money=money), SAY)
         assert f"On money: {told}" in " ".join(read(open_still["blocks"])).replace("\n", " ")
@@ -208,7 +208,7 @@ def test_the_channel_and_those_who_voted_hear_what_changed_and_until_when(moved)
     assert "You voted" not in mine.text
     assert [one["action_id"] for one in buttons(mine.blocks)][:3] == ["vote.for", "vote.against", "vote.abstain"]
     owing = dataclasses.replace(brief, reader=b.reader())
-    assert "You have not voted yet." in RENDER["rule-changed"](owing, {}, SAY).text
+    assert "haven’t voted" in " ".join(read(RENDER["rule-changed"](owing, {}, SAY).blocks))
     over = RENDER["rule-changed"](b.closed(reader=voted, **SAID), {}, SAY)
     assert buttons(over.blocks) == []
 
@@ -218,12 +218,12 @@ def test_whoever_reads_that_the_deadline_moved_past_a_meeting_reads_which_one_ra
     secretary = b.opened(reader=b.reader("secretary", owes=False, seats=()), **SAID)
     passed = {"moved": True, "passed": "2026-12-02T10:00:00+00:00", "zone": "Europe/London"}
     for later, then in (
-        ("2026-12-10T14:00:00+00:00", "At present that is the meeting on Thursday 10 December 2026."),
+        ("2026-12-10T14:00:00+00:00", "That meeting is on Thu 10 Dec 2026."),
         ("", "That meeting has not been called yet."),
     ):
         for kind in ("money-said", "rule-changed"):
             told = RENDER[kind](secretary, {**passed, "next": later}, SAY)
             assert "after the meeting on Wed 2 Dec 2026." in told.text
-            assert f"is asked instead (clause 3.2.6). {then}" in told.text
+            assert f"for ratification (clause 3.2.6). {then}" in told.text
             assert buttons(told.blocks) == []
     assert "now cannot" not in RENDER["money-said"](secretary, {"moved": True}, SAY).text
