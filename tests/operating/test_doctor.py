@@ -64,7 +64,7 @@ async def test_where_all_is_well_nothing_is_to_be_mended(kind, slack, tmp_path, 
             "belongs to the workspace",
             "every scope",
             "clock",
-            "leads to Quorate",
+            "reaches Quorate",
             "would be believed",
             "looked at: 1",
         ):
@@ -95,7 +95,7 @@ async def test_what_the_app_lacks_is_named(slack, tmp_path, monkeypatch):
     status, lines = await said()
     assert status == 1
     assert (
-        "lacks scopes that it needs: channels:history, groups:history, im:history, im:write, users:read."
+        "missing required scopes: channels:history, groups:history, im:history, im:write, users:read."
         in lines["mend"]
     )
     assert "is not in the channel of" in lines["mend"]
@@ -108,7 +108,7 @@ async def test_what_the_app_lacks_is_named(slack, tmp_path, monkeypatch):
 
 @pytest.mark.parametrize(
     ("seconds", "grade", "words"),
-    [(29, "ok", "agrees"), (31, "mend", "31 seconds"), (301, "mend", "nothing that people tap")],
+    [(29, "ok", "agrees"), (31, "mend", "31 seconds"), (301, "mend", "Every HTTP request")],
 )
 def test_a_clock_that_is_off_is_named_by_how_much_it_matters(monkeypatch, seconds, grade, words):
     now = workspace._now().replace(microsecond=0)
@@ -149,7 +149,7 @@ def test_a_database_on_a_network_drive_is_known_by_its_mount(tmp_path):
         ({"fsync": False}, "fsync off"),
         ({"unwaited": 2}, "2 standby servers"),
         ({"pooler": True}, "PgBouncer"),
-        ({"current": False}, "another version"),
+        ({"current": False}, "version does not match"),
     ],
 )
 def test_a_server_that_may_lose_votes_is_named(changes, words):

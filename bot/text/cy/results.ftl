@@ -678,7 +678,6 @@ view-given = Ni fydd { $who } yng nghyfarfod { $body }, { $moment }, ac mae wedi
 ## Opening lines of messages about a committee
 
 body-live = Mae { $body } nawr yn penderfynu yn y sianel hon. Teipiwch /quorate help i ddechrau.
-joined = Rydych yn aelod o bwyllgor sydd nawr yn penderfynu yn Slack: { $body }. Eich rôl: { $place }.
 body-moved = Mae { $by } wedi symud { $body } i’r sianel hon. Bydd pleidleisiau a chanlyniadau i’w gweld yma.
 terms-coming = Mae gan { $body } gylch gorchwyl newydd o { MEDDAL($day) }. Bydd pleidleisiau sy’n dechrau cyn hynny’n cadw’r hen reolau. Cytunwyd: { $agreed }
 terms-in-force = Mae cylch gorchwyl newydd { $body } mewn grym o hyn ymlaen. Bydd pleidleisiau agored yn cadw’r hen reolau. Cytunwyd: { $agreed }

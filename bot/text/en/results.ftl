@@ -706,7 +706,6 @@ view-given = { $who } will miss the { $body } meeting on { $moment }, and sent v
 ## Opening lines of messages about a committee
 
 body-live = { $body } now takes its decisions in this channel. Type /quorate help to get started.
-joined = You’re a member of { $body }, which now takes its decisions in Slack. Your role: { $place }.
 body-moved = { $by } has moved { $body } to this channel. Votes and results will be posted here.
 terms-coming = { $body } has new terms of reference from { $day }. Votes started before then keep the old rules. Agreed: { $agreed }
 terms-in-force = { $body } has new terms of reference from now on. Open votes keep the old rules. Agreed: { $agreed }
