@@ -102,7 +102,7 @@ def test_the_demo_prints_its_address_and_how_to_read_its_record_and_ends_cleanly
     finally:
         process.kill()
     assert process.returncode == 0
-    assert "over" in out
+    assert "The demo has stopped." in out
     assert "Traceback" not in err
 
 

@@ -106,7 +106,7 @@ def test_a_workspace_is_named_by_its_id(tmp_path):
     status, _, err = run(
         tmp_path, "adopt", own_file(tmp_path), "--team", "Rhydfelin", DATABASE_URL=sqlite_url(tmp_path)
     )
-    assert (status, "begins with T" in err) == (2, True)
+    assert (status, "not a workspace ID" in err) == (2, True)
 
 
 def test_a_body_that_is_in_no_workspace_is_not_verified_in_silence(tmp_path):

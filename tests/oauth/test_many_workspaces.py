@@ -121,7 +121,7 @@ async def test_what_is_owed_waits_while_the_app_is_out_and_comes_when_it_is_back
 async def test_nobody_is_installed_but_by_whoever_began_it(bot, slacks):
     *_, back, cookie = await install(bot, slacks, **team("T1"))
     async with aiohttp.ClientSession() as other:
-        for headers, says in (({}, "another browser"), ({"Cookie": cookie}, "too long ago")):
+        for headers, says in (({}, "another browser"), ({"Cookie": cookie}, "has expired or has already been used")):
             slacks.codes["c0de"] = team("T2")
             async with other.get(back, headers=headers) as page:
                 assert page.status in (400, 401)

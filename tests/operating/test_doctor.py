@@ -72,11 +72,11 @@ async def test_where_all_is_well_nothing_is_to_be_mended(kind, slack, tmp_path, 
         monkeypatch.setenv("SLACK_SIGNING_SECRET", "f" * 32)
         status, lines = await said()
         assert status == 1
-        assert "signed as Slack signs it is refused (401)" in lines["mend"]
+        assert "correctly signed request was refused (401)" in lines["mend"]
     finally:
         await bot.stop()
     status, lines = await said()
-    assert "is not reached" in lines["mend"]
+    assert "cannot be reached" in lines["mend"]
 
 
 async def test_what_the_app_lacks_is_named(slack, tmp_path, monkeypatch):
@@ -95,12 +95,11 @@ async def test_what_the_app_lacks_is_named(slack, tmp_path, monkeypatch):
     status, lines = await said()
     assert status == 1
     assert (
-        "missing required scopes: channels:history, groups:history, im:history, im:write, users:read."
-        in lines["mend"]
+        "missing required scopes: channels:history, groups:history, im:history, im:write, users:read." in lines["mend"]
     )
     assert "is not in the channel of" in lines["mend"]
     monkeypatch.setenv("SLACK_HISTORY", "false")
-    assert "needs: im:write, users:read." in (await said())[1]["mend"]
+    assert "required scopes: im:write, users:read." in (await said())[1]["mend"]
     monkeypatch.setenv("SLACK_BOT_TOKEN", "xoxb-another")
     status, lines = await said()
     assert "Slack refuses SLACK_BOT_TOKEN: invalid_auth" in lines["mend"]

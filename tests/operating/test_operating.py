@@ -63,7 +63,7 @@ def test_a_backup_has_all_that_was_committed_while_somebody_goes_on_writing(tmp_
     assert copy.stat().st_mode & 0o077 == 0
     assert open_store(f"sqlite:///{copy}").schema_is_current()
     assert main(["backup", str(copy), "--database", url]) == 2
-    assert "never written over" in capsys.readouterr().err
+    assert "never overwrites" in capsys.readouterr().err
 
 
 @pytest.mark.postgres
@@ -168,10 +168,10 @@ async def test_a_body_is_held_after_a_restore_until_an_officer_accepts_what_is_l
     copy = str(tmp_path / "copy.db")
     assert await asyncio.to_thread(main, ["backup", copy, "--database", url]) == 0
     assert await asyncio.to_thread(main, ["restore", copy, "--database", url]) == 0
-    assert "is held" not in capsys.readouterr().out, "nothing is lost"
+    assert "is on hold" not in capsys.readouterr().out, "nothing is lost"
     await vote("U0DENTAL")
     assert await asyncio.to_thread(main, ["restore", copy, "--database", url]) == 0
-    assert "is held" in capsys.readouterr().out
+    assert "is on hold" in capsys.readouterr().out
     with pytest.raises(FrozenError):
         await vote("U0PHARMACY")
     store = open_store(url)
@@ -200,7 +200,7 @@ async def test_a_database_in_use_is_not_replaced_nor_by_what_is_none(cluster, tm
     await store.start()
     await store.now()
     assert await asyncio.to_thread(main, ["restore", copy, "--database", url]) == 2
-    assert "still uses the database" in capsys.readouterr().err
+    assert "still using the database" in capsys.readouterr().err
     await store.stop()
     other = tmp_path / "other.db"
     other.write_bytes(b"no database" * 500)
