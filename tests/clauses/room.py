@@ -6,6 +6,8 @@ from datetime import date, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
+import aiohttp
+
 from bot.slack_simulator.errors import DeskError
 from tests.stories.workspace import Workspace, shown
 from tests.views.reading import read
@@ -88,6 +90,23 @@ class Room:
             return next((message for message in messages if words in message["text"]), None)
 
         return shown(await self.workspace.until(find, f"{words!r} for {who}"))
+
+    async def opens_task(self, who: str, words: str) -> None:
+        """Press the button on the row that has these words, in the newest message that has one."""
+        place, message = await self._with(who, words, "task.open")
+        row = next(block for block in message["blocks"] if words in "\n".join(read([block])))
+        await self.slack.press(f"U0{who}", place, message["ts"], "task.open", block_id=row["block_id"])
+
+    async def reminded(self, who: str, title: str, due: date, clause: str) -> None:
+        """Check that a digest has raised this task of the terms. A digest shows five, so look it up by its key."""
+        await self.types(who, "/quorate done")
+        name = self.choice(who, title[:40]).split(":")[1]
+        await self.leaves(who)
+        async with aiohttp.ClientSession() as session, session.get(f"{self.slack.url}/desk/timeline") as response:
+            lines = [line for line in (await response.json())["lines"] if line["what"] == "message"]
+        sent = [entry for line in lines if line["to"]["id"] == f"U0{who}" for entry in line["why"].get("duties", ())]
+        ending = f"due {due}, clause {clause}" if clause else f"due {due}"
+        assert any(f": {name} for the" in entry and entry.endswith(ending) for entry in sent), sent
 
     def heard(self, who: str) -> str:
         """Everything that they were told alone."""

@@ -78,7 +78,7 @@ async def test_a_tap_that_slack_delivers_twice_shows_no_address_that_opens_nothi
     first = link(await pressed(world, request="same"))
     (again,) = (await pressed(world, request="same")).views
     assert "http" not in json.dumps(again)
-    assert "You already made this address" in json.dumps(again)
+    assert "This link was already created" in json.dumps(again)
     assert len(await world.look(lambda tx: tx.feeds_of(GP))) == 1
     assert first
 
@@ -101,9 +101,9 @@ async def test_stopping_redraws_the_page_or_says_so_where_it_was_tapped(world):
     await pressed(world)
     window = {"type": "modal", "id": "V1", "hash": "h"}
     (page,) = (await pressed(world, calendars.stop, view=window, name="feed.stop")).views
-    assert "The address no longer works." in json.dumps(page)
+    assert "The link is turned off." in json.dumps(page)
     assert (await pressed(world, calendars.stop, name="feed.stop")).said == [
-        (CHANNEL, GP, "There was no address to stop.")
+        (CHANNEL, GP, "There was no link to turn off.")
     ]
 
 

@@ -60,7 +60,7 @@ async def test_the_calendar_is_read_back_with_its_meetings_dates_and_deadlines(w
     held = found[f"meeting-{meeting}@t1.quorate"]
     assert (held.decoded("dtstart"), held.decoded("duration")) == (HELD, timedelta(hours=1))
     assert str(held["summary"]) == "Cwm Taf North Cluster: Additional meeting"
-    assert "The end is not recorded" in str(held["description"])
+    assert "No end time is set" in str(held["description"])
     assert str(held["location"]) == "Town hall; room 2, first floor"
     assert (int(held["sequence"]), str(held["status"])) == (0, "CONFIRMED")
     papers = found[f"papers-{meeting}@t1.quorate"]
@@ -159,7 +159,7 @@ async def test_it_is_written_in_its_readers_language(world):
     await called(world)
     await world.do(choose_language, ChooseLanguage, GP, language=Language.WELSH)
     found = events(await read(world, await subscribed(world)))
-    assert any("Anfon yr agenda" in str(event["summary"]) for event in found.values())
+    assert any("Agenda a phapurau" in str(event["summary"]) for event in found.values())
 
 
 async def test_the_calendar_of_a_body_bears_its_name_and_one_of_a_person_all_their_bodies(world):

@@ -34,6 +34,8 @@ class Step:
     at: str = "cluster"
     types: str = ""
     on: tuple[str, ...] = ()
+    row: str = ""
+    """Words of the row whose button is tapped, where several rows have the same one."""
     taps: str = ""
     picks: str = ""
     sure: bool = False
@@ -94,6 +96,8 @@ async def _tap(window: Window, step: Step) -> None:
         place = await window.sees(*step.on)
     else:
         place = window.page.locator("#home-blocks") if step.at == HOME else window.dialog
+    if step.row:
+        place = place.locator("[data-block-id]").filter(has_text=step.row)
     button = place.locator(f'[data-action-id="{step.taps}"]').first
     if step.picks:
         label = await button.locator("option", has_text=step.picks).first.inner_text()

@@ -28,7 +28,7 @@ _STORIES = {
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
         /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms
         interest.change interest.change+ interest.declare interest.end+ interests.show
-        language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept away.open away.change away.send+ away.cancel
+        home.admin home.go language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept away.open away.change away.send+ away.cancel
         /apologies acting.name acting.proxy
         proxy.revoke setup.blanks+ setup.days+ setup.drop setup.new setup.officers+ setup.own+ setup.questions+ setup.people+ setup.list+
         setup.resume setup.review+ setup.take-back setup.terms+ setup.to.blanks terms.change /clauses terms.read
@@ -40,7 +40,7 @@ _STORIES = {
     """,
     "test_every_act_between_bodies_is_done_on_the_page": """
         /attendance /groups /parent /report /risks attendance.show group.change group.end group.keep+ group.new
-        matter.close matter.close+ matter.mark matter.mark+ matters.show parent.ask parent.name+ report.up report.up+
+        matter.close matter.close+ matter.mark matter.mark+ matters.show parent.ask parent.name+ report.up report.up+ task.open
     """,
     "test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workbook": """
         /file file.ask file.what file+

@@ -39,8 +39,8 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     await workspace.until(lambda: any("Sent for approval." in m["text"] for m in slack.messages(GENERAL, user)), "sent")
     asked = await workspace.told("U0LEAD", "Approve the rules for Blaenau Cluster")
     home = await slack.home("U0LEAD")
-    assert "Check the new body Blaenau Cluster, and start it" in str(home["blocks"])
-    assert "setup.activate" in str(home["blocks"])
+    assert "Approve the rules for Blaenau Cluster" in str(home["blocks"])
+    assert "task.open" in str(home["blocks"])
     assert "Dental Collaborative Lead: " in asked["text"]
     assert "since 1 Apr" in asked["text"]
     assert "Everyone else: since 5 May" in asked["text"]
@@ -97,12 +97,13 @@ async def test_whoever_submitted_cannot_activate_and_the_second_person_can_send_
     await slack.submit(user, {})
     await slack.submit(user, {})
     await send_for_activation(workspace, user)
-    await slack.home("U0LEAD")
-    await slack.press_view("U0LEAD", "setup.return", home=True)
-    assert "Blaenau Cluster: please look" not in str((await slack.home("U0LEAD"))["blocks"])
-    assert "setup.resume" in str((await slack.home(user))["blocks"])
-    await workspace.told(user, "asked for changes to the rules for Blaenau Cluster")
-    await workspace.told("U0LEAD", "asked for changes")
+    row = next(block for block in (await slack.home("U0LEAD"))["blocks"] if "Blaenau" in str(block))
+    await slack.press_view("U0LEAD", "task.open", block_id=row["block_id"], home=True)
+    await slack.press_view("U0LEAD", "setup.return")
+    assert "Approve the rules for Blaenau" not in str((await slack.home("U0LEAD"))["blocks"])
+    assert "Go on with it" in str((await slack.home(user))["blocks"])
+    await workspace.told(user, "has sent Blaenau Cluster back to you")
+    await workspace.told("U0LEAD", "has sent it back")
 
 
 async def test_a_new_version_of_the_terms_holds_from_its_day_and_open_decisions_keep_theirs(workspace):

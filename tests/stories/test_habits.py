@@ -89,9 +89,9 @@ async def test_on_a_stormy_day_a_vote_that_was_confirmed_is_recorded_once(demo, 
 async def test_one_votes_from_the_home_page_which_then_asks_no_more(demo, visit):
     window = await visit("U0DENTAL", "home")
     home = window.page.locator("#home-blocks")
-    await expect(home).to_contain_text("Vote on")
+    await expect(home).to_contain_text("Vote by")
     await home.locator('[data-action-id="vote.abstain"]').click()
-    await expect(home).not_to_contain_text("Vote on")
+    await expect(home).not_to_contain_text("Vote by")
     await demo.told("U0DENTAL", "You abstained.")
 
 

@@ -51,14 +51,14 @@ async def test_a_language_is_named_by_typing_it_and_one_that_is_not_there_is_sai
     await workspace.until(lambda: "From now on I write to you in English." in page(workspace, GP), "English")
 
 
-async def test_ones_own_page_changes_its_language_by_one_tap(workspace):
+async def test_ones_own_page_changes_its_language_from_settings(workspace):
     home = str((await workspace.slack.home(GP))["blocks"])
-    assert "Waiting for you" in home
-    assert "Darllen yn Gymraeg" in home
-    await workspace.slack.press_view(GP, "language.cy", home=True)
+    assert "To do" in home
+    await workspace.slack.press_view(GP, "menu", "home.go|settings", home=True)
+    await workspace.slack.press_view(GP, "language.cy")
     home = str((await workspace.slack.home(GP))["blocks"])
-    assert "Yn aros amdanoch" in home
-    assert "Read in English" in home
+    assert "I’w wneud" in home
+    assert "Gosodiadau / Settings" in home
 
 
 async def test_the_chair_has_the_channel_written_in_both_up_to_the_result(workspace):

@@ -125,8 +125,10 @@ def enter_reminders(tx: Transaction, command: EnterReminders) -> int:
     for call, at in {(call.person, call.day): (call, at) for call, at in entered}.values():
         bodies = dict.fromkeys((body, *bodies_of(tx, call.person)))
         is_weekly = has_weekly_list(tx, bodies, call.person, call.day)
+        listed = {(entry.body, entry.duty) for entry in tx.reminders(call.person, call.day, call.day)}
         for other in bodies:
-            for extra in _list_extras(tx, other, load_owed(other), call, is_weekly=is_weekly):
+            unlisted = [duty for duty in _drop_repeats(load_owed(other), now) if (other.id, duty.key) not in listed]
+            for extra in _list_extras(tx, other, unlisted, call, is_weekly=is_weekly):
                 if not (extra.kind is RungKind.OWNER and just_asked(tx, extra.owed, call.person, at)):
                     into_digest(tx, extra, at)
     return len(entered)
@@ -141,13 +143,18 @@ def has_weekly_list(tx: Transaction, bodies: Iterable[Body], person: str, day: d
     )
 
 
+def _drop_repeats(duties: Sequence[Duty], now: datetime) -> list[Duty]:
+    """Keep only the first task of each missed series, whose row stands for the rest."""
+    repeats = {duty.key for series in all_missed(duties, now).values() for duty in series[1:]}
+    return [duty for duty in duties if duty.key not in repeats]
+
+
 def _list_extras(tx: Transaction, body: Body, duties: Sequence[Duty], call: Call, *, is_weekly: bool) -> Iterator[Call]:
     """Yield what a digest also lists: tasks due within a week or, in a weekly list, this week's and the overdue."""
     person, day = call.person, call.day
     last = day + (WEEK - (day.weekday() + 1) * DAY if is_weekly else WEEK)
-    repeats = {duty.key for series in all_missed(duties, tx.now()).values() for duty in series[1:]}
     for duty in duties:
-        if duty.on > last or duty.key in repeats or duty.name == HELD or (duty.on < day and not is_weekly):
+        if duty.on > last or duty.name == HELD or (duty.on < day and not is_weekly):
             continue
         if person in duty.owners:
             if duty.on < day or duty.due > morning(day, call.zone):

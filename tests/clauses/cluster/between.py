@@ -56,7 +56,7 @@ async def the_lead_decides_what_is_urgent(room):
 async def the_secretariat_is_reminded_of_agenda_and_papers(room):
     """The secretariat is reminded of agenda and papers in time for members to have them five days ahead."""
     await room.days_go_by(date(2026, 12, 11))
-    assert "Send out the agenda and papers for the meeting on Thursday 17 December 2026" in room.heard("SECRETARY")
+    assert "Send Rhydfelin Cluster papers" in room.heard("SECRETARY")
 
 
 @clause("5.7")

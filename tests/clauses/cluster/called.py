@@ -40,7 +40,7 @@ async def who_sends_apologies_is_asked_for_a_deputy_or_views(room):
     await room.taps("NURSING", "away.open", on="Additional meeting")
     await room.slack.press_view("U0NURSING", "away.change", "none", block_id="cover")
     await room.sends("NURSING")
-    assert "send somebody, give a proxy or share your views" in await room.types("NURSING", "/quorate duties")
+    assert "Arrange cover for" in await room.types("NURSING", "/quorate duties")
 
 
 @clause("5.4")

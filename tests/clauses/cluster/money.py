@@ -14,7 +14,7 @@ async def budgets_are_entered_and_read_by_all(room):
     year = {"begins": "2026-04-01", "ends": "2028-03-31", "source": "Health Board"}
     await room.sends("SECRETARY", name="Cluster money", amount="20,000", **year)
     await room.confirmation("SECRETARY", "Cluster money: £20,000 left")
-    assert "£20,000 is left of £20,000" in await room.types("GP", "/quorate budgets")
+    assert "£20,000 left of £20,000" in await room.types("GP", "/quorate budgets")
 
 
 @clause("3.3.2")
@@ -28,7 +28,7 @@ async def additional_resources_are_added(room):
 
 @clause("3.2.4")
 async def money_names_its_budget_and_instruction(room):
-    """A decision about money names its budget, and the line of the plan or the instruction. All read what is left of it."""
+    """A decision about money names its budget, and the line of the plan or the instruction. All read what left of it."""
     await room.types("LEAD", "/quorate open")
     assert "Cluster money: £25,000 left" in await room.taps("LEAD", "open.more")
     facts = {"title": "Foot clinic", "text": "That we pay for a foot clinic.", "amount": "30,000"}

@@ -14,14 +14,14 @@ async def a_vacant_seat_is_to_be_filled(room):
     facts = {"what": "leaves", "place": "seat:dental", "person": "U0DENTAL", "agreed": "Letter of today"}
     await room.sends("SECRETARY", **facts)
     assert "Dental" in await room.said("Dental Collaborative Lead")
-    assert "vacant seat" in await room.types("LEAD", "/quorate duties")
+    assert "Fill a vacancy" in await room.types("LEAD", "/quorate duties")
 
 
 @clause("4")
 async def the_senior_manager_hears_who_was_missing(room):
     """When nobody of the health board's staff came twice running, the senior manager is asked to see to it."""
     await room.days_go_by(date(2027, 1, 15))
-    assert "nobody came to the last meetings for" in room.heard("SENIORMANAGER")
+    assert "Follow up repeated absence" in room.heard("SENIORMANAGER")
 
 
 @clause("3.2.7")
@@ -47,22 +47,23 @@ async def an_improvement_plan_is_approved_by_the_planning_group(room):
     await room.types("LEAD", "/quorate report")
     plan = {"title": "Respiratory plan", "words": "https://example.org/plan", "asks": "approve"}
     assert "Sent to Rhydfelin Pan Cluster Planning Group" in await room.sends("LEAD", **plan)
-    await room.told("SECRETARY", "asks your group to approve this: Respiratory plan")
+    await room.told("SECRETARY", "For approval, from Rhydfelin Cluster: Respiratory plan")
 
 
 @clause("6.3")
 async def programme_updates_reach_the_planning_group(room):
     """An update is owed every three months. The button of the duty opens it, with what was decided since the last one; once it is sent, the duty is done."""
     assert "Programme update for the PCPG" in await room.types("LEAD", "/quorate duties")
-    await room.taps("LEAD", "report.up", on="Programme update for the PCPG")
+    await room.opens_task("LEAD", "Programme update for the PCPG")
+    await room.taps("LEAD", "report.up")
     await room.sends("LEAD", title="Programme update", words="No fault.", asks="note")
-    await room.told("SECRETARY", "asks your group to note this: Programme update")
+    await room.told("SECRETARY", "For noting, from Rhydfelin Cluster: Programme update")
 
 
 @clause("4")
 async def whoever_stays_away_is_noticed(room):
     """The Lead is asked to ask after a member who missed two meetings running and sent nobody. A list counts a year; a member reads their own line."""
-    assert "came to none of the last meetings and sent nobody" in await room.types("LEAD", "/quorate duties")
+    assert "Follow up a member’s repeated absence" in await room.types("LEAD", "/quorate duties")
     everybody = await room.types("LEAD", "/quorate attendance")
     assert "General Practice Collaborative Lead" in everybody
     assert "Only officers can see everyone’s attendance" in await room.types("GP", "/quorate attendance")

@@ -8,9 +8,7 @@ from tests.clauses.rows import clause
 
 
 async def _reminded(room, who, title, clause):
-    """A reminder tells them this, by when, and under which clause."""
-    line = next(line for line in (await room.told(who, title)).split("\n") if title in line and " – " in line)
-    assert f"by Wednesday 14 April 2027{f' (clause {clause})' if clause else ''} – Rhydfelin Cluster" in line
+    await room.reminded(who, title, date(2027, 4, 14), clause)
 
 
 async def _owes(room, who, title):
@@ -23,9 +21,7 @@ async def _owes(room, who, title):
 async def the_spending_plan_is_owed_before_the_year_begins(room):
     """The Lead owes the spending plan by 31 March, sends it to the planning group, and is reminded until it is done."""
     await room.wakes_on(date(2027, 3, 30))
-    assert "by Wednesday 31 March 2027 (clause 3.3.5)" in await room.told(
-        "LEAD", "Produce the spending plan for the year"
-    )
+    await room.reminded("LEAD", "Produce the annual spending plan", date(2027, 3, 31), "3.3.5")
 
 
 @clause("4")
@@ -38,7 +34,7 @@ async def needs_and_priorities_are_looked_at(room):
 @clause("3.3.4")
 async def financial_performance_is_reported(room):
     """Every three months the Lead owes the planning group a review of financial performance, with what causes concern."""
-    await _reminded(room, "LEAD", "Financial review for the PCPG – by", "3.3.4")
+    await _reminded(room, "LEAD", "Review of financial performance, reported to the PCPG", "3.3.4")
 
 
 @clause("2.2")

@@ -24,7 +24,8 @@ async def minutes_are_approved_at_the_next_meeting(room):
     assert "Now: Minutes of the meeting on 17 December 2026" in await room.sends(CHAIR, outcome="done")
     await room.taps(CHAIR, "minutes.approve")
     await room.types("SECRETARY", "/quorate duties")
-    await room.taps("SECRETARY", "minutes.release", on="Release the approved minutes")
+    await room.opens_task("SECRETARY", "minutes to members")
+    await room.taps("SECRETARY", "minutes.release")
     await room.said("Approved minutes released: Rhydfelin Pan Cluster Planning Group meeting, 17 Dec")
 
 

@@ -35,7 +35,7 @@ async def wider_stakeholders_attend(room):
 async def items_come_two_weeks_before(room):
     """Members are reminded to bring their items two weeks before a meeting. What comes later needs the agreement of Chair and Vice Chair."""
     await room.wakes_on(date(2026, 12, 2))
-    due = "Send your items for the agenda of the meeting on Thursday 17 December 2026 – by Thursday 3 December 2026 (clause 5)"
+    due = "Submit any agenda items for 17 Dec\nDue Thu 3 Dec"
     await room.told("SENIORAHP", due)
     await _brings(room, "SENIORNURSE", "Winter beds")
     await room.confirmation("SENIORNURSE", "Item added to the agenda")
@@ -54,9 +54,9 @@ async def _brings(room, who, title):
 
 @clause("5")
 async def papers_go_out_by_the_friday_before(room):
-    """The secretariat is reminded three days, one day and on the Friday before a meeting that agenda and papers are to go out."""
+    """The secretariat is reminded in the weekly list, and the day before, that agenda and papers are due by the Friday before a meeting."""
     await room.wakes_on(date(2026, 12, 8))
-    due = "Send out the agenda and papers for the meeting on Thursday 17 December 2026 – by Friday 11 December 2026 (clause 5)"
+    due = "Planning Group papers\nDue Fri 11 Dec"
     assert "Rhydfelin Pan Cluster Planning Group" in await room.told("SECRETARY", due)
 
 

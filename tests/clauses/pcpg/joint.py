@@ -15,9 +15,9 @@ async def an_organisation_can_still_have_to_agree(room):
     await room.taps(VICE, "approval.need")
     assert "must still agree" in await room.said("to get their organisation’s approval")
     await room.leaves(VICE)
-    assert "when your organisation has approved “One team”" in await room.types(VICE, "/quorate duties")
+    assert "Get your organisation’s approval: One team" in await room.types(VICE, "/quorate duties")
     await room.types(VICE, "/quorate done")
-    await room.sends(VICE, duty=room.choice(VICE, "when your organisation has approved"), note="Cabinet, 15 December")
+    await room.sends(VICE, duty=room.choice(VICE, "Get your organisation’s approval"), note="Cabinet, 15 December")
     await room.said("Carried: One team.\nThat we work as one team.\nNothing else is needed")
 
 

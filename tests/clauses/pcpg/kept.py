@@ -31,13 +31,13 @@ async def sub_groups_have_a_purpose_and_an_end(room):
     await room.leaves()
     assert "A plan to prevent falls" in await room.types("SENIORAHP", "/quorate groups")
     await room.leaves()
-    assert "End the sub-group “Falls”, or give it another last day" in await room.types(CHAIR, "/quorate duties")
+    assert "End or extend a sub-group: Falls" in await room.types(CHAIR, "/quorate duties")
 
 
 @clause("7")
 async def reports_go_to_the_committee_above(room):
     """A report names the committee to which the group reports. That is outside Slack, so the secretariat gets the text to send, and it stays on record."""
     form = await room.types("SECRETARY", "/quorate report")
-    assert "This goes to Planning and Performance Committee, which is not in this Slack" in form
+    assert "Planning and Performance Committee isn’t in this workspace" in form
     sent = await room.sends("SECRETARY", title="Report of the last meeting", words="No fault.", asks="note")
-    assert "Please send this text to" in sent
+    assert "Send this text to" in sent

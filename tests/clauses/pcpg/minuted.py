@@ -30,7 +30,7 @@ async def minutes_and_actions_are_one_record(room):
 @clause("5")
 async def the_draft_goes_to_every_member(room):
     """The secretariat is reminded to send the draft within seven days. One tap sends it, and each member can ask for a correction."""
-    assert "by Thursday 24 December 2026 (clause 5)" in await room.types("SECRETARY", "/quorate duties")
+    assert "minutes of 17 Dec\nDue Thu 24 Dec" in await room.types("SECRETARY", "/quorate duties")
     await room.types("SECRETARY", "/quorate minutes")
     await room.taps("SECRETARY", "minutes.send")
     await room.taps("SENIORAHP", "minutes.correct", on="Check the draft minutes")
@@ -42,8 +42,8 @@ async def the_draft_goes_to_every_member(room):
 async def each_meeting_is_reported(room):
     """A report of each meeting to the sub-group of the Health Board is due two weeks after it. The secretariat is reminded until it is done."""
     await room.wakes_on(date(2026, 12, 29))
-    report = "Meeting report for the Health Board sub-group – by Thursday 31 December 2026 (clause 7)"
-    await room.told("SECRETARY", report)
+    report = "Report of the meeting to the sub-group of the Health Board"
+    await room.reminded("SECRETARY", report, date(2026, 12, 31), "7")
 
 
 @clause("5")

@@ -87,6 +87,6 @@ async def the_terms_are_reviewed_each_year(room):
 async def the_chair_rotates_every_two_years(room):
     """All members are reminded from 13 weeks before the Chair has been in office for two years. Nobody is removed by it."""
     await room.wakes_on(date(2028, 8, 25))
-    due = "Choose a new Chair, or agree that the present one stays – by Friday 24 November 2028 (clause 3)"
+    due = "Choose or reappoint the Chair\nDue Fri 24 Nov"
     for who in (VICE, "DIRECTOROFPLANNING"):
         await room.told(who, due)

@@ -80,9 +80,9 @@ async def who_lacks_authority_has_it_deferred(room):
     assert "Deferred to the next meeting, because" in why
     assert "did not have authority to decide (clause 5.2)" in why
     await room.leaves(COUNCIL)
-    assert "when your organisation has approved “Day care”" in await room.types(COUNCIL, "/quorate duties")
+    assert "Get your organisation’s approval: Day care" in await room.types(COUNCIL, "/quorate duties")
     await room.types(COUNCIL, "/quorate done")
-    await room.sends(COUNCIL, duty=room.choice(COUNCIL, "when your organisation has approved"), note="Cabinet")
+    await room.sends(COUNCIL, duty=room.choice(COUNCIL, "Get your organisation’s approval"), note="Cabinet")
 
 
 async def _closes_the_vote(room):

@@ -11,11 +11,9 @@ DEPUTY = "ALTERNATE1"
 @clause("1.1")
 async def voting_members_appoint_a_deputy(room):
     """The two voting members are asked to appoint a deputy within four weeks, and whether the deputy has authority to vote. The others are not asked."""
-    wanted = "Name a deputy for the seat"
-    assert f"{wanted}: CCG Chief Finance Officer – by Tuesday 22 December 2026 (clause 1.1)" in await room.types(
-        CCG, "/quorate duties"
-    )
-    assert wanted not in (await room.types("DIRECTOROFQUALITY", "/quorate duties")).split("what everybody has to do")[0]
+    wanted = "Name a deputy"
+    assert f"{wanted}\nCCG Chief Finance Officer\nDue Tue 22 Dec" in await room.types(CCG, "/quorate duties")
+    assert wanted not in (await room.types("DIRECTOROFQUALITY", "/quorate duties"))
     await room.types(CCG, "/quorate deputy")
     await room.sends(CCG, person=f"U0{DEPUTY}", authority="yes")
     assert "decide how to vote" in await room.told(DEPUTY, "Can you deputise for")
@@ -27,12 +25,12 @@ async def voting_members_appoint_a_deputy(room):
 async def the_pooled_fund_is_reported_every_month(room):
     """Whoever reports on the pooled funds is reminded every month. The report is recorded with a link to it, which every member gets."""
     owed = await room.types("SECRETARY", "/quorate duties")
-    assert "Send the monthly report on the pooled funds – by Monday 30 November 2026 (clause 7.1)" in owed
-    assert "Pooled Fund Manager's report for the meeting" in owed
+    assert "Send the monthly pooled fund report\nDue Mon 30 Nov" in owed
+    assert "Report of the Pooled Fund Manager, before the group meets" in owed
     await room.types("SECRETARY", "/quorate done")
-    report = room.choice("SECRETARY", "Monday 30 November 2026: Send the monthly report on the pooled funds")
+    report = room.choice("SECRETARY", "30 Nov: Send the monthly pooled fund report")
     await room.sends("SECRETARY", duty=report, note="https://example.org/month-7")
-    assert "monthly report on the pooled funds" in await room.told(CHAIR, "https://example.org/month-7")
+    assert "monthly pooled fund report" in await room.told(CHAIR, "https://example.org/month-7")
 
 
 @clause("4.1")

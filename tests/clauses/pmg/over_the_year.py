@@ -8,61 +8,52 @@ from tests.clauses.pmg.not_agreed import CCG, CHAIR, COUNCIL
 from tests.clauses.rows import clause
 
 
-async def _reminded(room, who, title, due):
-    """The newest reminder of this tells them by when, and under which clause."""
-    lines = (await room.told(who, title)).split("\n")
-    assert any(title in line and due in line for line in lines), lines
-
-
 @clause("8.1.1")
 async def the_council_is_reminded_of_its_budget(room):
     """The council is reminded to set its budget by the end of June, to circulate the plan by December, and to sign it off in February."""
     await room.wakes_on(date(2027, 6, 30))
-    await _reminded(room, COUNCIL, "Set the budget", "by Wednesday 30 June 2027 (clause 8.1.1)")
+    await room.reminded(COUNCIL, "Set the budget", date(2027, 6, 30), "8.1.1")
     await room.wakes_on(date(2027, 7, 26))
-    await _reminded(room, COUNCIL, "Circulate the budget plan", "by Thursday 31 December 2026 (clause 8.1.1)")
-    await _reminded(room, COUNCIL, "Sign off the budget", "by Sunday 28 February 2027 (clause 8.1.1)")
+    await room.reminded(COUNCIL, "Circulate the budget plan", date(2026, 12, 31), "8.1.1")
+    await room.reminded(COUNCIL, "Sign off the budget", date(2027, 2, 28), "8.1.1")
 
 
 @clause("2.1")
 async def risks_and_spending_are_looked_at_every_quarter(room):
     """The Risk Register and the section 256 monies come round every three months. So does the progress report, of which its two directors are reminded."""
-    await _reminded(room, CHAIR, "Review of the Risk Register", "by Monday 26 July 2027 (clause 2.1)")
-    await _reminded(room, CHAIR, "spend of the section 256 monies", "by Monday 26 July 2027 (clause 2.1)")
+    await room.reminded(CHAIR, "Review of the Risk Register", date(2027, 7, 26), "2.1")
+    await room.reminded(CHAIR, "Look at progress, outcomes and spend", date(2027, 7, 26), "2.1")
     for who in ("DIRECTOROFBETTERCARE", "DIRECTOROFQUALITY"):
-        await _reminded(room, who, "Progress report on the plan for the ICS", "by Monday 26 July 2027 (clause 2.1)")
+        await room.reminded(who, "Progress report on the plan for the ICS", date(2027, 7, 26), "2.1")
 
 
 @clause("2.1.5")
 async def risk_assessment_and_payment_protocol_are_agreed_each_year(room):
     """Those who must agree them are reminded of both each year, counted from the day on which the terms were approved."""
     for who in (CCG, COUNCIL):
-        await _reminded(
-            room, who, "Review and agree the risk assessment for the year", "by Monday 26 April 2027 (clause 2.1.5)"
-        )
-        await _reminded(room, who, "Agree the payment protocol for the year", "by Monday 26 April 2027 (clause 2.1.5)")
+        await room.reminded(who, "Agree the annual risk assessment", date(2027, 4, 26), "2.1.5")
+        await room.reminded(who, "Agree the annual payment protocol", date(2027, 4, 26), "2.1.5")
 
 
 @clause("2.1.6")
 async def schedules_are_agreed_each_year(room):
     """The two voting members are reminded each year to review the schedules, and to agree the business plan."""
     for who in (CCG, COUNCIL):
-        await _reminded(room, who, "Review the schedules", "by Monday 26 April 2027 (clause 2.1.6)")
-        await _reminded(room, who, "Agree the business plan for the year", "by Monday 26 April 2027 (clause 2.1)")
+        await room.reminded(who, "Review the schedules", date(2027, 4, 26), "2.1.6")
+        await room.reminded(who, "Agree the annual business plan", date(2027, 4, 26), "2.1")
 
 
 @clause("version")
 async def the_terms_are_reviewed_every_three_years(room):
     """The review of the terms counts from their approval. One that is overdue is told again until it is done."""
     for who in (CHAIR, COUNCIL):
-        await _reminded(room, who, "Review the terms of reference", "missed: not done by Sunday 26 April 2020")
+        await room.reminded(who, "Review the terms of reference", date(2020, 4, 26), "version")
 
 
 @clause("App 1")
 async def priorities_are_published_each_year(room):
     """The chair is reminded each year to publish priorities and commissioning intentions."""
-    due = "by Monday 26 April 2027 (App 1)"
-    await _reminded(room, CHAIR, "Publish priorities and commissioning intentions", due)
+    await room.reminded(CHAIR, "Publish priorities and commissioning intentions", date(2027, 4, 26), "App 1")
 
 
 @clause("4.1")
@@ -78,7 +69,7 @@ async def the_group_meets_every_two_months(room):
 async def the_ccg_is_reminded_of_its_budget(room):
     """The CCG is reminded in October to begin to set its budget."""
     await room.wakes_on(date(2027, 10, 29))
-    await _reminded(room, CCG, "Start of the CCG's initial budget setting", "by Sunday 31 October 2027 (clause 8.1.2)")
+    await room.reminded(CCG, "Start of the CCG's initial budget setting", date(2027, 10, 31), "8.1.2")
 
 
 @clause("6.1")

@@ -8,13 +8,16 @@ import pytest
 
 from bot.services.reminders.digests import CarryOver, DigestQuery, carry_over, digest, digest_query
 from bot.services.reminders.reminders import LEAD, EnterReminders, enter_reminders
-from tests.services.duties.test_reminding import FRIDAY, GP, WEEK
+from tests.services.duties.test_reminding import GP
 from tests.services.reminded import day, digests, entered, give, goes_to, jumps_to, lives_in, london, told
 from tests.services.world import PEOPLE
 
+THURSDAY = day(10)
+EVE = (GP, "owner", day(9))
+
 
 async def test_what_comes_up_in_the_night_waits_for_the_morning_of_a_working_day(world):
-    key = await give(world, GP)
+    key = await give(world, GP, due=day(14))
     await goes_to(world, london(12, 8, 12))
     await jumps_to(world, london(12, 11, 21))
     assert await entered(world, key) == [(GP, "owner", day(14))]
@@ -23,16 +26,16 @@ async def test_what_comes_up_in_the_night_waits_for_the_morning_of_a_working_day
 
 async def test_what_is_collected_after_the_digest_has_gone_stands_in_the_next_one(either):
     other = (await either.adopt(key="north", channel="C0NORTH", name="North", meetings=())).body
-    first, second = await give(either, GP), await give(either, GP, body=other, ident="B1")
-    since = either.now
+    first, since = await give(either, GP, due=THURSDAY), either.now
     either.now = london(12, 9)
     assert await either.do(enter_reminders, EnterReminders, "", "", body=either.body, since=since) > 0
     either.now = london(12, 9, 8, 5)
     while await either.store.claim(50, either.now, 30):
         pass
     either.now = london(12, 9, 9)
+    second = await give(either, GP, body=other, ident="B1", due=THURSDAY)
     assert await either.do(enter_reminders, EnterReminders, "", "", body=other, since=since) > 0
-    assert await entered(either, first) == [WEEK]
+    assert await entered(either, first) == [EVE]
     assert await entered(either, second) == [(GP, "owner", day(10))]
     assert list(await digests(either, GP)) == ["2026-12-09", "2026-12-10"]
 
@@ -42,7 +45,7 @@ async def test_the_morning_is_that_of_the_persons_own_clocks(world):
     people = dict(zip(clocks, PEOPLE.values(), strict=False))
     for zone, person in people.items():
         await lives_in(world, person, zone)
-        await give(world, person, ident=f"A-{person}")
+        await give(world, person, ident=f"A-{person}", due=THURSDAY)
     await goes_to(world, london(12, 9, 20))
     for zone, person in people.items():
         assert (await digests(world, person))["2026-12-09"] == london(12, 9, 0) + timedelta(hours=clocks[zone]), zone
@@ -68,7 +71,7 @@ async def test_the_morning_stays_at_eight_when_the_clocks_change(world, zone, du
 
 
 async def test_a_digest_that_was_not_sent_on_its_day_stands_in_the_next_one_with_all_that_it_told(either):
-    key, other = await give(either, GP), await give(either, GP, ident="A2", due=day(17))
+    key, other = await give(either, GP, due=THURSDAY), await give(either, GP, ident="A2", due=day(11))
     await goes_to(either, london(12, 10, 12))
     act = either.act(GP, "")
     for late in (london(12, 9, 18), london(12, 10, 7), london(12, 10, 18), london(12, 11, 9)):
@@ -91,7 +94,7 @@ async def test_a_digest_that_was_not_sent_on_its_day_stands_in_the_next_one_with
 
 
 async def test_what_was_carried_over_is_added_to_by_what_comes_on_that_day(world):
-    key = await give(world, GP)
+    key, other = await give(world, GP, due=THURSDAY), await give(world, GP, ident="A2", due=day(14))
     await goes_to(world, london(12, 9) - LEAD)
     world.now = london(12, 10, 21)
     while await world.store.claim(50, world.now, 30):
@@ -99,7 +102,7 @@ async def test_what_was_carried_over_is_added_to_by_what_comes_on_that_day(world
     act = world.act(GP, "")
     await world.store.run(carry_over, CarryOver(act=act, day=day(9), first=day(9)))
     await goes_to(world, london(12, 11))
-    assert await entered(world, key) == [WEEK, FRIDAY]
+    assert [await entered(world, task) for task in (key, other)] == [[EVE], [EVE, (GP, "owner", day(11))]]
     (joined,) = [one["data"] for one in await world.parcels("digest") if one["data"]["day"] == "2026-12-11"
                  and one["to"] == GP]  # fmt: skip
     assert joined["first"] == "2026-12-09"
@@ -112,7 +115,7 @@ async def test_nothing_is_carried_over_for_somebody_who_was_told_nothing(world):
 
 async def test_one_digest_joins_what_somebody_owes_in_two_bodies(either):
     other = (await either.adopt(key="north", channel="C0NORTH", name="North", meetings=())).body
-    first, second = await give(either, GP), await give(either, GP, body=other, ident="B1")
+    first, second = await give(either, GP, due=THURSDAY), await give(either, GP, body=other, ident="B1", due=THURSDAY)
     await goes_to(either, london(12, 9))
     assert {line.owed.key for line in await told(either, GP, day(9))} >= {first, second}
     assert {line.body.id for line in await told(either, GP, day(9))} == {either.body, other}

@@ -47,7 +47,7 @@ async def delivered(world, screen, found):
 async def test_when_one_duty_is_settled_the_others_stay_in_the_message_that_told_them(world, days):
     screen = Screen()
     for ident in ("A1", "A2"):
-        await give(world, GP, ident=ident)
+        await give(world, GP, ident=ident, due=(MORNING + A_DAY).date())
     await goes_to(world, MORNING + MINUTE)
     await delivered(world, screen, lambda: screen.buttons() == {"A1", "A2"})
     world.now += days * A_DAY + MINUTE

@@ -17,6 +17,7 @@ from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY
 
 GP = PEOPLE["gp"]
 MORNING = london(12, 9)
+DUE = day(10)
 MINUTE = timedelta(minutes=1)
 
 
@@ -40,8 +41,8 @@ async def reads(world, person=GP, on=9):
 
 
 async def told(world):
-    """The GP has the digest of a week before the day, with one action in it."""
-    key = await give(world, GP)
+    """The GP has the digest of the day before, with one action in it."""
+    key = await give(world, GP, due=DUE)
     await goes_to(world, MORNING + MINUTE)
     assert await sends(world) == ["came"]
     assert await reads(world) == ([key], [])
@@ -62,7 +63,7 @@ async def test_it_is_said_in_the_words_in_which_it_was_told(world):
     await sweep(world.store)
     brief = await world.ask(digest, DigestQuery, GP, day=day(9), first=day(9))
     (line,) = [one for one in brief.settled if one.owed.key.startswith("action:")]
-    assert (line.owed.title, line.owed.on, line.body.id) == ("Write to the hub", day(16), world.body)
+    assert (line.owed.title, line.owed.on, line.body.id) == ("Write to the hub", DUE, world.body)
 
 
 async def test_it_is_drawn_anew_once_for_one_change(world):
@@ -87,7 +88,7 @@ async def test_what_is_owed_again_gets_its_button_again(world):
 
 
 async def test_while_others_are_still_owed_they_keep_their_buttons(world):
-    first, second = await give(world, GP), await give(world, GP, ident="A2")
+    first, second = await give(world, GP, due=DUE), await give(world, GP, ident="A2")
     await goes_to(world, MORNING + MINUTE)
     await sends(world)
     await done(world)
@@ -96,7 +97,7 @@ async def test_while_others_are_still_owed_they_keep_their_buttons(world):
 
 
 async def test_what_was_done_before_it_was_sent_never_stood_there(either):
-    await give(either, GP)
+    await give(either, GP, due=DUE)
     await give(either, GP, ident="A2")
     await goes_to(either, MORNING - MINUTE)
     await done(either)
@@ -109,7 +110,7 @@ async def test_what_was_done_before_it_was_sent_never_stood_there(either):
 
 
 async def test_one_that_is_just_being_sent_is_looked_at_again_in_a_minute(world):
-    key = await give(world, GP)
+    key = await give(world, GP, due=DUE)
     await goes_to(world, MORNING - MINUTE)
     await sends(world)
     await goes_to(world, MORNING + MINUTE)
@@ -156,12 +157,10 @@ async def test_what_was_done_and_is_owed_again_it_follows_for_a_month(world, lat
     assert [line.duty for line in shown] == ([] if later < KEPT else [key])
 
 
-async def test_once_its_day_has_passed_it_is_drawn_anew_as_late_and_only_once(world):
+async def test_a_sent_digest_does_not_change_when_its_task_becomes_overdue(world):
     key = await told(world)
-    await goes_to(world, london(12, 16, 23, 59))
-    assert await sends(world) == []
     await goes_to(world, london(12, 18))
-    assert await sends(world) == ["drawn anew"]
+    assert await sends(world) == []
     assert await reads(world) == ([key], [])
     await goes_to(world, london(12, 30))
     assert await sends(world) == []

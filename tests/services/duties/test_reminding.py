@@ -11,6 +11,7 @@ from sqlalchemy import select
 
 from bot.jobs import sweep
 from bot.rules.days.ladder import RungKind
+from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import LEAD
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage import tables as t
@@ -23,40 +24,48 @@ from tests.services.reminded import A_SECOND, day, digests, done, entered, give,
 from tests.services.world import DEADLINE, FILL, PEOPLE, SECRETARY, World, terms_data
 
 GP, LEADING = PEOPLE["gp"], PEOPLE["lead"]
-WEEK, FRIDAY, EVE = (GP, "owner", day(9)), (GP, "owner", day(11)), (GP, "owner", day(15))
-CHAIR, OFFICE = (LEADING, "chair", day(17)), (SECRETARY, "secretariat", day(21))
+EVE = (GP, "owner", day(15))
+CHAIR, OFFICE = (LEADING, "chair", day(21)), (SECRETARY, "secretariat", day(21))
 
 
 async def test_each_rung_is_told_on_its_morning_once_and_in_order(either):
     key = await give(either, GP)
     for moment, so_far in (
-        (london(12, 9) - LEAD - A_SECOND, []),
-        (london(12, 9) - LEAD, [WEEK]),
-        (london(12, 10, 23), [WEEK]),
-        (london(12, 11) - LEAD, [WEEK, FRIDAY]),
-        (london(12, 15) - LEAD, [WEEK, FRIDAY, EVE]),
-        (london(12, 16, 23, 59), [WEEK, FRIDAY, EVE]),
-        (london(12, 17) - LEAD, [WEEK, FRIDAY, EVE, CHAIR]),
-        (london(12, 20, 23), [WEEK, FRIDAY, EVE, CHAIR]),
-        (london(12, 21) - LEAD, [WEEK, FRIDAY, EVE, CHAIR, OFFICE]),
-        (london(12, 30), [WEEK, FRIDAY, EVE, CHAIR, OFFICE]),
+        (london(12, 15) - LEAD - A_SECOND, []),
+        (london(12, 15) - LEAD, [EVE]),
+        (london(12, 21) - LEAD - A_SECOND, [EVE]),
+        (london(12, 21) - LEAD, [EVE, CHAIR, OFFICE]),
+        (london(12, 27), [EVE, CHAIR, OFFICE]),
     ):
         await goes_to(either, moment)
         assert await entered(either, key) == so_far, moment
-    sent = await digests(either, GP)
-    assert [sent[one] for one in ("2026-12-09", "2026-12-11", "2026-12-15")] == [
-        london(12, 9), london(12, 11), london(12, 15),
-    ]  # fmt: skip
+    assert (await digests(either, GP))["2026-12-15"] == london(12, 15)
+
+
+async def test_a_digest_also_lists_what_is_due_within_a_week(world):
+    keys = [await give(world, GP, ident=f"A{due}", due=day(due)) for due in (16, 22, 23)]
+    await goes_to(world, london(12, 15, 9))
+    assert [await entered(world, key) for key in keys] == [[EVE], [EVE], []]
+
+
+async def test_an_officer_gets_this_weeks_tasks_on_monday_and_each_again_the_day_before(world):
+    keys = [await give(world, SECRETARY, ident=f"A{due}", due=day(due)) for due in (17, 22)]
+    await goes_to(world, london(12, 16, 9))
+    assert [[on for _, _, on in await entered(world, key)] for key in keys] == [[day(14), day(16)], [day(16)]]
+    weekly = [
+        (await world.ask(digest, DigestQuery, SECRETARY, day=on, first=on)).is_weekly for on in (day(14), day(16))
+    ]
+    assert weekly == [True, False]
 
 
 async def test_what_is_done_is_told_to_nobody_any_more(either):
     key = await give(either, GP)
-    await goes_to(either, london(12, 9) - LEAD)
-    assert [line.owed.key for line in await told(either, GP, day(9), key)] == [key]
+    await goes_to(either, london(12, 15) - LEAD)
+    assert [line.owed.key for line in await told(either, GP, day(15), key)] == [key]
     await done(either)
-    assert await told(either, GP, day(9), key) == []
+    assert await told(either, GP, day(15), key) == []
     await goes_to(either, london(12, 30))
-    assert await entered(either, key) == [WEEK]
+    assert await entered(either, key) == [EVE]
 
 
 async def test_a_digest_says_what_is_late_and_whose_it_is(world):
@@ -64,7 +73,7 @@ async def test_a_digest_says_what_is_late_and_whose_it_is(world):
     await goes_to(world, london(12, 21))
     (mine,) = await told(world, GP, day(15), key)
     assert (mine.kind, mine.yours, mine.late) == (RungKind.OWNER, True, True)
-    (chairs,) = await told(world, LEADING, day(17), key)
+    (chairs,) = await told(world, LEADING, day(21), key)
     assert (chairs.kind, chairs.yours, chairs.late) == (RungKind.CHAIR, False, True)
     (offices,) = await told(world, SECRETARY, day(21), key)
     assert offices.kind is RungKind.SECRETARIAT
@@ -112,7 +121,7 @@ async def test_two_replicas_enter_each_rung_once(patient):
         await store.start()
     keys = [await give(first, PEOPLE[seat], ident=f"A{n}") for n, seat in enumerate(("gp", "dental", "nursing"))]
     await sweep(first.store)
-    first.now = london(12, 9) - LEAD
+    first.now = london(12, 15) - LEAD
     await asyncio.gather(*(sweep(store) for store in stores for _ in range(2)))
     for key in keys:
         assert len(await entered(first, key)) == 1
@@ -128,7 +137,7 @@ async def test_a_crash_before_the_look_is_noted_enters_nothing_twice(tmp_path, m
     await world.adopt()
     key = await give(world, GP)
     await sweep(world.store)
-    world.now = london(12, 9) - LEAD
+    world.now = london(12, 15) - LEAD
 
     def crashes(_tx, _command):
         raise RuntimeError("the program is gone")
@@ -136,9 +145,9 @@ async def test_a_crash_before_the_look_is_noted_enters_nothing_twice(tmp_path, m
     with monkeypatch.context() as gone:
         gone.setattr("bot.jobs.record_check", crashes)
         await sweep(world.store)
-    assert await entered(world, key) == [WEEK]
+    assert await entered(world, key) == [EVE]
     await sweep(world.store)
-    assert await entered(world, key) == [WEEK]
+    assert await entered(world, key) == [EVE]
     await world.store.stop()
 
 
@@ -157,7 +166,7 @@ async def test_a_vote_is_reminded_of_when_its_channel_says_and_in_no_digest_besi
     await goes_to(world, DEADLINE + timedelta(days=5))
     assert len(await world.reminders()) == len(PEOPLE) - 1
     assert len(await world.parcels("proxy-reminder")) == 1
-    assert await rung_by_rung(world, "vote") == []
+    assert {who for _, who, _, _ in await rung_by_rung(world, "vote")} <= {LEADING}, "only in the weekly list"
 
 
 async def test_where_the_channel_says_nothing_a_vote_goes_up_the_ladder(world):
@@ -169,7 +178,7 @@ async def test_where_the_channel_says_nothing_a_vote_goes_up_the_ladder(world):
     await goes_to(world, DEADLINE + timedelta(days=5))
     assert await world.reminders() == []
     found = await rung_by_rung(world, "vote:")
-    assert {day for _, _, _, day in found} == {date(2026, 11, 27), date(2026, 11, 30)}
+    assert {day for _, who, _, day in found if who != LEADING} == {date(2026, 11, 30)}
     assert {who for _, who, _, _ in found} == set(PEOPLE.values()) - {GP}
     assert {kind for _, _, kind, _ in found} == {RungKind.OWNER}
 
@@ -180,7 +189,9 @@ async def test_whoever_presides_hears_once_of_confirmations_that_are_missing(wor
     await jumps_to(world, london(2, 12, 12, year=2027))
     await goes_to(world, london(12, 1, 12, year=2027))
     found = await rung_by_rung(world, "declarations-refresh")
-    assert max(on for _, _, _, on in found) <= date(2027, 3, 12), "it is not said for ever"
+    assert max(on for _, who, _, on in found if who not in (LEADING, SECRETARY)) <= date(2027, 3, 12), (
+        "it is not said for ever"
+    )
     assert len(await world.parcels("confirmations-missing")) == 1
     assert RungKind.OWNER in {kind for _, _, kind, _ in found}
     assert RungKind.CHAIR not in {kind for _, _, kind, _ in found}

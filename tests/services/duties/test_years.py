@@ -104,7 +104,7 @@ async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, 
     double_years(either, 1)
     day = (either.now + timedelta(days=1)).date()
     query, kind, more = {
-        "home": (home_of, HomeQuery, {}),
+        "home": (home_of, HomeQuery, {"tab_only": True}),
         "duties": (duties_of, DutiesQuery, {}),
         "register": (register, RegisterQuery, {}),
         "digest": (digest, DigestQuery, {"day": day, "first": day - timedelta(days=9)}),
@@ -113,7 +113,7 @@ async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, 
         statements.clear()
         assert await either.ask(query, kind, person, **more)
         again = [f"{count}: {sql}" for sql, count in Counter(statements).most_common(8)]
-        assert len(statements) <= MAX_STATEMENTS, "\n".join(again)
+        assert len(statements) <= MAX_STATEMENTS, f"{len(statements)} statements\n" + "\n".join(again)
 
 
 @pytest.mark.parametrize(("apart", "fewer"), [(30, True), (90, True), (110, False)])

@@ -8,17 +8,18 @@ from tests.stories.acts import MESSAGES, OPEN, Step, play
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.usefixtures("swift")]
 LEAD, SECRETARY = "Carys Llewellyn", "Mair Hopkin"
-PLAN = {"title": "Respiratory plan", "words": "https://example.org/plan", "asks": "Approve it"}
+PLAN = {"title": "Respiratory plan", "words": "https://example.org/plan", "asks": "For approval"}
 
 REPORTS = (
     Step(who=LEAD, types="/quorate report", fills=PLAN, shows=("Sent to", "agenda")),
-    Step(who=SECRETARY, at=MESSAGES, sees=("asks your group to approve this", "Respiratory plan")),
-    Step(who=LEAD, types="/quorate duties", sees=("For you to do", "Programme update")),
+    Step(who=SECRETARY, at=MESSAGES, sees=("For approval, from", "Respiratory plan")),
+    Step(who=LEAD, types="/quorate duties", sees=("Your tasks", "Programme update")),
+    Step(who=LEAD, on=("Your tasks", "Programme update"), row="Programme update", taps="task.open", keeps=True),
     Step(
         who=LEAD,
-        on=("For you to do", "Programme update"),
+        at=OPEN,
         taps="report.up",
-        fills={"words": "No fault.", "asks": "Note it"},
+        fills={"words": "No fault.", "asks": "For noting"},
         shows=("Sent to",),
     ),
 )

@@ -30,7 +30,7 @@ def before_meetings(day: str, later: str) -> tuple[Step, ...]:
         Step(who=GP, types="/quorate calendar", sees=("Only visible to you",)),
         Step(who=GP, on=("Only visible to you", "calendar"), taps="feed.make", shows=("http",)),
         Step(who=GP, types="/quorate calendar", sees=("Only visible to you",)),
-        Step(who=GP, on=("Only visible to you", "calendar"), taps="feed.stop", sees=("no longer works",)),
+        Step(who=GP, on=("Only visible to you", "calendar"), taps="feed.stop", sees=("turned off",)),
         Step(who=LEAD, types="/quorate reschedule", fills=moved, sees=("Meeting rescheduled.",)),
         Step(who=LEAD, types="/quorate meeting", sees=("Ordinary meeting",)),
         Step(who=LEAD, on=("Ordinary meeting",), taps="meeting.move", fills=again, sees=("Meeting rescheduled.",)),
@@ -60,18 +60,18 @@ def at_the_partners() -> tuple[Step, ...]:
         Step(who=SECRETARY, **where, types="/quorate minutes", keeps=True, shows=("First draft",)),
         Step(who=SECRETARY, at=OPEN, taps="minutes.copy", fills=copied, shows=("Copies recorded as sent",)),
         Step(who=SECRETARY, **where, types="/quorate copies", shows=("Director of Finance",)),
-        Step(who=SECRETARY, **where, types="/quorate duties", sees=("For you to do",)),
+        Step(who=SECRETARY, **where, types="/quorate duties", sees=("Your tasks",)),
         Step(
             who=SECRETARY,
             **where,
-            on=("For you to do",),
+            on=("Your tasks",),
             taps="duty.done",
             fills={"note": "Sent."},
-            shows=("Recorded",),
+            sees=("Marked as done.",),
         ),
-        Step(who=SECRETARY, **where, types="/quorate done", shows=("What became of it?",)),
-        Step(who=SECRETARY, **where, types="/quorate duties", sees=("For you to do", "done")),
-        Step(who=SECRETARY, **where, on=("For you to do",), taps="duty.undo", sure=True, sees=("still to be done",)),
+        Step(who=SECRETARY, **where, types="/quorate done", shows=("Mark as done",)),
+        Step(who=SECRETARY, **where, types="/quorate duties", sees=("Your tasks", "done")),
+        Step(who=SECRETARY, **where, on=("Your tasks",), taps="duty.undo", sees=("Task reopened",)),
     )
 
 

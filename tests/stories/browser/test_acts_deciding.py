@@ -209,7 +209,8 @@ AFTER_THE_TIE = (
     ),
     Step(who=GP, at="general", sees=("has declined to sign",)),
     Step(who=LEAD, at="general", types="/quorate decisions", sees=("Decision log", TALK)),
-    Step(who=GP, at=HOME, taps="home.votes", shows=("Your votes",)),
+    Step(who=GP, at=HOME, taps="menu", picks="Settings", keeps=True),
+    Step(who=GP, at=OPEN, taps="home.votes", shows=("Your votes",)),
 )
 
 

@@ -224,7 +224,7 @@ AFTER_IT = (
     Step(who=GP, on=("Book the hall",), taps="action.done"),
     Step(who=GP, types="/quorate actions", sees=("There are no open actions.",)),
     Step(who=SECRETARY, types="/quorate minutes", shows=("Carried",)),
-    Step(who=GP, at=HOME, taps="home.meetings", shows=("Additional meeting",)),
+    Step(who=GP, at=HOME, taps="menu", picks="Meetings and minutes", shows=("Additional meeting",)),
     Step(who="Dr Kwame Boateng", at="pcpg", types="/quorate agenda", keeps=True, shows=("agenda",)),
     Step(
         who="Dr Kwame Boateng",

@@ -83,11 +83,14 @@ INTERESTS = (
 )
 
 LANGUAGES = (
-    Step(who=PHARMACIST, at=HOME, taps="language.cy", shows=("Yn aros amdanoch",)),
-    Step(who=PHARMACIST, at=HOME, taps="language.en", shows=("Waiting for you",)),
-    Step(who=PHARMACIST, types="/quorate notify", keeps=True, shows=("You are sent: everything",)),
-    Step(who=PHARMACIST, at=OPEN, taps="notices.digest", keeps=True, shows=("you are sent: one message a morning",)),
-    Step(who=PHARMACIST, at=OPEN, taps="notices.all", shows=("you are sent: everything",)),
+    Step(who="Carys Llewellyn", at=HOME, taps="home.admin", keeps=True, shows=("Members and officers",)),
+    Step(who="Carys Llewellyn", at=OPEN, taps="home.go", shows=("Members",)),
+    Step(who=PHARMACIST, at=HOME, taps="menu", picks="Settings", keeps=True),
+    Step(who=PHARMACIST, at=OPEN, taps="language.cy", keeps=True, shows=("Gymraeg",)),
+    Step(who=PHARMACIST, at=OPEN, taps="language.en", shows=("English",)),
+    Step(who=PHARMACIST, types="/quorate notify", keeps=True, shows=("This is your current setting",)),
+    Step(who=PHARMACIST, at=OPEN, taps="notices.digest", keeps=True, shows=("This is now your setting",)),
+    Step(who=PHARMACIST, at=OPEN, taps="notices.all", shows=("This is now your setting",)),
 )
 
 GUIDE = {"which": "Financial Guide", "words": "https://guide.example"}

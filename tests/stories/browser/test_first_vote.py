@@ -145,7 +145,7 @@ async def _register(window):
     await window.type("/quorate help")
     await window.picture("help")
     await window.go("Quorate – Home")
-    await expect(window.page.locator("#home-blocks")).to_contain_text(REF)
+    await expect(window.page.locator("#home-blocks")).to_contain_text("To do")
     await window.picture("home")
 
 
@@ -159,6 +159,6 @@ async def _small_and_dark(window, visit):
         await other.picture(f"{kind}-result")
         home = await visit("U0GP", "home", **settings)
         home.number = other.number
-        await expect(home.page.locator("#home-blocks")).to_contain_text(REF)
+        await expect(home.page.locator("#home-blocks")).to_contain_text("To do")
         await home.picture(f"{kind}-home")
         window.number = home.number

@@ -32,7 +32,7 @@ async def test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both(de
     await window.sees("Eich derbynneb")
     await window.picture("languages-receipt")
     await window.go("Home")
-    await expect(window.page.locator("#home-blocks")).to_contain_text("Read in English")
+    await expect(window.page.locator("#home-blocks")).to_contain_text("I’w wneud")
     await window.picture("languages-home")
     await window.go("cluster")
     await card.locator('[data-action-id="conflict.declare"]').click()

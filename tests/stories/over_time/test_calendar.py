@@ -56,8 +56,8 @@ def summaries(raw):
 async def test_a_member_looks_ahead_and_subscribes_and_the_address_can_be_made_anew_and_stopped(workspace):
     await workspace.slack.command(GP, CHANNEL, "/quorate calendar")
     shown = told(workspace, GP)
-    assert f"Votes close on cluster-{YEAR}-1: Wound-care clinic" in shown["text"]
-    assert "Agenda and papers go out for the meeting on" in shown["text"]
+    assert f"(cluster-{YEAR}-1)" in shown["text"]
+    assert "Agenda and papers due for" in shown["text"]
     await workspace.slack.press(GP, CHANNEL, shown["ts"], "feed.make", block_id="feed.all")
     first = link(workspace, GP)
     status, raw = await read(first)
@@ -66,8 +66,9 @@ async def test_a_member_looks_ahead_and_subscribes_and_the_address_can_be_made_a
     assert kept(workspace, first.rpartition("/")[2].removesuffix(".ics")) == []
     await workspace.slack.close(GP)
     await workspace.slack.home(GP)
-    await workspace.slack.press_view(GP, "home.calendar", home=True)
-    assert "Make my calendar address again" in page(workspace, GP)
+    await workspace.slack.press_view(GP, "menu", "home.go|settings", home=True)
+    await workspace.slack.press_view(GP, "home.calendar")
+    assert "Replace link" in page(workspace, GP)
     await workspace.slack.press_view(GP, "feed.make", block_id="feed.all")
     second = link(workspace, GP)
     assert second != first
@@ -75,7 +76,7 @@ async def test_a_member_looks_ahead_and_subscribes_and_the_address_can_be_made_a
     assert (await read(second))[0] == 200
     await workspace.slack.close(GP)
     await workspace.slack.press_view(GP, "feed.stop", block_id="feed.all")
-    await workspace.until(lambda: "The address no longer works" in page(workspace, GP), "what was stopped")
+    await workspace.until(lambda: "The link is turned off" in page(workspace, GP), "what was stopped")
     assert (await read(second))[0] == 404
 
 
@@ -117,7 +118,7 @@ async def test_the_chair_is_proposed_dates_and_calls_one_of_them(workspace):
 
 async def test_whoever_belongs_nowhere_has_no_calendar(workspace):
     answer = await workspace.slack.command(NOBODY, CHANNEL, "/quorate calendar")
-    assert "no calendar for you" in str(answer)
+    assert "you have no calendar" in str(answer)
 
 
 async def test_in_the_night_in_which_clocks_go_back_the_form_asks_which_time_is_meant(workspace):

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+from tests.views.reading import read
 
 YEAR = timedelta(days=360)
 
@@ -28,27 +29,21 @@ async def test_a_plan_is_owed_said_to_be_done_and_taken_back(workspace):
     slack = workspace.slack
     await workspace.advance(YEAR)
     shown = await listed(workspace, "U0LEAD")
-    assert "Produce the spending plan for the year" in shown["text"]
-    assert "what everybody has to do" in shown["text"]
-    assert "what everybody has to do" not in (await listed(workspace, "U0OPTOMETRY"))["text"]
+    assert "Produce the annual spending plan" in shown["text"]
+    assert "Rhydfelin Cluster" in read(shown["blocks"])
+    assert "Rhydfelin Cluster" not in read((await listed(workspace, "U0OPTOMETRY"))["blocks"])
     await slack.command("U0SECRETARY", CHANNEL, "/quorate done")
     options = slack.view("U0SECRETARY")["blocks"][0]["element"]["options"]
     plan = next(one["value"] for one in options if "spending-plan" in one["value"])
     outcome = await workspace.fill_in("U0SECRETARY", duty=plan, note="https://example.org/plan")
     assert outcome.errors == {}, outcome
-    assert "Recorded. Nobody is asked" in str(slack.view("U0SECRETARY"))
-    assert (
-        "Produce the spending plan"
-        not in (await listed(workspace, "U0LEAD"))["text"].split("what everybody has to do")[0]
-    )
-    await workspace.answer("U0LEAD", "task as done", "duty.undo")
-    await workspace.told("U0LEAD", "This was taken back")
-    assert (
-        "Produce the spending plan for the year"
-        in (await listed(workspace, "U0LEAD"))["text"].split("what everybody has to do")[0]
-    )
+    assert slack.view("U0SECRETARY") is None
+    assert "Produce the annual spending plan" not in (await listed(workspace, "U0LEAD"))["text"]
+    await workspace.answer("U0LEAD", "Marked as done by", "duty.undo")
+    await workspace.told("U0LEAD", "Task reopened")
+    assert "Produce the annual spending plan" in (await listed(workspace, "U0LEAD"))["text"]
     await slack.command("U0OPTOMETRY", CHANNEL, "/quorate done")
-    assert "Nothing here needs your word" in str(slack.view("U0OPTOMETRY"))
+    assert "You have no task to mark as done" in str(slack.view("U0OPTOMETRY"))
 
 
 async def test_what_was_missed_all_year_is_said_not_to_be_needed_at_once(workspace):
@@ -56,8 +51,8 @@ async def test_what_was_missed_all_year_is_said_not_to_be_needed_at_once(workspa
     place = slack.dm_channel(user)
     await workspace.advance(YEAR)
     await slack.command(user, place, "/quorate duties")
-    report = "Send the monthly report on the pooled funds"
-    assert f"{report} – missed 12 times, from Monday 30 November 2026" in shown(slack.dms(user)[-1])
+    report = "Send the monthly pooled fund report"
+    assert f"{report}\n⚠️ 12 overdue since 30 Nov 2026" in shown(slack.dms(user)[-1])
     await slack.command(user, place, "/quorate done")
     options = slack.view(user)["blocks"][0]["element"]["options"]
     (every,) = [one["value"] for one in options if one["text"]["text"].startswith(f"All 12: {report}")]
@@ -66,8 +61,8 @@ async def test_what_was_missed_all_year_is_said_not_to_be_needed_at_once(workspa
     outcome = await workspace.fill_in(user, duty=every, became="not-needed", note="The fund never opened")
     assert outcome.errors == {}, outcome
     await slack.command(user, place, "/quorate duties")
-    assert f"{report} – missed" not in shown(slack.dms(user)[-1])
-    await workspace.told("U0CHIEFOPERATINGOFFICER", "no longer needed in Partnership Management Group")
+    assert f"{report}\n⚠️" not in shown(slack.dms(user)[-1])
+    await workspace.told("U0CHIEFOPERATINGOFFICER", "Marked as no longer needed by")
 
 
 def own_page(workspace, user):
@@ -79,12 +74,12 @@ async def test_the_page_on_which_it_was_said_to_be_done_shows_that_at_once(works
     slack, user = workspace.slack, "U0SECRETARY"
     await workspace.advance(YEAR)
     shown = await slack.home(user)
-    found = (one for block in shown["blocks"] for one in block.get("elements", ()))
-    duty = next(one["value"] for one in found if one.get("action_id") == "duty.done")
-    await slack.press_view(user, "duty.done", duty, home=True)
+    row = next(block for block in shown["blocks"] if block.get("accessory", {}).get("action_id") == "duty.done")
+    duty = row["accessory"]["value"]
+    await slack.press_view(user, "duty.done", block_id=row["block_id"], home=True)
     outcome = await workspace.fill_in(user, note="It is on the shared drive")
     assert outcome.errors == {}, outcome
-    assert "Recorded. Nobody is asked" in str(slack.view(user))
+    await workspace.told(user, "Marked as done.")
     await workspace.until(lambda: duty not in own_page(workspace, user), "the page without it")
 
 

@@ -52,7 +52,8 @@ async def meets(room, day):
     await there(room, *NINE)
     await room.taps("LEAD", "meeting.close")
     await room.sends("LEAD", confirmed="yes", taken="done")
-    await room.taps("SECRETARY", "minutes.send", on="drafted")
+    await room.types("SECRETARY", "/quorate minutes")
+    await room.taps("SECRETARY", "minutes.send")
     await room.leaves()
 
 
@@ -100,10 +101,6 @@ async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     await room.days_go_by(date(2027, 11, 23))
     heard = {who: firsts(room, who) for who in MAX_MESSAGES}
     lines = await read_timeline(room)
-    print(
-        {who: Counter(line["kind"] for line in lines if line["to"]["id"] == f"U0{who}") for who in MAX_MESSAGES},
-        {w: t.total() for w, t in heard.items()},
-    )  # TEMP
     kinds = Counter(line["kind"] for line in lines if line["to"]["id"] == f"U0{MEMBER}")
     assert all(kinds[kind] >= len(MEETINGS) for kind in ("meeting-notice", "meeting-tomorrow", "minutes-draft"))
     assert kinds["reminder"] >= len(VOTES)

@@ -11,7 +11,7 @@ from tests.services.reminded import digests as planned
 from tests.stories.workspace import open_prepared_workspace
 
 LEAD, SECRETARY = "U0LEAD", "U0SECRETARY"
-REPORT = "Send the monthly report on the pooled funds"
+REPORT = "Send the monthly pooled fund report"
 SATURDAY = 5
 
 
@@ -38,7 +38,11 @@ async def goes_by(workspace, days, until=lambda: False):
 
 def digests(workspace, user):
     """Somebody's reminders, in the order in which they came."""
-    return [m for m in workspace.slack.dms(user) if "'home.duties'" in str(m.get("blocks"))]
+    return [
+        m
+        for m in workspace.slack.dms(user)
+        if m["text"].startswith(("Your week", "Overdue from")) or " to do\n" in m["text"][:20]
+    ]
 
 
 def about(workspace, user, what):
@@ -48,25 +52,28 @@ def about(workspace, user, what):
 async def test_reminders_come_once_a_day_and_end_with_what_is_done(workspace):
     await goes_by(workspace, 40, until=lambda: about(workspace, SECRETARY, REPORT))
     (first,) = about(workspace, SECRETARY, REPORT)
-    await workspace.slack.press(SECRETARY, workspace.slack.dm_channel(SECRETARY), first["ts"], "duty.done")
+    row = next(block["block_id"] for block in first["blocks"] if REPORT in str(block))
+    await workspace.slack.press(
+        SECRETARY, workspace.slack.dm_channel(SECRETARY), first["ts"], "duty.done", block_id=row
+    )
     outcome = await workspace.fill_in(SECRETARY, note="Sent to the partners")
     assert outcome.errors == {}
 
     def led():
-        return about(workspace, LEAD, "Waiting for")
+        return about(workspace, LEAD, "Overdue from others")
 
     await goes_by(workspace, 18)
     await goes_by(workspace, 60, until=led)
     assert led(), "what is late goes up the ladder"
-    (only,) = about(workspace, SECRETARY, REPORT)
+    (only,) = about(workspace, SECRETARY, f"{REPORT}. Due Mon 30 Nov")
     assert only["ts"] == first["ts"], "nobody is reminded of what is done"
-    assert f"Done by <@{SECRETARY}>: {REPORT}" in only["text"]
+    assert f"{REPORT}. Due Mon 30 Nov. Done." in only["text"]
     for user in (LEAD, SECRETARY, "U0GP"):
         days = [date.fromisoformat(day) for day in await planned(workspace.demo.bot, user)]
         assert days or user == "U0GP", user
         assert len(digests(workspace, user)) <= len(days), "one a day"
         assert not any(day.weekday() >= SATURDAY for day in days)
-    assert about(workspace, SECRETARY, "Send out the agenda and papers")
+    assert about(workspace, SECRETARY, " papers. Due")
 
 
 async def test_what_could_not_be_sent_in_the_day_wakes_nobody_and_comes_the_next_morning(workspace):

@@ -21,14 +21,14 @@ from tests.stories.years import START
 TIMEOUT_SECONDS = 1800.0
 MORNING, EVENING = time(8), time(20)
 BY_THE_CLOCK = {"somebody-owes-it", "its-time-came"}
-RUNGS = {"owner": 3, "chair": 1, "secretariat": 1}
-"""How often the ladder that the three bodies have tells one person of one duty."""
+MAX_BEFORE = 8
+"""A task is in up to two early reminders, and in each digest of its last week."""
 
 DUE = re.compile(r"due (\d{4}-\d\d-\d\d)")
-AGAIN = timedelta(days=8)
-"""What is late is said again after two weeks; a holiday puts one of two reminders off by at most six days."""
-WORKING = 6
-"""Days within which a working day comes, whatever holidays lie between."""
+AGAIN = timedelta(days=3)
+"""What is overdue is in weekly lists, which holidays can bring closer. A signature is chased every three days."""
+WORKING = 11
+"""Days within which the next weekly list comes, whatever holidays lie between."""
 
 
 @pytest.fixture
@@ -90,7 +90,7 @@ def nobody_is_pestered(workspace, lines):
 
 
 def each_rung_is_told_once(workspace, lines):
-    """To one person one duty as often as its ladder has rungs for them, what is late then every two weeks, and no more.
+    """To one person one duty only a few times before it is due, and at most weekly afterwards.
 
     Each message goes out but once.
     """
@@ -100,7 +100,7 @@ def each_rung_is_told_once(workspace, lines):
             days[line["to"]["id"], key].append((told(workspace, line).date(), DUE.search(said).group(1)))
     for (person, key), heard in days.items():
         late = [day for day, due in heard if day.isoformat() > due]
-        assert len(heard) - len(late) <= RUNGS[key.partition(" ")[0]], (person, key)
+        assert len(heard) - len(late) <= (MAX_BEFORE if key.startswith("owner") else 0), (person, key)
         assert all(after - before >= AGAIN for before, after in pairwise(late)), (person, key)
     assert set(Counter(line["why"]["parcel"] for line in lines).values()) == {1}
 
