@@ -130,7 +130,7 @@ async def _close(workspace):
     assert "Alun Griffiths to sign by" in result["text"]
     await workspace.tap("U0GP", "decision.explain")
     explained = str(workspace.slack.view("U0GP"))
-    for words in ("3.2.4", "3.1.1", "3.2.7", "9 of 11"):
+    for words in ("3.2.4", "3.1.1", "3.2.7", "75% of 11 is 8.25, so 9 were needed"):
         assert words in explained, words
     assert "vote.for" not in workspace.slack.actions(workspace.card())
 
@@ -145,7 +145,7 @@ async def _sign_and_ratify(workspace):
     await workspace.slack.press(
         "U0SIGNATORY", workspace.slack.dm_channel("U0SIGNATORY"), message["ts"], "signature.sign"
     )
-    await workspace.said("signed")
+    await workspace.said("Signed by Alun Griffiths")
     told = await workspace.told("U0GP", "Carried, not yet final")
     await workspace.until(
         lambda: all("to sign by" not in m["text"] for m in workspace.slack.dms("U0GP") if m["ts"] == told["ts"]),
