@@ -11,6 +11,7 @@ from bot.services.record.disputes import Dispute
 from bot.services.record.signatories import Naming
 from bot.text import words
 from bot.views.decisions.card import card
+from bot.views.decisions.hindrances import objections
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.register import register
 from bot.views.decisions.result import result
@@ -125,7 +126,7 @@ def test_whoever_objected_after_the_close_can_withdraw_it_until_the_matter_is_op
     assert offered(vote)[1]
     assert not offered(vote, again="cluster-2026-9")[1]
     text, again = offered(dataclasses.replace(vote, withdrawn_at=b.CLOSES))
-    assert ("You have withdrawn your objection." in text, again) == (True, False)
+    assert ("You withdrew your objection" in text, again) == (True, False)
 
 
 def test_after_a_signature_was_declined_none_is_asked_for_either():

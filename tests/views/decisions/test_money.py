@@ -28,8 +28,8 @@ WHY = "The hub charges rent."
 SAID = {"money": b.money_said(words=WHY), "opened_as": "ordinary"}
 HIDDEN = {"decision_class": "ordinary", "opened_as": "ordinary", "class_title": "Ordinary", "amount_pence": None}
 TOLD = (
-    "@U0DENTAL (Dental Collaborative Lead) says so: “The hub charges rent.” So it is decided as “Financial”, not as "
-    "“Ordinary” (clause 3.2.4)."
+    "@U0DENTAL (Dental Collaborative Lead) says this involves spending: “The hub charges rent.” "
+    "Its type is now Financial instead of Ordinary (clause 3.2.4)."
 )
 
 
@@ -93,7 +93,7 @@ def test_the_form_says_what_follows_and_is_none_where_nothing_would():
     view = statement_forms.money(b.opened(reader=b.reader(), **HIDDEN), SAY)
     check_view(view, kind="modal")
     shown = "\n".join(read(view["blocks"]))
-    assert "commits money, it needs: three quarters of the members, and" in shown
+    assert "Spending needs three quarters of the members, and" in shown
     assert "(clause 3.2.4)" in shown
     assert view["callback_id"] == "money.say"
     view = statement_forms.money(b.opened(reader=b.reader()), SAY)
@@ -102,12 +102,11 @@ def test_the_form_says_what_follows_and_is_none_where_nothing_would():
     )
 
 
-def test_the_card_says_who_said_so_and_the_page_why_and_by_which_clause():
+def test_the_pages_say_who_said_so_and_why_and_by_which_clause():
     brief = b.opened(**SAID)
-    assert "@U0DENTAL says that this commits money." in read(card(brief, SAY).blocks)
     for page in (pages.needed(brief, SAY), pages.explanation(b.closed(**SAID), SAY)):
         assert TOLD in "\n".join(read(page["blocks"])).replace("\n", " ")
-    assert "commits money" not in card(b.opened(), SAY).text
+    assert "involves spending:" not in " ".join(read(pages.needed(b.opened(), SAY)["blocks"]))
 
 
 def test_the_explanation_says_so_too():
@@ -155,7 +154,7 @@ def test_a_word_on_money_that_was_taken_back_still_stands_on_the_pages():
         told = f"{member} says this involves spending: “{WHY}” {after}"
         assert told in " ".join(read(pages.explanation(b.closed(money=money), SAY)["blocks"])).replace("\n", " ")
         open_still = pages.needed(b.opened(**HIDDEN, money=money), SAY)
-        assert f"On money: {told}" in " ".join(read(open_still["blocks"])).replace("\n", " ")
+        assert f"Spending queried {told}" in " ".join(read(open_still["blocks"])).replace("\n", " ")
 
 
 @pytest.mark.parametrize("language", ["en", "cy"])
@@ -190,7 +189,7 @@ def test_what_whoever_presides_rules_is_told_as_a_ruling_and_the_form_shows_what
     presides = MoneyBrief(word=first, takes_back=frozenset({"U0LEAD"}))
     form = statement_forms.money_back(b.opened(**{**SAID, "money": presides}, reader=b.reader("lead")), SAY)
     check_view(form, kind="modal")
-    assert f"commits money: “{WHY}” You are ruling" in "\n".join(read(form["blocks"]))
+    assert f"says this involves spending:\n> {WHY}" in "\n".join(read(form["blocks"]))
 
 
 @pytest.mark.parametrize("moved", [True, False])
