@@ -75,9 +75,9 @@ def own_file(tmp_path, **changes):
 @pytest.mark.parametrize(
     ("old", "new", "line", "said"),
     [
-        ("C0ALLOTMENTS", '"#allotments"', 5, "must be the channel's id, such as C0123ABCD"),
+        ("C0ALLOTMENTS", '"#allotments"', 5, "must be a channel ID, such as C0123ABCD"),
         ("U0SECRETARY", "Mair Hopkin", 9, "must be a member ID, such as U0123ABCD"),
-        ("[U0SECRETARY]", "[Mair]", 15, "must be a member's id"),
+        ("[U0SECRETARY]", "[Mair]", 15, "must be a member ID"),
         ('"2027-01-14T19:00"', "next Thursday", 17, "must be a date and time, such as 2027-01-14T19:00"),
         ("channel: C0ALLOTMENTS", "channel: C0ALLOTMENTS\n    language: Cymraeg", 6, "did you mean 'cy'?"),
         ("terms: ", "terms: Cluster #", 6, "did you mean 'cluster'?"),
