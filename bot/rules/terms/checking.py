@@ -234,7 +234,7 @@ def _channels(form: TermsForm) -> Iterator[Problem]:
     for channel, one in form.channels.items():
         path: Path = ("channels", channel.value)
         said = (name for name in ("discussion", "amended") if getattr(one, name) and channel is not Channel.REMOTE)
-        yield from (Problem((*path, name), "may stand only under channels.remote") for name in said)
+        yield from (Problem((*path, name), "is allowed only under channels.remote") for name in said)
         if one.allowed:
             if not one.opened_by:
                 yield Problem(path, "must say who can start a decision")
@@ -258,13 +258,13 @@ def putting_problems(form: TermsForm) -> Iterator[Problem]:
         others = [one.id for one in form.classes if one is not kind]
         if (first := kind.only_after) is not None and first not in others:
             yield Problem(
-                ("classes", index, "only_after"), "is no other class of decisions", first, near(first, others)
+                ("classes", index, "only_after"), "is not another class of decision", first, near(first, others)
             )
     yield from _kinds(form, ("meetings", "missed_kinds"), form.meetings.missed_kinds)
     for name, one in form.meetings.kinds.items():
         least = one.hours / 24 if one.hours else one.days if one.days is not None else (one.notice or 0) + 1
         if one.at_most_days is not None and one.at_most_days < least:
-            yield Problem(("meetings", "kinds", name, "at_most_days"), "is less than the notice that is needed")
+            yield Problem(("meetings", "kinds", name, "at_most_days"), "is less than the notice needed")
 
 
 def _kinds(form: TermsForm, path: Path, names: tuple[str, ...]) -> Iterator[Problem]:

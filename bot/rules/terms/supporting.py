@@ -53,9 +53,9 @@ def support_problems(form: TermsForm) -> Iterator[Problem]:
     for _, path, rule in support_rules(form):
         yield from _counted((*path, "rule"), rule.rule)
         if path[1:] == (Channel.URGENT, "seconded"):
-            yield Problem(path, "cannot stand where one person decides alone")
+            yield Problem(path, "cannot be used for a chair’s action")
         if path[-1] == "stopped" and path[1] != Channel.REMOTE:
-            yield Problem(path, "may stand only under channels.remote")
+            yield Problem(path, "is allowed only under channels.remote")
     asked = form.meetings.on_request
     if asked is not None and asked.kind not in form.meetings.kinds:
         known = form.meetings.kinds
