@@ -11,7 +11,6 @@ from bot.services.record.disputes import Dispute
 from bot.services.record.signatories import Naming
 from bot.text import words
 from bot.views.decisions.card import card
-from bot.views.decisions.hindrances import objections
 from bot.views.decisions.one_line import put_line
 from bot.views.decisions.register import register
 from bot.views.decisions.result import result
