@@ -14,7 +14,7 @@ from tests.gallery.screens import Screen, from_view
 from tests.stories.workspace import CHANNEL, Workspace, open_prepared_workspace
 from tests.views.reading import buttons
 
-MEMBER, CHAIR, SECRETARY, DEPUTY, OUTSIDER = "U0DENTAL", "U0LEAD", "U0SECRETARY", "U0ALTERNATE1", "U0STRANGER"
+MEMBER, CHAIR, SECRETARY, DEPUTY, OUTSIDER = "U0DENTAL", "U0LEAD", "U0SECRETARY", "U0ALTERNATE1", "U0ALTERNATE2"
 ROLES = {MEMBER: "member", CHAIR: "Chair", SECRETARY: "secretary", DEPUTY: "deputy", OUTSIDER: "no committee"}
 COMMANDS = (
     *(verb for verbs in GROUPS.values() for verb in verbs if verb not in {*UNLISTED, "move"}),
@@ -22,7 +22,7 @@ COMMANDS = (
     "xyz",
 )
 MEMBERS_COMMANDS = ("help", "vote", "declare", "away", "meetings", "decisions", "todo", "status", "explain", "new")
-VOTERS = ("U0PHARMACY", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH")
+VOTERS = ("U0PHARMACY", DEPUTY, "U0DEVELOPMENTMANAGER", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH")
 
 
 class Tour:
@@ -82,6 +82,11 @@ class Tour:
     async def run(self) -> None:
         await self.look_around("vote open", all_commands=True)
         await self.type(OUTSIDER, "help")
+        await self.workspace.tap("U0OPTOMETRY", "away.open")
+        assert not (await self.slack.submit("U0OPTOMETRY", {"person": DEPUTY})).errors
+        await self.collect_messages("deputy asked")
+        await self.workspace.answer(DEPUTY, "Can you deputise", "alternate.accept")
+        await self.visit_home(DEPUTY, "deputising")
         await self.workspace.tap(MEMBER, "conflict.declare")
         assert not (await self.slack.submit(MEMBER, {"kind": "financial", "nature": "I let the room."})).errors
         for voter in (*VOTERS, OUTSIDER):

@@ -128,6 +128,7 @@ WAYS_IN = {
     "acting.name BODY": ("period", "deputy"),
     "acting.proxy BODY": ("period", "proxy"),
     "meeting.share-view MEETING": ("meeting", "none"),
+    "/away": ("vote", "deputy"),
     "/alternate": ("period", "deputy"),
     "/deputy": ("period", "deputy"),
     "/proxy": ("period", "proxy"),

@@ -16,7 +16,7 @@ async def type_command(demo, user, command):
 
 
 async def test_help_depends_on_the_role(demo):
-    for user, count in (("U0STRANGER", 1), ("U0FINANCE", 6), (MEMBER, 6), (CHAIR, 9), ("U0SECRETARY", 9)):
+    for user, count in (("U0ALTERNATE2", 1), ("U0FINANCE", 6), (MEMBER, 6), (CHAIR, 9), ("U0SECRETARY", 9)):
         assert (await type_command(demo, user, ""))["text"].count("/quorate") == count, user
 
 

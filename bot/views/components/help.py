@@ -5,8 +5,9 @@ from __future__ import annotations
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
+from bot.rules.parsing.commands import COMMAND_BY_PHRASE
 from bot.services.people.in_body import Standing
-from bot.text import body_words, own
+from bot.text import own
 from bot.text.welsh import WELSH
 from bot.views.components.blocks import Block, Message, actions, button, markup, message, section
 
@@ -163,7 +164,7 @@ _HEADINGS = dict.fromkeys(("stand-in", "declare"), "help-group-vote")
 def called_otherwise(typed: str, rest: str, verbs: Iterable[str], words: Words) -> tuple[str, str] | None:
     """Return the command and argument meant by a synonym or by the name of a page on Home, or None."""
     whole, keys = f"{typed} {rest}".strip().lower(), {f"go-{verb}": verb for verb in verbs}
-    labels = {words.say(key, **body_words(None)).lower(): verb for key, verb in keys.items() if words.has(key)}
+    labels = COMMAND_BY_PHRASE | {words.say(key).lower(): verb for key, verb in keys.items() if words.has(key)}
     if whole in labels:
         return labels[whole], ""
     return (MEANT[typed], rest) if typed in MEANT else None
