@@ -101,8 +101,8 @@ async def test_whoever_submitted_cannot_activate_and_the_second_person_can_send_
     await slack.press_view("U0LEAD", "task.open", block_id=row["block_id"], home=True)
     await slack.press_view("U0LEAD", "setup.return")
     assert "Approve the rules for Blaenau" not in str((await slack.home("U0LEAD"))["blocks"])
-    assert "Go on with it" in str((await slack.home(user))["blocks"])
-    await workspace.told(user, "has sent Blaenau Cluster back to you")
+    assert "setup.resume" in str((await slack.home(user))["blocks"])
+    await workspace.told(user, "asked for changes to the rules for Blaenau Cluster")
     await workspace.told("U0LEAD", "has sent it back")
 
 

@@ -34,7 +34,7 @@ async def needs_and_priorities_are_looked_at(room):
 @clause("3.3.4")
 async def financial_performance_is_reported(room):
     """Every three months the Lead owes the planning group a review of financial performance, with what causes concern."""
-    await _reminded(room, "LEAD", "Review of financial performance, reported to the PCPG", "3.3.4")
+    await _reminded(room, "LEAD", "Financial review for the PCPG", "3.3.4")
 
 
 @clause("2.2")

@@ -42,7 +42,7 @@ async def the_draft_goes_to_every_member(room):
 async def each_meeting_is_reported(room):
     """A report of each meeting to the sub-group of the Health Board is due two weeks after it. The secretariat is reminded until it is done."""
     await room.wakes_on(date(2026, 12, 29))
-    report = "Report of the meeting to the sub-group of the Health Board"
+    report = "Meeting report for the Health Board sub-group"
     await room.reminded("SECRETARY", report, date(2026, 12, 31), "7")
 
 

@@ -26,7 +26,7 @@ async def the_pooled_fund_is_reported_every_month(room):
     """Whoever reports on the pooled funds is reminded every month. The report is recorded with a link to it, which every member gets."""
     owed = await room.types("SECRETARY", "/quorate duties")
     assert "Send the monthly pooled fund report\nDue Mon 30 Nov" in owed
-    assert "Report of the Pooled Fund Manager, before the group meets" in owed
+    assert "Pooled Fund Manager's report for the meeting" in owed
     await room.types("SECRETARY", "/quorate done")
     report = room.choice("SECRETARY", "30 Nov: Send the monthly pooled fund report")
     await room.sends("SECRETARY", duty=report, note="https://example.org/month-7")
