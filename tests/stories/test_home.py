@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.delivery import outbox as delivery
+from tests.clauses.cluster.held import NINE
 from tests.stories.workspace import open_prepared_workspace, shown
 from tests.views.reading import buttons, read
 
@@ -31,7 +32,7 @@ def window(workspace, user):
 
 async def press_row(workspace, user, words):
     blocks = (await workspace.slack.home(user))["blocks"]
-    assert words in read(blocks), read(blocks)
+    assert words in read(blocks), "\n".join(read(blocks))
     row = next(block for block in blocks if words in read([block]))
     await workspace.slack.press_view(user, row["accessory"]["action_id"], block_id=row["block_id"], home=True)
 
@@ -72,9 +73,11 @@ async def test_admin_leads_to_each_of_its_pages_and_is_only_for_officers(workspa
     assert read(admin) == [
         "Members and officers", "Terms of reference", "Budgets", "Reports", "Publishing", "Import and erase",
     ]  # fmt: skip
-    titles = [
-        await choose(workspace, LEAD, row, command, home=False) for row in admin[:6] for command in buttons([row])
-    ]
+    titles = []
+    for index, command in ((index, command) for index in range(6) for command in buttons([admin[index]])):
+        titles.append(await choose(workspace, LEAD, slack.view(LEAD)["blocks"][index], command, home=False))
+        if slack.view(LEAD) is None:  # The page took the place of Admin.
+            await slack.press_view(LEAD, "home.admin", home=True)
     assert len(set(titles)) == len(titles) == 12
     assert "Admin" not in titles
     await slack.command(MEMBER, slack.dm_channel(MEMBER), "/quorate admin")
@@ -106,10 +109,10 @@ async def test_a_vote_is_cast_from_the_list_and_moves_to_open_votes(workspace):
 
 async def test_the_secretary_reminds_the_signatory_once_and_they_sign_from_the_reminder(workspace):
     slack = workspace.slack
-    for user in (LEAD, MEMBER, "U0AHP", "U0OPTOMETRY", "U0THIRDSECTOR"):
+    for user in (f"U0{name}" for name in NINE):
         await workspace.tap(user, "vote.for")
     closes = next(at for moment, at in (await workspace.moments()).items() if moment.endswith(":close"))
-    for days in (0, 9):
+    for days in (0, 10):
         await workspace.move(
             to=(datetime.fromisoformat(closes) + timedelta(days=days, minutes=1)).isoformat(), settle=True
         )

@@ -243,6 +243,8 @@ def _told_elsewhere(tx: Transaction, owed: Duty, rung: Rung) -> bool:
         return True
     if owed.name in ASKED_ONCE and rung.kind is RungKind.SECRETARIAT:
         return True
+    if owed.name == "ratification" and rung.on <= owed.on:  # It has its own notice, and a prompt at the meeting.
+        return True
     if owed.name in _ASKED_YEARLY:
         return rung.kind is RungKind.CHAIR or rung.on > owed.on + LONG_LATE
     return owed.name in ASKED_APART and rung.kind is RungKind.OWNER

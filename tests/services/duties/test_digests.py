@@ -35,7 +35,7 @@ async def test_what_is_collected_after_the_digest_has_gone_stands_in_the_next_on
     either.now = london(12, 9, 9)
     second = await give(either, GP, body=other, ident="B1", due=THURSDAY)
     assert await either.do(enter_reminders, EnterReminders, "", "", body=other, since=since) > 0
-    assert await entered(either, first) == [EVE]
+    assert await entered(either, first) == [EVE, (GP, "owner", day(10))]
     assert await entered(either, second) == [(GP, "owner", day(10))]
     assert list(await digests(either, GP)) == ["2026-12-09", "2026-12-10"]
 

@@ -173,7 +173,7 @@ async def test_once_the_meeting_is_there_its_own_message_asks_what_it_ratified_a
     (meeting,) = await either.look(lambda tx: tx.meetings(either.body))
     lead, key = PEOPLE["lead"], f"ratification:{decision}:{meeting.id}"
     await goes_to(either, MEETING - A_SECOND)
-    assert len(await told_in(either, lead, MEETING.date(), key)) == 1
+    assert await told_in(either, lead, MEETING.date(), key) == []
     assert await either.parcels("ratification-prompt") == []
     await goes_to(either, MEETING)
     assert [one["to"] for one in await either.parcels("ratification-prompt")].count(lead) == 1

@@ -25,6 +25,8 @@ from tests.services.world import DEADLINE, FILL, PEOPLE, SECRETARY, World, terms
 
 GP, LEADING = PEOPLE["gp"], PEOPLE["lead"]
 EVE = (GP, "owner", day(15))
+WITH_OTHER_TASKS = {LEADING, PEOPLE["development-manager"]}
+"""Their digests for other tasks also list an open vote."""
 CHAIR, OFFICE = (LEADING, "chair", day(21)), (SECRETARY, "secretariat", day(21))
 
 
@@ -166,7 +168,7 @@ async def test_a_vote_is_reminded_of_when_its_channel_says_and_in_no_digest_besi
     await goes_to(world, DEADLINE + timedelta(days=5))
     assert len(await world.reminders()) == len(PEOPLE) - 1
     assert len(await world.parcels("proxy-reminder")) == 1
-    assert {who for _, who, _, _ in await rung_by_rung(world, "vote")} <= {LEADING}, "only in the weekly list"
+    assert {who for _, who, _, _ in await rung_by_rung(world, "vote")} <= WITH_OTHER_TASKS
 
 
 async def test_where_the_channel_says_nothing_a_vote_goes_up_the_ladder(world):
@@ -178,7 +180,7 @@ async def test_where_the_channel_says_nothing_a_vote_goes_up_the_ladder(world):
     await goes_to(world, DEADLINE + timedelta(days=5))
     assert await world.reminders() == []
     found = await rung_by_rung(world, "vote:")
-    assert {day for _, who, _, day in found if who != LEADING} == {date(2026, 11, 30)}
+    assert {day for _, who, _, day in found if who not in WITH_OTHER_TASKS} == {date(2026, 11, 30)}
     assert {who for _, who, _, _ in found} == set(PEOPLE.values()) - {GP}
     assert {kind for _, _, kind, _ in found} == {RungKind.OWNER}
 
