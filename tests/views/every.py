@@ -95,6 +95,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "matter-marked": {"title": own, "calls": "risk", "by": "U0LEAD", "body": own},
         "file": {"what": own, "body_name": own, "links": [["minutes.docx", "https://example.org/file"]]},
         "record-restored": {"body": "B1", "body_name": own, "since": "2026-12-03T14:00:00+00:00", "missing": 7},
+        "terms-coming": {"body_name": own, "holds_from": "2027-01-04T00:00:00+00:00", "agreed": own},
         "files-barred": {"body_name": own, "why": "missing_scope"},
         "report-came": {
             "from": own,
