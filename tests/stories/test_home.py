@@ -74,7 +74,7 @@ async def test_admin_leads_to_each_of_its_pages_and_is_only_for_officers(workspa
         "Members and officers", "Terms of reference", "Budgets", "Reports", "Publishing", "Import and erase",
     ]  # fmt: skip
     titles = []
-    for index, command in ((index, command) for index in range(6) for command in buttons([admin[index]])):
+    for index, command in ((row, choice) for row in range(6) for choice in buttons([admin[row]])):
         titles.append(await choose(workspace, LEAD, slack.view(LEAD)["blocks"][index], command, home=False))
         if slack.view(LEAD) is None:  # The page took the place of Admin.
             await slack.press_view(LEAD, "home.admin", home=True)

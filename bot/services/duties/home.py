@@ -180,7 +180,7 @@ def _load_tab(tx: Transaction, person: str, now: datetime, *, use_cache: bool) -
     open_votes = list_open_votes(tx, roles, tasks)
     read_decisions(tx, [*open_votes, *filter(None, [first_vote])])
     briefs = tuple(brief_of(tx, decision, person, now, reckon=False) for decision in open_votes)
-    vote = first_vote and brief_of(tx, first_vote, person, now, reckon=False, names=True)
+    vote = brief_of(tx, first_vote, person, now, reckon=False, names=True) if first_vote else None
     people = [owner for line in overdue[:MAX_OVERDUE] for owner in line.owed.owners]
     people += [cover.member for role in roles for cover in role.deputises]
     return HomeBrief(
