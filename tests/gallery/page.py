@@ -7,7 +7,7 @@ from html import escape
 from itertools import groupby
 
 from tests.gallery.screens import Screen
-from tests.views.reading import read
+from tests.views.reading import read, read_span
 
 HEADINGS = {"home": "Home", "message": "Messages", "modal": "Forms and pages", "answer": "Answers to commands"}
 STYLE = """
@@ -67,7 +67,7 @@ def _render_rich_text(part: dict) -> str:
     if part["type"] == "rich_text_list":
         return f"<ul>{''.join(f'<li>{_render_rich_text(item)}' for item in part['elements'])}</ul>"
     spans = (
-        (escape(span.get("text") or f"@{span.get('user_id')}"), span.get("style", {})) for span in part["elements"]
+        (escape(read_span(span)), span.get("style", {})) for span in part["elements"]
     )
     text = "".join(f"<b>{words}</b>" if style.get("bold") else words for words, style in spans)
     tag = "blockquote" if part["type"] == "rich_text_quote" else "p"

@@ -59,7 +59,11 @@ def _part(part) -> list[str]:
 
 
 def _inline(part) -> str:
-    return "".join(f"@{one['user_id']}" if one["type"] == "user" else one["text"] for one in part["elements"])
+    return "".join(map(read_span, part["elements"]))
+
+
+def read_span(span) -> str:
+    return f"@{span['user_id']}" if span["type"] == "user" else span.get("text") or span.get("fallback") or span["url"]
 
 
 def _question(block) -> list[str]:
