@@ -13,7 +13,7 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.meeting_hours import TAKEN_DOWN
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, called
-from tests.services.reminded import entered, goes_to, london, told
+from tests.services.reminded import entered, goes_to, london
 from tests.services.world import MEETING, PEOPLE, SECRETARY
 
 LEAD = PEOPLE["lead"]
@@ -37,14 +37,14 @@ async def test_after_its_day_only_one_thing_is_owed_the_answer_whether_it_was_he
 
 
 @pytest.mark.e2e
-async def test_whoever_presides_is_asked_once_and_nobody_else(world):
+async def test_no_one_is_reminded_of_a_meeting_that_is_over_and_home_asks_the_chair(world):
     meeting = await called(world)
     await goes_to(world, london(3, 1, year=2027))
     heard = await entered(world, f"begin:{meeting}")
-    assert heard == [(LEAD, "owner", date(2026, 12, 3)), (LEAD, "chair", date(2026, 12, 4))]
+    assert heard == [(LEAD, "owner", date(2026, 12, 3))]
     assert await entered(world, f"minutes:{meeting}") == []
-    (line,) = await told(world, LEAD, date(2026, 12, 4), f"begin:{meeting}")
-    assert (line.owed.name, line.yours) == ("held", True)
+    held = (await about(world, meeting))["held"]
+    assert held.owners == (LEAD,)
 
 
 async def test_a_meeting_of_which_only_the_day_was_known_is_begun_or_asked_about_too(world):
@@ -84,15 +84,13 @@ async def test_once_it_is_too_late_to_note_it_here_somebody_says_what_became_of_
         assert await about(world, meeting) == {}
 
 
-async def test_papers_that_never_went_out_are_missed_once_the_meeting_was_held(world):
+async def test_the_task_of_sending_papers_ends_with_its_meeting(world):
     meeting = await called(world)
+    assert "papers" in await about(world, meeting)
     world.now = HELD
     await world.do(begin, Begin, LEAD, meeting=meeting)
     assert "papers" not in await about(world, meeting)
     await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True, log="")
-    papers = (await about(world, meeting))["papers"]
-    assert (papers.act, papers.owners, papers.due < world.now) == ("duty-done", (SECRETARY,), True)
-    await world.do(say_duty_done, SayDutyDone, SECRETARY, body=world.body, duty=papers.key, note="Sent by post")
     assert "papers" not in await about(world, meeting)
 
 
