@@ -59,3 +59,8 @@ def test_a_bilingual_message_pairs_its_menu_and_keeps_the_small_print_last():
     ).blocks
     assert row["elements"][0]["options"][0]["text"]["text"] == "Manylion / Details"
     assert [block["elements"][0]["text"] for block in (welsh, english)] == ["Cynnig", "Proposal"]
+
+
+def test_each_row_of_buttons_stays_below_its_entry_in_a_list():
+    blocks = [block for name in "ab" for block in (section(name), actions(name, button("open", "Open", name)))]
+    assert message(["List"], blocks).blocks == blocks

@@ -144,7 +144,7 @@ def _list_unfinished(
             if state not in (SittingState.CALLED, SittingState.SITTING):
                 continue
             if meeting.id in runs or day_of(meeting.held_at, zone) >= day_of(now, zone):
-                yield meeting, role, state is SittingState.SITTING or meeting.held_at <= now
+                yield meeting, role, state is SittingState.SITTING
 
 
 def list_open_votes(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[DutyLine]) -> tuple[Decision, ...]:

@@ -299,7 +299,7 @@ review-own-number = { $question } { $value } (yn ôl y cymal: { $meant })
 review-cut = Mae’r gweddill yn rhy hir i Slack ei ddangos.
 setup-submitted = Wedi’i anfon i’w gymeradwyo.
     .next = Cewch neges pan fydd { $who } yn ymateb.
-parent-now = Mae adroddiadau bellach yn mynd at y pwyllgor hwn: { $name }.
+parent-now = Rhiant-bwyllgor: { $name }
 
 ## The list of rules
 

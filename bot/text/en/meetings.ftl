@@ -204,7 +204,7 @@ report-never = Not done yet: { $report }{ $cited }.
 ## Guests
 
 button-invite = Invite guest
-invite-intro = Guests can speak, but not vote or count towards the quorum.
+invite-intro = Guests don’t vote or count towards the quorum.
 invite-item = Invited for
 invite-whole = The whole meeting
 invite-person = Guest

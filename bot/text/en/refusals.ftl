@@ -48,7 +48,7 @@ finding-nothing-closed-here = No vote has closed here yet
 ## Voting
 
 finding-no-seat = You’re not a member of this committee
-    .next = If you should be, tell the secretary.
+    .next = If you should be a member, tell the secretary.
     .vote = Only members can vote
 finding-not-entitled = Only voting members can do this
     .next = To deputise for a member, ask them to choose “I’m away”.

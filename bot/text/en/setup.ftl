@@ -45,7 +45,7 @@ setup-agreed = Who agreed it, and when?
 
 ## Step 2: the rules
 
-setup-own-intro = Paste your YAML file. Split it between lines if it’s over 3,000 characters.
+setup-own-intro = Paste your YAML file, in parts of up to 3,000 characters.
 setup-own = Part { $number }
 setup-blanks-intro = Complete the details that your terms of reference leave open.
 setup-numbers = Calculated numbers
@@ -204,7 +204,7 @@ asked-case-conflict = { $who } has a conflict of interest and does not vote
 
 ## Step 3: membership
 
-setup-people-intro = Paste your membership list, or choose someone for each role. Leave vacancies blank.
+setup-people-intro = Paste your membership list, or choose people below. Leave vacancies blank.
 setup-roster = Membership list
     .hint = Paste roles and names from Excel, Word or an email. The list overrides anything chosen below.
 setup-file = Or upload the list
@@ -235,7 +235,7 @@ button-setup-list = Edit list
 
 ## Steps 4 and 5: officers and dates
 
-setup-officers-intro = The { CAP($chair) } and secretary must be different people. One approves the other’s set-up.
+setup-officers-intro = The { CAP($chair) } and secretary must differ, because one approves the set-up.
 setup-officers = { CAP($office) }
 setup-outside = { CAP($office) } outside this workspace
     .hint = One per line: Name <name@example.org>
@@ -314,7 +314,7 @@ review-own-number = { $question } { $value } (the clause works out at { $meant }
 review-cut = The rest is too long for Slack to show.
 setup-submitted = Sent for approval.
     .next = You’ll get a message when { $who } responds.
-parent-now = Reports now go to { $name }.
+parent-now = Parent committee: { $name }
 
 ## The list of rules
 
@@ -602,7 +602,7 @@ terms-part-organisations = member organisations
 terms-part-supports = support needed for a request
 terms-part-ladder = the timing of reminders
 terms-part-weights = the weighting of votes
-terms-offer-what = Nothing changes until you choose a date and a second person approves. Past decisions are not affected.
+terms-offer-what = Nothing changes until you choose a date and someone else approves. Past decisions stand.
 button-terms-offer = Review changes
 
 ## Reading the rules

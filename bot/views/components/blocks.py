@@ -51,15 +51,17 @@ class Message:
 def message(lines: Sequence[str], blocks: Sequence[Block], *, rest: str = "", footer: str = "") -> Message:
     """A message whose top-level text is `lines`; what exceeds Slack's limits gives way to the sentence `rest`.
 
-    Buttons are never what gives way: they stand last, and the blocks before them are shortened. `footer` is the
-    small print below the buttons.
+    Buttons are never dropped: they go last, and the blocks before them are shortened. In a list that fits, each row
+    stays below its own entry. `footer` is the small print below the buttons.
     """
     buttons = [block for block in blocks if block["type"] == "actions"]
-    buttons += [{**context(footer), "block_id": FOOTER}] if footer else []
+    small_print = [{**context(footer), "block_id": FOOTER}] if footer else []
     said = [block for block in blocks if block["type"] != "actions"]
-    room = TEXT_IN_MESSAGE - sum(map(weight, buttons))
-    kept = fitted(said, BLOCKS_IN_MESSAGE - len(buttons), room, rest)
-    return Message(top_text(lines), [*kept, *buttons])
+    room = TEXT_IN_MESSAGE - sum(map(weight, (*buttons, *small_print)))
+    kept = fitted(said, BLOCKS_IN_MESSAGE - len(buttons) - len(small_print), room, rest)
+    is_list = len(buttons) > 1 and blocks[-1]["type"] == "actions"
+    ordered = blocks if is_list and kept == said else [*kept, *buttons]
+    return Message(top_text(lines), [*ordered, *small_print])
 
 
 def fitted(blocks: Sequence[Block], most: int, room: int, rest: str) -> list[Block]:

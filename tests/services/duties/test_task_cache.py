@@ -8,6 +8,7 @@ import pytest
 
 from bot.services.duties import task_cache
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.meetings.beginning import Begin, begin
 from tests.services.meeting_world import HELD, called
 from tests.services.reminded import done, give
 from tests.services.world import DEADLINE, PEOPLE, SECRETARY
@@ -77,9 +78,11 @@ async def test_a_meeting_becomes_the_first_task_an_hour_before_it_starts(world):
     for ahead, is_now, has_started in (
         (timedelta(minutes=61), False, False),
         (timedelta(hours=1), True, False),
-        (timedelta(), True, True),
+        (timedelta(), True, False),
     ):
         world.now = HELD - ahead
         for person in (GP, SECRETARY):
             (row,) = [row for row in (await load(world, person)).meetings if row.meeting.id == meeting]
             assert (row.is_now, row.has_started, row.can_run) == (is_now, has_started, person == SECRETARY)
+    await world.do(begin, Begin, PEOPLE["lead"], meeting=meeting)
+    assert (await load(world, GP)).meetings[0].has_started

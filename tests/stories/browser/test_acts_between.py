@@ -26,7 +26,7 @@ REPORTS = (
 ABOVE = (
     Step(who=SECRETARY, types="/quorate parent", fills={"parent": "Partnership"}, sees=("Reports now go to",)),
     Step(who=SECRETARY, at=MESSAGES, types="/quorate parent", keeps=True, shows=("Rhydfelin Cluster",)),
-    Step(who=SECRETARY, at=OPEN, taps="parent.ask", shows=("Reports now go to",)),
+    Step(who=SECRETARY, at=OPEN, taps="parent.ask", shows=("Parent committee:",)),
 )
 ATTENDANCE = (
     Step(who=LEAD, types="/quorate attendance", shows=("no meetings",)),

@@ -199,7 +199,7 @@ def test_the_channel_and_those_who_voted_hear_what_changed_and_until_when(moved)
     told = RENDER["money-said"](brief, {"moved": moved}, SAY)
     check_message(list(told.blocks))
     assert buttons(told.blocks) == []
-    assert "Needed to carry: At least 9 of 12" in told.text
+    assert "Needed: At least 9 of 12" in told.text
     assert ("Voting now closes later" in told.text) is moved
     mine = RENDER["rule-changed"](brief, {"moved": moved}, SAY)
     check_message(list(mine.blocks))
