@@ -1,34 +1,35 @@
-# The first steps of the rehearsal: one decision on its whole way. Each says what to do next, as whom and where.
+# The demo's first steps follow one decision from a vote to its ratification. Each says what to do, as whom and where.
+# `says` and `on` are regular expressions, matched against a message's notification text.
 - who: U0PHARMACY
   place: C0CLUSTER
-  words: "You are Anita Desai, a member. Your cluster is deciding on a wound-care clinic. Tap “For” below."
-  until: {user: U0PHARMACY, place: messages, says: "is recorded"}
+  words: "Quorate runs a committee’s votes and meetings by its terms of reference. You’re Anita Desai, a member. Tap For on the proposal below."
+  until: {user: U0PHARMACY, place: messages, says: "Vote recorded"}
 - who: U0PHARMACY
   place: C0CLUSTER
-  words: "Your vote is in, and a receipt came to your messages. Nine of twelve must vote for it. The others have not all voted yet."
+  words: "Your vote is recorded. The proposal needs 9 of 12 in favour, and some members have yet to vote."
   button: Let the others vote
-  until: {user: U0PHARMACY, place: C0CLUSTER, says: "12 of 12 have voted|[Cc]arried|was no quorum"}
+  until: {user: U0PHARMACY, place: C0CLUSTER, says: "All 12 have voted|Carried|Not carried|No decision"}
   deeds:
     - press: vote.for
       by: [U0DENTAL, U0OPTOMETRY, U0AHP, U0THIRDSECTOR, U0MENTALHEALTH, U0DEVELOPMENTMANAGER]
       place: C0CLUSTER
-      "on": "members must vote for it"
+      "on": "Vote by .*Wound-care clinic"
 - who: U0PHARMACY
   place: C0CLUSTER
-  words: "Everybody has voted. The result comes when voting closes, in five days."
-  button: Go to that day
-  until: {user: U0PHARMACY, place: C0CLUSTER, says: "[Cc]arried|was no quorum"}
+  words: "Everyone has voted. Votes stay hidden until voting closes."
+  button: Skip to the close
+  until: {user: U0PHARMACY, place: C0CLUSTER, says: "Carried|Not carried|No decision"}
   deeds:
     - moment: "^To the deadline$"
 - who: U0SIGNATORY
   place: messages
-  words: "It is carried; “Explain” says why. Money also needs a signature. Alun Griffiths gives it: act as him, and tap “Sign”."
-  until: {user: U0PHARMACY, place: C0CLUSTER, says: "has signed"}
+  words: "The proposal is carried, but spending needs a signature. As Alun Griffiths, the signatory, tap Sign."
+  until: {user: U0PHARMACY, place: C0CLUSTER, says: "Signed by"}
 - who: U0LEAD
   place: C0CLUSTER
-  words: "It is signed. What was decided between meetings has to be ratified at the next one. The Lead begins it; then tap “Ratified” in the window that opens."
-  button: Begin that meeting
-  until: {user: U0LEAD, place: C0CLUSTER, says: "There is a quorum: 12"}
+  words: "Alun has signed. A decision made between meetings must be ratified at the next one. Carys Llewellyn chairs it."
+  button: Start the meeting
+  until: {user: U0LEAD, place: C0CLUSTER, says: "Quorate: 12 present"}
   deeds:
     - moment: "^To the next meeting \\(cluster\\)$"
     - {command: /quorate run, by: [U0LEAD], place: C0CLUSTER}
@@ -41,8 +42,8 @@
     - {fills: {outcome: done}, by: [U0LEAD]}
 - who: U0LEAD
   place: C0CLUSTER
-  words: "Everybody is here, and nobody has anything to declare. Tap “Ratified”, and send the form."
-  until: {user: U0LEAD, place: C0CLUSTER, says: "Nothing else is needed"}
+  words: "Everyone is present, with no interests to declare. Tap Ratified, then Save."
+  until: {user: U0LEAD, place: C0CLUSTER, says: "Carried and final"}
 - who: U0LEAD
   place: C0CLUSTER
-  words: "Carried, signed and ratified. You have seen a decision through. Now try what you like, as anybody."
+  words: "The decision is carried, signed and ratified. To explore as someone else, use Acting as at the top."

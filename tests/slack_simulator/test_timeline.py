@@ -132,7 +132,7 @@ async def test_an_app_that_never_comes_to_an_end_ends_the_run(r, app_clock, post
     app_clock.slow = 1000
     await post("/desk/play", do="play", days=1, step="day")
     await until(lambda: r.player.state == "failed")
-    assert "does not come to an end" in r.player.trouble
+    assert "is still sending messages" in r.player.trouble
 
 
 async def test_a_run_is_paused_gone_on_with_and_stopped(r, app_clock, post):

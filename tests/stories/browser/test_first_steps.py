@@ -1,4 +1,4 @@
-"""Somebody new opens the page, and is led through a decision from the first vote to its ratification."""
+"""A new user opens the demo and is guided through one decision, from a vote to its ratification."""
 
 from __future__ import annotations
 
@@ -23,19 +23,19 @@ async def page(browser, demo):
 
 async def test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_ratified(page):
     guide, act = page.locator("#guide"), page.locator("[data-role=guide-act]")
-    await expect(guide).to_contain_text("You are Anita Desai")
+    await expect(guide).to_contain_text("You’re Anita Desai")
     await expect(act).to_have_count(0)
     await page.locator('[data-action-id="vote.for"]').click()
     await act.get_by_text("Let the others vote").click()
-    await act.get_by_text("Go to that day").click()
+    await act.get_by_text("Skip to the close").click()
     await act.get_by_text("Act as Alun Griffiths").click()
     await page.locator('[data-action-id="signature.sign"]').click()
     await page.locator("[data-role=confirm]").click()
     await act.get_by_text("Act as Carys Llewellyn").click()
-    await act.get_by_text("Begin that meeting").click()
+    await act.get_by_text("Start the meeting").click()
     await page.locator('[data-action-id="ratification.ratified"]').click()
     await page.locator("dialog [data-role=submit]").click()
-    await expect(guide).to_contain_text("You have seen a decision through")
+    await expect(guide).to_contain_text("The decision is carried, signed and ratified")
     await expect(page.locator("#messages")).to_contain_text("Carried and final")
 
 
