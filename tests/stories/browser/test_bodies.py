@@ -86,7 +86,7 @@ async def _activate(window):
     await window.go("general")
     await window.tap(await window.sees("Blaenau Cluster now takes its decisions in this channel"), "practice.begin")
     await window.tap(await window.sees("Practice vote", "Tea and biscuits"), "practice.end")
-    await window.sees("Practice vote ended", "Nobody took part")
+    await window.sees("Practice vote ended", "No one took part")
     await window.type("/quorate members")
     await window.sees("Members of Blaenau Cluster", "10 vacancies")
     await window.picture("bodies-members")
@@ -98,7 +98,7 @@ async def _appoint(window):
     await window.picture("bodies-appoint")
     await window.send()
     await window.sees("is in post from")
-    await window.sees("is appointed: General Practice Collaborative Lead")
+    await window.sees("is appointed from", "General Practice Collaborative Lead")
     await window.picture("bodies-appointed")
     await _change_hands(window)
 

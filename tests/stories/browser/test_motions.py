@@ -41,11 +41,11 @@ async def test_a_motion_is_proposed_and_seconded(demo, visit):
         Step(who=CHAIR, at=OPEN, taps="agenda.add", fills={"title": "One team"}, shows=("One team",)),
     )
     meeting = (
-        Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("has not begun",)),
+        Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("has not started",)),
         Step(**here, taps="meeting.begin", shows=("Meeting started",)),
         Step(**here, taps="meeting.attendance", fills={"present": THERE}, shows=("present",)),
         Step(**here, taps="meeting.settle", sends=True, shows=("Now: One team",)),
-        Step(**here, taps="meeting.put", fills=PUT, wrong=True, shows=("it has 1 of the 2 needed (clause 9)",)),
+        Step(**here, taps="meeting.put", fills=PUT, wrong=True, shows=("1 of the 2 members needed (clause 9)",)),
         Step(**here, fills={"proposed_by": VICE}, shows=("One team",)),
         Step(who=CHAIR, at=OPEN, taps="meeting.close", sends=True, shows=("Meeting closed.",)),
         Step(who=CHAIR, at="pcpg", types="/quorate minutes", shows=(f"Proposed by {VICE}, seconded by {PLANNER}.",)),

@@ -20,7 +20,7 @@ async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, 
     window = await visit("U0DENTAL")
     card = await window.sees("have voted")
     await card.locator('[data-action-id="vote.for"]').click()
-    await window.sees("Nothing can be done here for now")
+    await window.sees("Nothing was recorded.", "restored from a backup")
     await window.picture("restored-refused")
     await window.become("Carys Llewellyn")
     await window.go(MESSAGES)

@@ -1,0 +1,129 @@
+"""The vote card, Home and the three main forms work by keyboard, and axe finds no fault in them."""
+
+from __future__ import annotations
+
+import os
+from typing import TYPE_CHECKING
+
+import pytest
+from playwright.async_api import expect
+
+from tests.browsers import NARROW
+from tests.stories.years import YEAR
+
+if TYPE_CHECKING:
+    from playwright.async_api import Locator
+
+    from tests.stories.window import Window
+
+pytestmark = pytest.mark.browser
+REF = f"cluster-{YEAR}-1"
+MAX_TABS = 60
+RUN_AXE = """async () => {
+  const { violations } = await axe.run(document, { runOnly: ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa"] });
+  return violations.flatMap((rule) => rule.nodes.map((node) => `${rule.id}: ${node.html}`));
+}"""
+
+
+async def tab_to(window: Window, control: Locator) -> None:
+    await expect(control).to_be_visible()
+    for _ in range(MAX_TABS):
+        if await control.evaluate("node => node === document.activeElement"):
+            return
+        await window.page.keyboard.press("Tab")
+    pytest.fail(f"Tab does not reach {control}")
+
+
+async def press_button(window: Window, within: Locator, name: str) -> None:
+    await tab_to(window, within.get_by_role("button", name=name, exact=True).first)
+    await window.page.keyboard.press("Enter")
+
+
+async def skip_to_content(window: Window) -> None:
+    await window.page.keyboard.press("Tab")
+    await window.page.keyboard.press("Enter")
+
+
+async def test_the_cards_menu_works_by_keyboard(demo, visit):
+    window = await visit("U0DENTAL")
+    keys, card = window.page.keyboard, window.card(REF)
+    await skip_to_content(window)
+    await press_button(window, card, "More choices")
+    await expect(window.page.get_by_role("menuitem", name="Details")).to_be_focused()
+    await keys.press("Enter")
+    await expect(window.dialog).to_contain_text("Yet to vote")
+    await keys.press("Escape")
+    await expect(card.get_by_role("button", name="More choices")).to_be_focused()
+    await keys.press("Enter")
+    await keys.press("ArrowDown")
+    await expect(window.page.get_by_role("menuitem", name="Check my vote")).to_be_focused()
+    await keys.press("Enter")
+    await window.sees("You haven’t voted.")
+
+
+async def test_a_member_declares_an_interest_and_sends_views_by_keyboard(demo, visit):
+    window = await visit("U0DENTAL")
+    keys, card = window.page.keyboard, window.card(REF)
+    await skip_to_content(window)
+    await press_button(window, card, "I’m away")
+    await tab_to(window, window.field("cover").get_by_role("radio", checked=True))
+    await keys.press("ArrowUp")
+    await expect(window.dialog.get_by_role("button", name="Send views")).to_be_visible()
+    await expect(window.dialog.get_by_role("radio", name="No one")).to_be_focused()
+    await tab_to(window, window.dialog.get_by_role("textbox", name="Your views"))
+    await keys.type("Mondays suit us.")
+    await press_button(window, window.dialog, "Send views")
+    await window.sees("Views sent.")
+    await expect(card.get_by_role("button", name="I’m away")).to_be_focused()
+    await keys.press("Shift+Tab")
+    await keys.press("Enter")
+    await tab_to(window, window.dialog.get_by_role("combobox", name="Type of interest"))
+    await keys.press("f")
+    await tab_to(window, window.dialog.get_by_role("textbox", name="What is your interest?"))
+    await keys.type("I own the room.")
+    await press_button(window, window.dialog, "Declare")
+    await expect(card).to_contain_text("Huw Bevan has declared an interest.")
+
+
+async def test_home_leads_to_a_new_vote_and_the_decision_log_by_keyboard(demo, visit):
+    window = await visit("U0LEAD", "home")
+    keys, home = window.page.keyboard, window.page.locator("#home-blocks")
+    await skip_to_content(window)
+    await press_button(window, home, "New decision")
+    await press_button(window, window.dialog, "Start vote")
+    await expect(window.field("title")).to_be_visible()
+    await keys.press("Escape")
+    await expect(window.dialog).to_have_count(0)
+    await tab_to(window, home.get_by_role("combobox", name="Go to…"))
+    await keys.press("d")
+    await expect(window.dialog).to_contain_text("Decision log")
+
+
+@pytest.mark.skipif(not os.environ.get("QUORATE_AXE"), reason="QUORATE_AXE names no axe.min.js")
+@pytest.mark.parametrize("settings", [{}, {"viewport": NARROW, "color_scheme": "dark"}], ids=["wide", "narrow-dark"])
+async def test_axe_finds_no_fault_in_the_card_home_or_the_forms(demo, visit, settings):
+    window = await visit("U0LEAD", bypass_csp=True, **settings)
+    page, card, faults = window.page, window.card(REF), {}
+    await page.add_script_tag(path=os.environ["QUORATE_AXE"])
+
+    async def check(screen: str, shown: Locator) -> None:
+        await expect(shown).to_be_visible()
+        if violations := await page.evaluate(RUN_AXE):
+            faults[screen] = violations
+
+    await check("card", card)
+    await card.get_by_role("button", name="More choices").click()
+    await check("menu", page.get_by_role("menu"))
+    await page.keyboard.press("Escape")
+    for action, field in (("conflict.declare", "nature"), ("away.open", "cover")):
+        await window.tap(card, action)
+        await check(action, window.field(field))
+        await window.close()
+    await page.keyboard.press("Alt+h")
+    home = page.locator("#home-blocks")
+    await check("home", home.get_by_role("combobox", name="Go to…"))
+    await window.tap(home, "decision.new")
+    await check("decision.new", window.dialog.get_by_text("Vote between meetings"))
+    await window.tap(window.dialog, "decision.open")
+    await check("decision.open", window.field("title"))
+    assert faults == {}
