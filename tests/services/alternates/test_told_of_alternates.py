@@ -59,4 +59,6 @@ async def test_all_who_heard_that_it_was_open_hear_how_it_ended(either, sent):
     message = alternate_confirmations.confirmed(await look(either, meeting, LEAD), told[0]["data"], SAY)
     assert ("Not carried" if not sent else "Carried") in "\n".join(read(message.blocks))
     assert ("Not carried" if not sent else "Carried") in "\n".join(read(await asks(either, meeting)))
-    assert "Undetermined" not in "\n".join(read(telling.result_notice(await either.brief(decision), {}, SAY).blocks))
+    notice = "\n".join(read(telling.result_notice(await either.brief(decision), {}, SAY).blocks))
+    assert ("Not carried" if not sent else "Carried") in notice
+    assert "Result awaiting" not in notice

@@ -6,6 +6,7 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.common.fields import FieldErrors
+from bot.services.conflicts.declaration_options import DeclarationQuery, read_declaration_options
 from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import (
@@ -21,7 +22,7 @@ from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
-from bot.views.meetings.item_conflicts import declaring
+from bot.views.people.declaration_form import render_form
 from tests.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, look, matters, put
 from tests.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
 
@@ -187,8 +188,9 @@ async def test_only_the_item_that_is_being_taken_is_chosen_to_begin_with(world):
     meeting = await gathered(world)
 
     async def chosen():
-        items = await world.ask(items_to_declare_on, ItemsQuery, PEOPLE["gp"])
-        return declaring(items, words())["blocks"][2]["element"].get("initial_option", {}).get("value")
+        options = await world.ask(read_declaration_options, DeclarationQuery, PEOPLE["gp"])
+        (field,) = (block for block in render_form(options, words())["blocks"] if block.get("block_id") == "item")
+        return field["element"].get("initial_option", {}).get("value")
 
     assert await chosen() is None  # declarations of interest are being taken
     second = (await matters(world, meeting))[1].id

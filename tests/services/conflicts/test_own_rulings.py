@@ -8,12 +8,11 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
-from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
+from bot.services.conflicts.declaration_options import DeclarationQuery, read_declaration_options
 from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.text import words
-from bot.views.meetings.item_conflicts import declaring
-from bot.views.votes.decision_forms import conflict
+from bot.views.people.declaration_form import render_form
 from tests.services.meeting_world import LEAD, gathered, matters, put
 from tests.services.world import PEOPLE, refused, terms_data
 
@@ -72,7 +71,14 @@ async def test_the_forms_ask_it_only_there(world, own, leaves_it):
         world.body = (await world.adopt(key="third", channel="C3", terms=terms_data())).body
     decision = await world.opened()
     meeting = await gathered(world)
-    items = await world.ask(items_to_declare_on, ItemsQuery, GP, meeting=meeting)
-    for view in (conflict(await world.brief(decision, GP), words()), declaring(items, words())):
+    options = await world.ask(read_declaration_options, DeclarationQuery, GP, vote=decision)
+    for about, who_decides in ((f"vote:{decision}", "you vote"), (f"meeting:{meeting}", "you take part")):
+        view = render_form(options, words(), {"about": about})
+        assert (
+            next(block for block in view["blocks"] if block.get("block_id") == "about")["element"]["initial_option"][
+                "value"
+            ]
+            == about
+        )
         assert ("Will you vote?" in repr(view)) is leaves_it
-        assert ("You decide yourself" in repr(view)) is leaves_it
+        assert (f"You decide whether {who_decides}" in repr(view)) is leaves_it

@@ -276,7 +276,7 @@ async def test_a_final_decision_says_that_it_was_replaced(world):
     second = await world.brief(await carry(world, 3000, after=first))
     shown = str(card(await world.brief(first), words()).blocks)
     assert f"replaced by {second.ref}" in shown
-    assert "may be carried out" not in shown
+    assert "Carried and final" not in shown
 
 
 @pytest.mark.parametrize(("amount", "spent"), [(3000, 7000), (4000, 8000), (5000, 9000)])

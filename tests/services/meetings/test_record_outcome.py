@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
 from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Choice
 from bot.services.meetings.ratification_outcomes import (
     Answer,
     ItemOutcome,
@@ -14,9 +17,10 @@ from bot.services.meetings.ratification_outcomes import (
     record_outcomes,
 )
 from bot.text import words
-from bot.views.votes.outcome_form import render_form
+from bot.views.votes.outcome_form import describe_errors, render_form
 from tests.services.decisions.test_following_up import A_SECOND, LEAD, goes_to, london, show
 from tests.services.meetings.test_following import carried, prompted, state
+from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY
 from tests.views.reading import buttons, read
 
@@ -64,6 +68,35 @@ async def test_consensus_needs_a_quorum_and_sets_the_attendance(world):
     assert await state(world, decision) == ("carried", {"signature"})
     present = await world.look(lambda tx: tx.present_seats(tx.meetings(world.body)[0].id))
     assert set(present) == set(SEATS[:6])
+
+
+@pytest.mark.parametrize("was_run", [False, True])
+async def test_consensus_is_refused_if_a_proxy_is_against_although_a_vote_would_carry(world, was_run):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, Choice.AGAINST)
+    if was_run:
+        await convene(world, meeting, 9)
+    else:
+        world.now = AFTER
+    present, field = () if was_run else SEATS[:9], f"outcome.{decision}"
+    errors = (await record(world, ItemOutcome(decision=decision, answer=Answer.CONSENSUS), present=present)).errors
+    assert await state(world, decision) == ("carried", {"signature", "ratification"})
+    pending = await world.ask(find_pending, PendingQuery, LEAD, about=decision)
+    assert describe_errors(errors, pending, ["present", field], words()) == {
+        field: "Choose “Enter the votes”. A proxy is against, so there was no consensus."
+    }
+    recorded = await record(world, ItemOutcome(decision=decision, answer=Answer.VOTES), present=present)
+    assert [outcome for _, outcome in recorded.outcomes] == ["ratified"]
+
+
+@pytest.mark.parametrize(("instruction", "also_present"), [(Choice.FOR, ()), (Choice.AGAINST, SEATS[-1:])])
+async def test_consensus_stands_if_the_proxy_is_in_favour_or_its_member_came(world, instruction, also_present):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, instruction)
+    world.now = AFTER
+    agreed = ItemOutcome(decision=decision, answer=Answer.CONSENSUS)
+    recorded = await record(world, agreed, present=(*SEATS[:9], *also_present))
+    assert [outcome for _, outcome in recorded.outcomes] == ["ratified"]
 
 
 async def test_nothing_is_recorded_if_one_outcome_breaks_the_rules(world):
