@@ -80,7 +80,7 @@ def test_verify_finds_nothing_wrong(kept, capsys):
     bodies, decisions = count(kept, "bodies"), count(kept, "decisions")
     ((events,),) = execute(kept, "SELECT sum(size) FROM heads WHERE body IS NOT NULL")
     summary, *notes = output.out.splitlines()
-    assert (summary, output.err) == (f"{bodies} bodies, {events} events, {decisions} decisions checked.", "")
+    assert (summary, output.err) == (f"{bodies} committees, {events} events, {decisions} decisions checked.", "")
     imported = count(kept, "earlierdecisions")
     assert ["recorded before Quorate" in note for note in notes] == ([True] if imported else [])
 
