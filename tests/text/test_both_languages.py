@@ -19,8 +19,9 @@ SAME = {
     "paper-items",
     "document-agenda",
     "form-word",
+    "proposal-amount",
 }
-"""Agenda and person are Welsh words too."""
+"""Agenda, cost and person are Welsh words too."""
 
 
 @pytest.fixture

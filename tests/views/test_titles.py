@@ -7,10 +7,10 @@ import re
 import pytest
 
 from bot.rules.facts.findings import Finding
-from bot.services.duties.home import HomePlace
+from bot.services.duties.home_sections import HomeRole
 from bot.text import tongues, words
 from bot.views.components import pages as pages_views
-from bot.views.duties.home import places
+from bot.views.duties.home import render_roles
 from bot.views.messages import render
 from bot.views.people.away import render_form
 from bot.views.votes import explanation as pages
@@ -58,11 +58,8 @@ def test_a_form_offers_members_by_their_seats():
 
 
 def test_home_says_where_the_reader_sits():
-    place = HomePlace(
-        body=b.body(), terms=b.terms(), seats=("dental",), attends_as="", offices=(), alternates=(), acting_for=(),
-        proxies_given=(), proxies_held=(), declared=None, next_meeting=None,
-    )  # fmt: skip
-    assert "Arweinydd Cydweithredol Deintyddol" in " ".join(read(places([place], CY)))
+    role = HomeRole(body=b.body(), terms=b.terms(), seats=("dental",))
+    assert "Arweinydd Cydweithredol Deintyddol" in " ".join(read(render_roles([role], {}, CY)))
 
 
 def test_a_channel_that_reads_both_has_each_name_in_its_own_half():

@@ -12,7 +12,9 @@ new-urgent = Pleidlais frys
     .ratified = Mae angen ei chadarnhau hefyd.
 new-action-signed = Mae angen llofnodwr ar gyfer gwariant.
 new-meeting = Cyfarfod arbennig
-    .notice = Rhybudd sydd ei angen: { $period }.
+    .notice = { $count ->
+       *[other] Rhybudd sydd ei angen: { $period }.
+     }
     .no-notice = Dim isafswm rhybudd.
     .earliest = Dyddiad cynharaf: { $day }.
     .ask = Gall { Y($chair) } alw un os gofynnwch.

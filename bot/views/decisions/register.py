@@ -7,15 +7,18 @@ from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, stress, strong
 from bot.views.components.blocks import (
+    TEXT_IN_MESSAGE,
     Block,
     Message,
     actions,
     button,
     context,
+    fitted,
     header,
     message,
     section,
     top_text,
+    weight,
 )
 from bot.views.components.files import as_a_file
 from bot.views.decisions.funding import left_of
@@ -47,13 +50,22 @@ def register(
     if not lines and not earlier:
         nothing = words.say("register-none-found" if sought else "register-empty")
         return message([title, nothing], [header(title), section(nothing)])
-    shown = list(lines[:MAX_DECISIONS])
-    blocks = [header(title)]
-    blocks += [_render_row(line, words) for line in shown]
-    said = [entry(line, words) for line in shown]
-    if len(lines) > MAX_DECISIONS:
-        said.append(words.say("register-more", count=len(lines) - MAX_DECISIONS))
-        blocks.append(context(said[-1]))
+    closing_lines, closing = _render_closing(lines, budgets, earlier, words)
+    reserved = [header(title), context(words.say("register-more", count=len(lines))), *closing]
+    rows = [_render_row(line, words) for line in lines[:MAX_DECISIONS]]
+    rows = fitted(rows, MAX_DECISIONS, TEXT_IN_MESSAGE - sum(map(weight, reserved)), "")
+    more = [words.say("register-more", count=len(lines) - len(rows))] if len(lines) > len(rows) else []
+    entries = [entry(line, words) for line in lines[: len(rows)]]
+    blocks = [header(title), *rows, *map(context, more), *closing]
+    return Message(top_text([title, *entries, *more, *closing_lines]), blocks)
+
+
+def _render_closing(
+    lines: Sequence[RegisterLine], budgets: Sequence[BudgetBrief], earlier: Sequence[EarlierDecision], words: Words
+) -> tuple[list[str], list[Block]]:
+    """Return the plain lines and the blocks below the rows: earlier decisions, budgets and the download."""
+    said: list[str] = []
+    blocks: list[Block] = []
     if earlier:
         before = _before(earlier, words)
         label = words.say("status-before")
@@ -65,7 +77,7 @@ def register(
         blocks += [section(strong(words.say("result-budgets")), *left, accessory=read)]
     bodies = {line.body.id for line in lines}
     blocks.append(as_a_file("decisions", next(iter(bodies)) if len(bodies) == 1 else "", words))
-    return Message(top_text([title, *said]), blocks)
+    return said, blocks
 
 
 def _render_row(line: RegisterLine, words: Words) -> Block:
