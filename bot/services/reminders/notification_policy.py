@@ -29,22 +29,22 @@ AT_ONCE, BY_DAY = "at once", "at once, at night the next morning"
 
 TABLE: tuple[Told, ...] = (
     Told(
-        what="A vote between meetings is open, and later still owed",
-        who="whoever may vote on it, with the buttons",
+        what="A vote between meetings is open",
+        who="everyone who can vote, with the buttons",
         when=f"{BY_DAY}; once more on the last working day before it closes",
         weight=Weight.ASKS,
         kinds=("reminder", "proxy-reminder", "proxy-ballot", "vote-asked", "rule-changed", "card-direct"),
     ),
     Told(
         what="A confidential decision",
-        who="each member, whole; the channel without its words",
+        who="each member, in full; the channel gets only its reference and status",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("matter-told",),
     ),
     Told(
-        what="One's own vote, answer or act",
-        who="whoever acted",
+        what="Your own vote, response or other change",
+        who="you",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=(
@@ -53,8 +53,8 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
-        what="One's own vote, proxy, deputy or seat no longer holds, or somebody recorded it",
-        who="whose it is, with what they can do now",
+        what="Your vote, proxy, deputy or role has changed, or someone recorded it for you",
+        who="you, with what you can do now",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=(
@@ -72,7 +72,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A vote has closed, or was withdrawn",
-        who="everybody who could vote or had a part in it; the channel",
+        who="everyone who could vote or took part; the channel, in one result that is updated",
         when=AT_ONCE,
         weight=Weight.NEWS,
         kinds=("result-notice", "result", "withdrawn", "casting-given", "signature-given", "ratified"),
@@ -85,7 +85,7 @@ TABLE: tuple[Told, ...] = (
         kinds=("not-ratified",),
     ),
     Told(
-        what="One person decided urgently, alone",
+        what="Chair's action was taken",
         who="every member",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
@@ -93,14 +93,14 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A new proposal, item or chair's action may be an earlier matter",
-        who="the first who can rule on it; then whoever waits to take chair's action",
+        who="the first who can rule on it; then the person waiting to take chair's action",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("matter-question",),
     ),
     Told(
-        what="Nobody has signed it yet",
-        who="whoever decided it",
+        what="A chair's action is still unsigned",
+        who="the person who took it",
         when="the same day",
         weight=Weight.ALWAYS,
         kinds=("unsigned",),
@@ -119,8 +119,8 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
-        what="What somebody asked for was answered",
-        who="whoever asked",
+        what="A request was answered",
+        who="the person who asked",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=(
@@ -131,7 +131,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A meeting is called, moved or cancelled",
-        who="every member, the secretariat, guests of an item; the channel",
+        who="every member, the secretary, guests of an item; the channel",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("meeting-notice", "meeting-moved", "meeting-stood-down", "invited", "invited-to-all"),
@@ -145,14 +145,14 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="It is tomorrow: when, where, the link, the agenda",
-        who="every member who has not sent apologies, and the secretariat",
+        who="every member who has not sent apologies, and the secretary",
         when="at 8:00 on the last working day before it",
         weight=Weight.ALWAYS,
         kinds=("meeting-tomorrow",),
     ),
     Told(
-        what="Somebody cannot come",
-        who="the member, with what else they can do; whoever presides, where it is the chair",
+        what="Someone sends apologies",
+        who="the member, with what else they can do; if the Chair is away, the person who will chair",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("absent-asked", "chair-absent", "chair-handed", "view-given"),
@@ -165,15 +165,15 @@ TABLE: tuple[Told, ...] = (
         kinds=("meeting-over",),
     ),
     Told(
-        what="Somebody wants a document as a file",
-        who="whoever asked; the secretariat the minutes; whoever looks after the body above a report to it",
+        what="A document is ready to download",
+        who="the person who asked; the secretary, for minutes; the parent committee's officers, for a report",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("file",),
     ),
     Told(
         what="Minutes and actions",
-        who="members; for approval, copies and corrections whoever looks after them",
+        who="members; for approval, copies and corrections, the officers",
         when=AT_ONCE,
         weight=Weight.ASKS,
         kinds=(
@@ -182,8 +182,8 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
-        what="What members say beside a vote, and what changes in the body",
-        who="members or the channel; whoever looks after it",
+        what="Members' comments on a vote, and committee news",
+        who="members, the channel or the officers",
         when=AT_ONCE,
         weight=Weight.NEWS,
         kinds=(
@@ -193,8 +193,8 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
-        what="Each year: whether one goes on, and what one declared",
-        who="every member; then whoever presides, once: who has not answered",
+        what="The annual declaration",
+        who="every member; then the Chair, once, with who has not answered",
         when="on the day that the terms name",
         weight=Weight.ASKS,
         kinds=("confirmation-prompt", "confirmations-missing", "terms-offer"),
@@ -215,21 +215,21 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="Something did not reach people",
-        who="whoever looks after the body",
+        who="the officers",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("channel-alert", "person-alert", "message-alert", "guest-by-hand", "files-barred", "copies-refused"),
     ),
     Told(
-        what="The record was put back to a backup, and what came after it is missing",
-        who="whoever may take the chair, and the secretariat",
+        what="The record was restored from a backup, and what came after it is missing",
+        who="everyone who can take the chair, and the secretary",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("record-restored",),
     ),
     Told(
-        what="How an open decision, a running meeting or what members ask for together stands",
-        who="the channel: one message, drawn again as it changes",
+        what="The status of an open vote, a running meeting or a members' request",
+        who="the channel: one message, updated as it changes",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("card", "meeting-panel", "petition", "practice-card", "practice-result"),
