@@ -36,6 +36,13 @@ async def test_an_app_that_does_not_answer_is_told_in_words(visit, card, room):
     await expect(page.get_by_role("button", name="For", exact=True)).to_be_enabled()
 
 
+async def test_a_button_that_links_to_home_opens_it(visit, card, app):
+    await card(actions(button("Open Home", "home.open", url="slack://app?team=T0X&id=A0X&tab=home")))
+    page = await visit()
+    await page.get_by_role("button", name="Open Home").click()
+    await expect(page.get_by_role("heading", name="Quorate – Home")).to_be_visible()
+
+
 async def test_choices_in_a_menu_and_a_select_reach_the_app(visit, card, app):
     menu = {
         "type": "overflow",

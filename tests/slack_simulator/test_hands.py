@@ -74,6 +74,26 @@ async def test_a_button_that_is_gone_cannot_be_pressed(r, slack):
         await r.press("U0ANN", "C0OPEN", ts, "go")
 
 
+async def test_a_command_in_a_menu_is_listed_and_pressed_like_a_button(r, slack, listen):
+    chosen = []
+
+    def declare(app):
+        @app.action("menu")
+        async def choose(ack, action):
+            chosen.append(action["selected_option"]["value"])
+            await ack()
+
+    await listen(r, declare)
+    options = [{"text": {"type": "plain_text", "text": name}, "value": f"{name}|7"} for name in ("copy", "remind")]
+    elements = [button("go"), {"type": "overflow", "action_id": "menu", "options": options}]
+    posted = await slack.chat_postMessage(
+        channel="C0OPEN", text="card", blocks=[{"type": "actions", "elements": elements}]
+    )
+    assert r.actions(r.messages("C0OPEN", "U0ANN")[-1]) == ["go", "copy", "remind"]
+    await r.press("U0ANN", "C0OPEN", posted["ts"], "remind")
+    assert chosen == ["remind|7"]
+
+
 async def test_without_interactivity_in_the_manifest_nothing_can_be_pressed(make):
     r = await make(manifest={"settings": {"interactivity": {"is_enabled": False}}})
     ts = r.world.post(r.world.channels["C0OPEN"], "U0BOT", "x", blocks=[]).ts

@@ -79,6 +79,10 @@ def test_each_body_has_a_channel_with_its_people_and_the_bot(world, channel, sea
     assert {person_of(seat) for seat in seats} | {"U0QUORATE"} <= members
 
 
+def test_the_spare_channel_already_has_the_bot_and_the_officers(world):
+    assert {"U0QUORATE", "U0SECRETARY", "U0LEAD"} <= set(world.channels["C0BOARD"].members)
+
+
 def test_names_are_told_apart(world):
     names = [person.real_name for person in world.people.values()]
     assert len(set(names)) == len(names)
