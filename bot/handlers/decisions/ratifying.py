@@ -17,6 +17,7 @@ from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, 
 from bot.services.meetings.ratification_outcomes import Answer as OutcomeAnswer
 from bot.services.meetings.ratification_outcomes import (
     ItemOutcome,
+    OutcomesRecorded,
     PendingQuery,
     PendingRatifications,
     RecordOutcomes,
@@ -95,6 +96,13 @@ async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
     entered, words = tap.all_entered, await desk.words(tap)
     view = await _render_outcome_form(desk, tap, pending, entered)
     fields = [block["block_id"] for block in view["blocks"] if block["type"] == "input"]
+    if pending is None:
+        # If Slack has resent a form that was recorded, this empty command returns that submission's result.
+        earlier = await desk.run(
+            record_outcomes, RecordOutcomes(act=tap.act, meeting=tap.value, present=(), outcomes=())
+        )
+        if isinstance(earlier, OutcomesRecorded) and earlier.outcomes:
+            return await desk.confirm(tap, outcome_form.render_confirmation(earlier, words))
     if not isinstance(pending, PendingRatifications) or not entered.keys() >= set(fields):
         return {"response_action": "update", "view": view}
     command = RecordOutcomes(
