@@ -79,8 +79,8 @@ def test_each_body_has_a_channel_with_its_people_and_the_bot(world, channel, sea
     assert {person_of(seat) for seat in seats} | {"U0QUORATE"} <= members
 
 
-def test_the_spare_channel_already_has_the_bot_and_the_officers(world):
-    assert {"U0QUORATE", "U0SECRETARY", "U0LEAD"} <= set(world.channels["C0BOARD"].members)
+def test_the_spare_channel_has_the_same_people_as_general(world):
+    assert set(world.channels["C0BOARD"].members) == set(world.channels["C0GENERAL"].members)
 
 
 def test_names_are_told_apart(world):

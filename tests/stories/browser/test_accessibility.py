@@ -93,6 +93,8 @@ async def test_home_leads_to_a_new_vote_and_the_decision_log_by_keyboard(demo, v
     await press_button(window, window.dialog, "Start vote")
     await expect(window.field("title")).to_be_visible()
     await keys.press("Escape")
+    await expect(window.dialog).to_contain_text("Vote between meetings")
+    await keys.press("Escape")
     await expect(window.dialog).to_have_count(0)
     await tab_to(window, home.get_by_role("combobox", name="Go to…"))
     await keys.press("d")

@@ -22,11 +22,6 @@ from tests.stories.window import PICTURES
 from tests.stories.years import YEAR
 
 pytestmark = pytest.mark.browser
-THERE = (
-    *("Carys Llewellyn", "Anita Desai", "Siân Maddocks", "Tomos Vaughan", "Bethan Rowlands"),
-    *("Margaret Osei", "Daniel Hargreaves"),
-)
-"""At the meeting that is asked to ratify."""
 
 
 async def test_the_whole_story_of_a_remote_financial_decision(demo, visit):
@@ -60,20 +55,23 @@ async def _remind(demo, window):
     await window.sees(f"cluster-{YEAR}-1", "No decision: not quorate", "The proposal can go to")
     await window.picture("first-result")
     await window.go(MESSAGES)
-    reminder = await window.sees(TITLE, "Your vote is needed")
+    requests = window.page.locator("#messages li[data-ts]", has_text=TITLE).filter(has_text="Your vote is needed")
+    await expect(requests).to_have_count(2)  # The request sent when the vote opened, and the reminder.
     await window.picture("reminder")
-    await window.tap(reminder, "vote.for")
+    await window.tap(requests.last, "vote.for")
     await window.sees(TITLE, "You voted For")
     for name in ("Daniel Hargreaves", "Bethan Rowlands"):
         await window.become(name)
         await window.go(MESSAGES)
-        await window.tap(await window.sees(TITLE, "Your vote is needed"), "vote.for")
+        await expect(requests).to_have_count(2)
+        await window.tap(requests.last, "vote.for")
         await window.sees(TITLE, "You voted For")
-    for name in ("Carys Llewellyn", "Siân Maddocks", "Huw Bevan", "Anita Desai"):
+    # These get no reminder. Siân and Anita have cover, and keep only the request sent when the vote opened.
+    for name, count in {"Carys Llewellyn": 0, "Huw Bevan": 0, "Siân Maddocks": 1, "Anita Desai": 1}.items():
         await window.become(name)
         await window.go(MESSAGES)
         await expect(window.message(TITLE)).to_be_visible()
-        await expect(window.message(TITLE, "Your vote is needed")).to_have_count(0)
+        await expect(requests).to_have_count(count)
 
 
 async def _close(window):
