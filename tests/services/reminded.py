@@ -79,6 +79,15 @@ async def entered(world: Any, key: str) -> list[tuple[str, str, date]]:
     return [(who, kind.value, day) for who, kind, day in await world.store._read(lambda link: link.rows(asked))]
 
 
+async def list_digests_only_about(world: Any, key: str) -> list[tuple[str, date]]:
+    """Return the (person, day) of each digest that was sent for this task and no other."""
+    c = _reminders.c
+    asked = Prepared(select(c.person, c.day, c.duty).order_by(c.number))
+    rows = await world.store._read(lambda link: link.rows(asked))
+    shared = {(who, day) for who, day, duty in rows if duty != key}
+    return [(who, day) for who, day, duty in rows if duty == key and (who, day) not in shared]
+
+
 async def digests(world: Any, person: str) -> dict[str, datetime]:
     """By day, when each digest of somebody is to be sent."""
     c = _outbox.c

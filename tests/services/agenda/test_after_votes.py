@@ -47,10 +47,10 @@ async def test_one_tap_puts_it_on_the_next_agenda_with_its_words_and_papers_and_
     assert meeting.held_at == MEETING
     assert (item.title, item.papers) == ("Wound clinic at the hub", "https://files.example/rota")
     assert item.words == "That we fund a wound clinic at the hub for a year."
-    assert brought(answer, "", words()) == ("Added to the agenda for Thursday 10 December 2026.", [])
+    assert brought(answer, "", words()) == ("Added to the agenda for Thu 10 Dec 2026.", [])
     again = await brings(either, decision, SECRETARY)
     assert again.before
-    assert brought(again, "", words())[0].startswith("This is already on the agenda for Thursday")
+    assert brought(again, "", words())[0].startswith("This is already on the agenda for Thu 10 Dec")
     assert len(await linked(either, decision)) == 1
 
 
@@ -108,5 +108,5 @@ async def test_after_the_agenda_was_set_those_who_set_it_are_asked(world):
         await agree(world, meeting.id, seat)
     answer = await brings(world, late)
     assert (answer.waits, answer.before) == (True, False)
-    assert brought(answer, "", words())[0].endswith("have been asked whether this goes on.")
+    assert brought(answer, "", words())[0].endswith("Those who agree the agenda will decide.")
     assert (await brings(world, late)).before

@@ -52,9 +52,10 @@ async def test_in_its_place_others_read_that_there_is_one_in_their_own_language(
     await world.votes(decision, SEATS)
     await world.close(decision)
     brief = await world.brief(decision)
-    for language, title in (("en", "A confidential matter"), ("cy", "Mater cyfrinachol")):
+    for language, reason in (("en", "Confidential: It names staff."), ("cy", "Cyfrinachol: It names staff.")):
         for drawn in (card(brief, words(language)), result(brief, words(language))):
             shown = f"{drawn.text} {drawn.blocks}"
-            assert title in shown
+            assert reason in shown
+            assert brief.ref in shown
             assert "hub" not in shown
-        assert str(result(brief, words(language)).blocks).count(title) == 1
+        assert str(result(brief, words(language)).blocks).count(reason) == 1

@@ -209,6 +209,6 @@ async def test_a_deputy_without_authority_defers_the_item_and_counts_no_attempt(
     (approval,) = named(await owed(world), "approval")
     assert approval.owners == (FINANCE,)
     brief = await world.brief(approval.decision, CHIEF)
-    assert "to get authority from their organisation" in following(brief, brief.outcome, words())[0]
+    assert "to get authority from their organisation" in following(brief, brief.outcome, words())[1]
     (deferred,) = await list_business(world, second)
     assert (await not_agreed(world, second, deferred.id, MEETING)).result == "referred"

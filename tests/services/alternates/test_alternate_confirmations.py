@@ -220,5 +220,5 @@ async def test_a_member_who_sent_nobody_stays_in_the_minutes_as_they_were(either
     assert any(PEOPLE["medicines"] in line and line.endswith(" – Apologies") for line in said)
     assert any(PEOPLE["third-sector"] in line and line.endswith(" – Absent") for line in said)
     assert not [line for line in said if "Left at" in line or "Not present. Deputy" in line]
-    assert len([line for line in said if line.startswith("Not counted: ") and "did not send them" in line]) == 2
+    assert len([line for line in said if line.startswith("Not counted: ") and "did not send this person" in line]) == 2
     assert (await look(either, meeting)).quorum.present == 7

@@ -32,6 +32,7 @@ from tests.services.meeting_world import (
 from tests.services.meetings.test_meeting_others import CHIEF, COUNCIL, FINANCE, not_agreed, partners
 from tests.services.votes.test_urgent import URGENT
 from tests.services.world import COLLEAGUE, MEETING
+from tests.views.reading import buttons
 
 
 async def test_an_urgent_decision_is_noted_at_the_next_meeting_that_is_held(world):
@@ -79,7 +80,7 @@ async def test_thirty_late_items_are_two_messages_to_each_who_sets_the_agenda(ei
     items = [(await add(either, meeting, by="U22", title=f"Item {number}")).item for number in range(30)]
     assert len(await either.parcels("agenda-asked")) == before + 4
     asked = agenda_asked(await look(either, meeting, LEAD), {"after": items[0]}, words("en"))
-    offered = [one["value"] for block in asked.blocks for one in block["elements"] if "value" in one]
+    offered = [button["value"] for button in buttons(asked.blocks)]
     assert offered == [*items[1:11], meeting, meeting]
     await either.do(leave_out, LeaveOut, LEAD, item=items[5])
     for seat in ("lead", "development-manager"):
@@ -88,7 +89,7 @@ async def test_thirty_late_items_are_two_messages_to_each_who_sets_the_agenda(ei
     owed = [p for p in await either.parcels("agenda-asked") if any(item in p["key"] for item in items)]
     assert len(owed) == 4
     settled = agenda_asked(await look(either, meeting, LEAD), {"after": items[0]}, words("en"))
-    assert "Item 5. It was left off the agenda by" in settled.text
+    assert "Item 5: left off the agenda by" in settled.text
     assert "button" not in str(settled.blocks)
 
 

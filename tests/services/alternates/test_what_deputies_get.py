@@ -145,7 +145,7 @@ async def test_nothing_is_sent_without_a_nomination_in_force(world, how):
 async def test_a_deputy_has_the_committee_on_home(world, scope):
     await world.vote(await world.opened(confidential="A tender"), "dental")
     await answer(world, await name(world, **scope))
-    assert words().say("home-no-body") not in await read_home(world)
+    assert words().say("home-none") not in await read_home(world)
     assert "Wound clinic" in await read_home(world)
 
 
@@ -153,7 +153,7 @@ async def test_a_deputy_for_one_vote_gets_that_vote_and_its_result_and_no_other(
     decision, other = await world.opened(), await world.opened(title="Flu jabs")
     offer = await world.do(nominate_alternate, NominateAlternate, PEOPLE["dental"], decision=decision, person=COLLEAGUE)
     await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=offer.nomination, accept=True)
-    assert words().say("home-no-body") not in await read_home(world)
+    assert words().say("home-none") not in await read_home(world)
     assert "Wound clinic" in await read_home(world)
     assert "Flu jabs" not in await read_home(world)
     await world.close(other)

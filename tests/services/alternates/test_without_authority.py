@@ -10,13 +10,13 @@ from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandat
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import owed_by
+from bot.services.duties.single_task import TaskQuery, find_task
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
-from bot.views.components.blocks import actions
-from bot.views.duties.buttons import duty_buttons
 from bot.views.duties.home import home
+from bot.views.duties.task import render_task
 from bot.views.meetings import alternate_confirmations
 from storage.facts import PresenceState
 from tests.services.alternates.test_acting_here import acts
@@ -111,6 +111,9 @@ async def test_the_third_answer_stands_wherever_the_member_is_asked_where_the_vo
     home_page = home(await world.ask(home_of, HomeQuery, FINANCE), words())
     owed = await world.look(lambda tx: owed_by(tx, tx.body(world.body), tx.now(), tx.now() + timedelta(days=14)))
     (duty,) = [one for one in owed if one.name == "confirm-alternate"]
-    for blocks in (message.blocks, home_page["blocks"], [actions("duty", *duty_buttons(duty, words()))]):
+    on_home = [(button["action_id"], button["value"]) for button in buttons(home_page["blocks"])]
+    assert ("task.open", f"{world.body}:{duty.key}") in on_home
+    task = await world.ask(find_task, TaskQuery, FINANCE, body=world.body, key=duty.key)
+    for blocks in (message.blocks, render_task(task.line, words())):
         asked_here = [one["action_id"] for one in buttons(blocks) if one["action_id"].startswith("alternate.")]
         assert asked_here[:3] == ["alternate.sent", "alternate.attends", "alternate.not-sent"]

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.duties.single_task import TaskQuery, find_task
 from bot.services.reminders.digests import digest, digest_query
 from bot.services.reminders.notices import (
     ChooseNotices,
@@ -22,6 +23,7 @@ from bot.text import words
 from bot.views.duties.digest import digest as view
 from storage.facts import Notices, Person
 from tests.services.world import PEOPLE, TEAM
+from tests.views.reading import buttons
 
 GP = PEOPLE["gp"]
 
@@ -81,7 +83,11 @@ async def test_what_is_put_off_stands_in_the_next_working_mornings_message_with_
     either.now = datetime(2026, 11, 30, 8, 0, tzinfo=UTC)
     told = await either.store.read(digest, digest_query(either.act(GP, ""), morning["data"]))
     assert [line.owed.act for line in told.lines] == ["vote"]
-    assert "vote.for" in str(view(told, words()).blocks)
+    (row_button,) = buttons(view(told, words()).blocks)
+    assert (row_button["text"]["text"], row_button["action_id"]) == ("Vote", "task.open")
+    body, key = row_button["value"].split(":", 1)
+    task = await either.ask(find_task, TaskQuery, GP, body=body, key=key)
+    assert (task.line.owed.act, task.line.owed.decision) == ("vote", decision)
 
 
 async def test_what_would_not_stand_there_is_asked_at_once(world):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.services.duties.lists import DutiesQuery, duties_of
@@ -10,11 +11,12 @@ from bot.text import tongues, words
 from bot.views.duties.digest import digest as drawn_digest
 from bot.views.duties.pages import duties
 from bot.views.messages import render
-from tests.services.alternates.naming import name
+from tests.services.bodies.test_appointing import give
 from tests.services.duties.owing import owed
 from tests.services.duties.test_settling_duties import say
 from tests.services.reminded import goes_to, london
 from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, START
+from tests.views.reading import read
 
 CY, EN = words("cy"), words("en")
 LEAD = PEOPLE["lead"]
@@ -33,11 +35,11 @@ async def taken(world, kind):
 
 
 async def test_a_message_that_waited_in_the_outbox_names_the_seat_in_its_readers_language(either):
-    await name(either)
-    (offer,) = await taken(either, "mandate-offer")
-    assert offer.to == COLLEAGUE
-    said = [render(offer.kind, None, offer.data, tongues(one)).text for one in ("cy", "en")]
-    assert "(Arweinydd Cydweithredol Deintyddol)" in said[0]
+    await give(either)
+    (notice,) = await taken(either, "appointed")
+    assert notice.to == COLLEAGUE
+    said = [render(notice.kind, None, notice.data, tongues(one)).text for one in ("cy", "en")]
+    assert "Arweinydd Cydweithredol Deintyddol" in said[0]
     assert "Dental Collaborative Lead" in said[1]
 
 
@@ -49,8 +51,8 @@ async def test_a_duty_of_the_terms_own_is_called_by_its_name_until_and_after_it_
     (told,) = await taken(either, "duty-said")
     assert UPDATE in render(told.kind, None, told.data, tongues("cy")).text
     listed = await either.ask(duties_of, DutiesQuery, LEAD, channel=CHANNEL)
-    assert UPDATE in duties(listed, CY).text
-    assert "Programme update for the PCPG" in duties(listed, EN).text
+    assert UPDATE in read(duties(listed, CY).blocks)
+    assert "Programme update for the PCPG" in read(duties(listed, EN).blocks)
 
 
 async def test_a_digest_says_of_a_settled_duty_what_it_was_called(world):
@@ -63,4 +65,5 @@ async def test_a_digest_says_of_a_settled_duty_what_it_was_called(world):
     told = await world.ask(digest, DigestQuery, LEAD, day=last, first=first)
     assert key in {one.owed.key for one in told.settled}
     assert key not in {one.owed.key for one in told.lines}
-    assert UPDATE in drawn_digest(told, CY).text
+    settled = tuple(line for line in told.settled if line.owed.key == key)  # A digest has room for five rows.
+    assert UPDATE in drawn_digest(replace(told, lines=(), settled=settled), CY).text

@@ -15,7 +15,7 @@ from tests.services.conflicts.test_item_conflicts import declare, item_of, rule
 from tests.services.meeting_world import LEAD, gathered, look
 
 SAID = "Interests declared: Person U03 (ruling awaited)."
-RULED = "Interests declared: Person U03 (may speak, but not vote)."
+RULED = "Interests declared: Person U03 (can speak only)."
 SAY = words()
 
 

@@ -44,7 +44,7 @@ async def test_where_a_meeting_could_not_have_answered_without_those_who_deny_th
     await says(world, decision, SEATS[2], said)
     brief = await world.brief(decision)
     assert (brief.outcome.result, brief.outcome.waiting_for) == ("carried", {"ratification", "signature"})
-    assert "the next meeting is asked" in str(result(brief, words("en")).blocks)
+    assert "so it goes to the next meeting" in str(result(brief, words("en")).blocks)
     refused(await ratifies(world, decision), "no-meeting-yet")
     later = MEETING + timedelta(days=60)
     await world.meets(later)

@@ -97,7 +97,7 @@ async def test_those_by_whose_silent_presence_a_vote_was_carried_hear_of_it_and_
 
 async def test_the_result_says_how_many_are_counted_who_neither_voted_nor_said_that_they_came(world):
     said = str(pages.explanation(await world.brief(await alone(world)), words("en")))
-    assert "13 members are recorded as present; 8 of them did not vote" in said, "of those who have a vote"
+    assert "13 recorded as present. 8 of them did not vote" in said, "of those who have a vote"
 
 
 async def test_a_result_quotes_what_all_agreed_to_and_says_who_denies_it_since(world):
@@ -107,8 +107,8 @@ async def test_a_result_quotes_what_all_agreed_to_and_says_who_denies_it_since(w
     brief = await world.brief(decision)
     said = result(brief, words("en")).text
     assert "That we hold flu clinics on Saturdays until March." in said
-    assert "That record has since been disputed by General Practice Collaborative Lead" in said
-    assert "As recorded: Nobody objected" in str(pages.explanation(brief, words("en")))
+    assert "General Practice Collaborative Lead says the meeting’s record of them is incorrect" in said
+    assert "As recorded: No one objected" in str(pages.explanation(brief, words("en")))
 
 
 async def test_who_is_asked_whether_they_agreed_reads_what_was_agreed_and_what_is_told_of_it(world):

@@ -69,7 +69,7 @@ async def test_on_an_agenda_item_it_holds_for_what_is_put_under_it(own):
 async def test_the_forms_ask_it_only_there(world, own, leaves_it):
     if not leaves_it:
         world.body = (await world.adopt(key="third", channel="C3", terms=terms_data())).body
-    decision = await world.opened()
+    decision = await world.opened(date="2026-12-08")
     meeting = await gathered(world)
     options = await world.ask(read_declaration_options, DeclarationQuery, GP, vote=decision)
     for about, who_decides in ((f"vote:{decision}", "you vote"), (f"meeting:{meeting}", "you take part")):

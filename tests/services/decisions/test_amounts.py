@@ -108,7 +108,7 @@ async def test_that_no_money_is_committed_stays_on_record_with_the_decision(eith
 async def test_once_a_member_says_that_it_does_the_decision_is_no_longer_said_to_commit_none(world):
     decision = await world.opened(**CHAIRS, money="none")
     await world.do(say_money, SayMoney, PEOPLE["gp"], decision=decision, reason="Chairs cost money.")
-    assert kind(await world.brief(decision), words()) == "Financial decision, taken remotely"
+    assert kind(await world.brief(decision), words()) == "Financial decision, taken between meetings"
 
 
 async def test_nobody_commits_a_sum_alone_as_if_there_were_no_money(world):

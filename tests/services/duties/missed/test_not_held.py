@@ -13,7 +13,7 @@ from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.meeting_hours import TAKEN_DOWN
 from tests.services.duties.owing import named, owed
 from tests.services.meeting_world import HELD, called
-from tests.services.reminded import entered, goes_to, london
+from tests.services.reminded import entered, goes_to, list_digests_only_about, london
 from tests.services.world import MEETING, PEOPLE, SECRETARY
 
 LEAD = PEOPLE["lead"]
@@ -105,8 +105,12 @@ async def test_where_the_terms_set_no_rhythm_three_months_without_a_meeting_are_
 @pytest.mark.e2e
 async def test_that_is_said_once_and_not_while_another_is_planned(world):
     await goes_to(world, london(12, 1, year=2027))
-    heard = await entered(world, f"no-meeting:{MEETING.date().isoformat()}")
-    assert [(who, kind) for who, kind, _ in heard] == [(LEAD, "chair")]
+    key = f"no-meeting:{MEETING.date().isoformat()}"
+    (who, kind, first_day), *later = await entered(world, key)
+    assert (who, kind) == (LEAD, "chair")
+    # After that it is only an overdue row in weekly lists that are sent anyway.
+    assert {(who, kind) for who, kind, _ in later} == {(LEAD, "owner")}
+    assert set(await list_digests_only_about(world, key)) <= {(LEAD, first_day)}
     await world.meets(world.now + timedelta(days=30))
     assert named(await owed(world), "no-meeting") == []
 
@@ -115,5 +119,8 @@ async def test_that_is_said_once_and_not_while_another_is_planned(world):
 async def test_a_gap_that_the_terms_do_not_allow_is_said_to_whoever_presides_once(planning):
     await goes_to(planning, london(12, 1, year=2027))
     (key,) = [one.key for one in named(await owed(planning), "meeting-gap")]
-    assert [who for who, kind, _ in await entered(planning, key) if kind == "chair"] == ["U01"]
+    heard = [(who, day) for who, kind, day in await entered(planning, key) if kind == "chair"]
+    assert {who for who, _ in heard} == {"U01"}
+    # After the first time it is only an overdue row in weekly lists that are sent anyway.
+    assert set(heard[1:]).isdisjoint(await list_digests_only_about(planning, key))
     assert named(await owed(planning), "no-meeting") == []
