@@ -98,14 +98,14 @@ async def _tap(window: Window, step: Step) -> None:
         place = window.page.locator("#home-blocks") if step.at == HOME else window.dialog
     if step.row:
         place = place.locator("[data-block-id]").filter(has_text=step.row)
-    button = place.locator(f'[data-action-id="{step.taps}"]').first
     if step.picks:
-        label = await button.locator("option", has_text=step.picks).first.inner_text()
-        await button.select_option(label=label)
+        select = place.locator(f'select[data-action-id="{step.taps}"]').first
+        label = await select.locator("option", has_text=step.picks).first.inner_text()
+        await select.select_option(label=label)
     elif await _is_in_a_menu(place, step.taps):
         await window.tap(place, step.taps)
     else:
-        await button.click()
+        await place.locator(f'[data-action-id="{step.taps}"]').first.click()
 
 
 async def _is_in_a_menu(place: Locator, action: str) -> bool:

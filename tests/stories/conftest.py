@@ -24,7 +24,7 @@ PASSED = pytest.StashKey[bool]()
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item, call):
-    """Record whether the test passed, for the check at the end of the `visit` fixture."""
+    """Record whether the test passed, for the check at the end of the `claims_checked` fixture."""
     report = yield
     if report.when == "call":
         item.stash[PASSED] = report.passed
@@ -49,7 +49,16 @@ def swift(monkeypatch):
 
 
 @pytest.fixture
-async def visit(browser, demo, request):
+def claims_checked(request):
+    """Fail a story that passes without doing everything that `coverage_map.py` lists for it."""
+    with listening() as heard:
+        yield
+    if request.node.stash.get(PASSED, False):
+        assert TOLD.get(request.node.name, frozenset()) <= heard, "the story no longer does all that it claims"
+
+
+@pytest.fixture
+async def visit(browser, demo, claims_checked):
     """Open a browser window as a user. Any error in its console fails the test.
 
     Animations are off, because they take half of the browser's processor time.
@@ -70,10 +79,7 @@ async def visit(browser, demo, request):
         await expect(page.locator("html[data-ready]")).to_be_attached()
         return Window(page)
 
-    with listening() as heard:
-        yield go
+    yield go
     for context in contexts:
         await context.close()
     assert not troubles
-    if request.node.stash.get(PASSED, False):
-        assert TOLD.get(request.node.name, frozenset()) <= heard, "the story no longer does all that it claims"

@@ -36,7 +36,7 @@ _STORIES = {
     "test_every_act_around_the_calendar_and_what_is_owed_is_done_on_the_page": """
         /calendar /copies /dates /done /duties /nothing /reschedule /share dates.choose dates.show duty.done
         duty.done+ duty.undo feed.make feed.stop meeting.move meeting.move+ meeting.nothing-to-declare
-        meeting.share-view minutes.copy minutes.copy+ move.date
+        meeting.share-view minutes.copy minutes.copy+ move.date task.remind
     """,
     "test_every_act_between_bodies_is_done_on_the_page": """
         /attendance /groups /parent /report /risks attendance.show group.change group.end group.keep+ group.new
@@ -48,6 +48,9 @@ _STORIES = {
     "test_the_whole_story_of_a_remote_financial_decision": """
         /explain /help /open alternate.accept conflict.declare interest.submit+
         conflict.rule.speak decision.explain ratification.record ratification.record+ signature.sign
+    """,
+    "test_the_first_steps_lead_to_a_decision_that_is_carried_signed_and_ratified": """
+        ratification.ratified ratification.ratified+
     """,
     "test_a_member_reads_and_votes_in_welsh_in_a_channel_that_reads_both": """
         /language channel.language.both

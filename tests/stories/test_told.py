@@ -13,6 +13,7 @@ from tests.stories.coverage_map import RETIRED, TOLD
 from tests.stories.received import every_act
 
 HERE = Path(__file__).parent
+BROWSER_FIXTURES = {"visit", "page"}
 
 
 def in_a_browser() -> set[str]:
@@ -20,14 +21,14 @@ def in_a_browser() -> set[str]:
     found = set()
     for path in HERE.rglob("test_*.py"):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
-            if isinstance(node, ast.AsyncFunctionDef) and "visit" in [one.arg for one in node.args.args]:
+            if isinstance(node, ast.AsyncFunctionDef) and BROWSER_FIXTURES & {arg.arg for arg in node.args.args}:
                 found.add(node.name)
     return found
 
 
 @pytest.mark.parametrize("act", every_act(), ids=min)
 def test_each_verb_button_and_form_has_a_story_in_the_browser(act):
-    assert act & RETIRED.union(*TOLD.values()), "add a step to a story of tests/stories, and the act to told.py"
+    assert act & RETIRED.union(*TOLD.values()), "add a step to a story of tests/stories, and the act to coverage_map.py"
 
 
 def test_each_verb_of_the_help_page_has_one():

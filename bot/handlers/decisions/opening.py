@@ -117,8 +117,11 @@ async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     usable = [opening for opening in openings if opening.may_open.met or opening.proposes]
     if tap.view.get("callback_id") == CHOOSER or not (first.may_open.met or first.proposes):
         usable = [first]
+    is_named = tap.value == first.body.id or tap.channel == first.body.channel
     if len(usable) > 1 and any(opening.proposes for opening in usable):
-        return await open_chooser(desk, tap)
+        if not is_named:
+            return await open_chooser(desk, tap)
+        usable = [opening for opening in usable if not opening.proposes]
     if first.proposes:
         await desk.open_modal(tap, proposals.proposing(first, words))
         return None

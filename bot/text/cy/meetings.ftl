@@ -18,7 +18,7 @@ button-petition-ask = Gofyn am gyfarfod
 
 ## Notice
 
-notice-headline = { $kind }: { $moment }
+notice-headline = { CAP($kind) }: { $moment }
 meeting-moved-from = Dyddiad blaenorol: { $was }
 notice-place = Lleoliad: { $place }
 notice-lasts = Hyd: { $length }

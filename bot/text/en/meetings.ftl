@@ -18,7 +18,7 @@ button-petition-ask = Request a meeting
 
 ## Notice
 
-notice-headline = { $kind } on { $moment }
+notice-headline = { CAP($kind) } on { $moment }
 meeting-moved-from = Moved from { $was }
 notice-place = Venue: { $place }
 notice-lasts = Length: { $length }

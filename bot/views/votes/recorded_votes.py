@@ -98,4 +98,5 @@ def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | N
         effect = words.say("recorded-objected-void")
     objected = words.say("vote-objected", who=who)
     reason = [rich(quote(own(vote.objection, MAX_EVIDENCE_LENGTH)))] if vote.objection else []
+    effect = effect.removeprefix(objected).lstrip()  # a sole objection is described in the same sentence
     return render_notice(brief, words, [objected, effect or words.say("recorded-objected-late")], *reason)

@@ -53,7 +53,7 @@ def at_the_partners() -> tuple[Step, ...]:
     where = {"at": "pmg"}
     there, copied = {"present": ("Frances Oakley",)}, {"recipients": ("Director of Finance",)}
     return (
-        Step(who=PARTNER, **where, types="/quorate run", keeps=True, shows=("has not begun",)),
+        Step(who=PARTNER, **where, types="/quorate run", keeps=True, shows=("has not started",)),
         Step(who=PARTNER, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
         Step(who=PARTNER, at=OPEN, taps="meeting.attendance", fills=there, keeps=True, shows=("Saved",)),
         Step(who=PARTNER, at=OPEN, taps="meeting.close", sends=True, shows=("Meeting closed.",)),
@@ -69,6 +69,8 @@ def at_the_partners() -> tuple[Step, ...]:
             fills={"note": "Sent."},
             sees=("Marked as done.",),
         ),
+        Step(who=SECRETARY, **where, on=("Your tasks",), row="Name a", taps="task.remind", sees=("Reminder sent to",)),
+        Step(who="Imran Sheikh", at=MESSAGES, sees=("Name a", f"{SECRETARY} sent this reminder")),
         Step(who=SECRETARY, **where, types="/quorate done", shows=("Mark as done",)),
         Step(who=SECRETARY, **where, types="/quorate duties", sees=("Your tasks", "done")),
         Step(who=SECRETARY, **where, on=("Your tasks",), taps="duty.undo", sees=("Task reopened",)),

@@ -134,7 +134,7 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
 
 
 AFTER_THE_CLOSE = (
-    Step(who=GP, on=(f"cluster-{YEAR}-5", "It can go to the next meeting"), taps="agenda.bring"),
+    Step(who=GP, on=(f"cluster-{YEAR}-5", "The proposal can go to the meeting"), taps="agenda.bring"),
     Step(who=GP, sees=("Added to the agenda for",)),
     Step(
         who=DENTIST,
@@ -142,6 +142,7 @@ AFTER_THE_CLOSE = (
         fills={"words": "I did not call."},
         sees=("Objection recorded",),
     ),
+    Step(who=GP, sees=("is incorrect", "so it stands", "I did not call.")),
     Step(who=DENTIST, at=MESSAGES, on=("announced result stays on record",), taps="objection.withdraw", sure=True),
     Step(who=GP, sees=("has withdrawn their objection",)),
 )
@@ -187,8 +188,13 @@ def agreement_first(day: str) -> tuple[Step, ...]:
 
 
 AFTER_THE_TIE = (
-    Step(who=LEAD, at="general", types=f"/quorate casting {TALK}", sees=("is tied",)),
-    Step(who=LEAD, at=MESSAGES, on=(TALK, "is tied"), taps="casting.for", sure=True),
+    Step(
+        who=LEAD,
+        at="general",
+        types=f"/quorate casting {TALK}",
+        sees=("Only visible to you", "Casting vote needed", "3 for, 3 against"),
+    ),
+    Step(who=LEAD, at=MESSAGES, on=(TALK, "Casting vote needed"), taps="casting.for", sure=True),
     Step(who=LEAD, at="general", sees=("Chair’s casting vote",)),
     Step(who=LEAD, at="general", types=f"/quorate attest {TALK}", shows=("was in order",)),
     Step(
@@ -197,7 +203,7 @@ AFTER_THE_TIE = (
         on=("Confirm the result",),
         taps="result.confirm",
         fills={"note": "All in order."},
-        shows=("was in order",),
+        sees=("was in order",),
     ),
     Step(
         who=SIGNATORY,
@@ -205,7 +211,7 @@ AFTER_THE_TIE = (
         on=("A second clinic", "Signature needed"),
         taps="signature.decline",
         fills={"reason": "It is not in the budget."},
-        shows=("Recorded",),
+        sees=("You declined to sign",),
     ),
     Step(who=GP, at="general", sees=("has declined to sign",)),
     Step(who=LEAD, at="general", types="/quorate decisions", sees=("Decision log", TALK)),
@@ -237,8 +243,8 @@ def second_tie(day: str) -> tuple[Step, ...]:
 
 
 DECLINING = (
-    Step(who=LEAD, at=MESSAGES, on=("Parking", "is tied"), taps="casting.decline", sure=True),
-    Step(who=LEAD, at="general", sees=("declined the casting vote",)),
+    Step(who=LEAD, at=MESSAGES, on=("Parking", "Casting vote needed"), taps="casting.decline", sure=True),
+    Step(who=LEAD, at="general", sees=("Parking", "Tied, so not carried", "did not use the casting vote")),
 )
 
 
@@ -250,7 +256,7 @@ def among_partners(day: str) -> tuple[Step, ...]:
     put = {"title": "The fund", "text": "That we pool it."}
     card = ("The fund", "in favour to carry")  # its year is that of the meeting
     return (
-        Step(who=chair, **where, types="/quorate run", keeps=True, shows=("has not begun",)),
+        Step(who=chair, **where, types="/quorate run", keeps=True, shows=("has not started",)),
         Step(who=chair, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
         Step(who=chair, at=OPEN, taps="meeting.attendance", fills=here, keeps=True, shows=("Saved",)),
         Step(who=chair, at=OPEN, taps="agenda.add", fills={"title": "The fund"}, keeps=True, shows=("fund",)),

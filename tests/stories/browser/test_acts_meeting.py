@@ -88,6 +88,7 @@ def before_it(day: str) -> tuple[Step, ...]:
         Step(who=LEAD, at=MESSAGES, on=("Flu clinics", "My practice would"), taps="item.rule.speak", sees=("ruled",)),
         Step(who="Huw Bevan", at=MESSAGES, sees=("speak", "Flu clinics")),
         Step(who=GP, on=NOTICE, taps="meeting.come", sees=("marked as attending",)),
+        Step(who=SECRETARY, at=MESSAGES, on=NOTICE, taps="meeting.apologies", sees=("Apologies sent",)),
         Step(who=OPTICIAN, on=NOTICE, taps="away.open", fills={"cover": "No one"}, sees=("pologies",)),
     )
 
@@ -106,7 +107,7 @@ def at_it(after: str) -> tuple[Step, ...]:
     voters = (LEAD, GP, "Anita Desai", "Margaret Osei", "Tomos Vaughan", "Siân Maddocks")
     votes = tuple(Step(who=name, on=("Flu clinics", "in favour to carry"), taps="vote.for") for name in voters)
     return (
-        Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not begun",)),
+        Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not started",)),
         Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("Meeting started",), keeps=True),
         Step(who=LEAD, at=OPEN, taps="meeting.attendance", fills=there, shows=("7 present",), keeps=True),
         Step(
@@ -116,8 +117,8 @@ def at_it(after: str) -> tuple[Step, ...]:
             fills={"seat": "Optometry", "person": STAND_IN},
             shows=("Present as deputy",),
         ),
-        Step(who=OPTICIAN, types="/quorate acting", sees=("Who acts for whom",)),
-        Step(who=OPTICIAN, on=("Who acts for whom",), taps="return.ask"),
+        Step(who=OPTICIAN, types="/quorate acting", sees=("Cover for members",)),
+        Step(who=OPTICIAN, on=("Cover for members",), taps="return.ask"),
         Step(who=LEAD, at=MESSAGES, on=("is back at the meeting",), taps="return.agree"),
         Step(who=OPTICIAN, types="/quorate here", sees=("You’re marked as present",)),
         Step(who=LEAD, types="/quorate run", keeps=True, shows=("8 present",)),
@@ -238,7 +239,7 @@ AFTER_IT = (
 )
 
 AT_THE_NEXT = (
-    Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not begun",)),
+    Step(who=LEAD, types="/quorate run", keeps=True, shows=("has not started",)),
     Step(who=LEAD, at=OPEN, taps="meeting.begin", shows=("Meeting started",), keeps=True),
     Step(who=LEAD, at=OPEN, taps="meeting.everybody", shows=("12 present",), keeps=True),
     Step(who=LEAD, at=OPEN, taps="meeting.nobody-declares", shows=("no one present", "Now: Minutes"), keeps=True),

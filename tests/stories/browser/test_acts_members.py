@@ -96,7 +96,7 @@ LANGUAGES = (
 GUIDE = {"which": "Financial Guide", "words": "https://guide.example"}
 GUIDANCE = (
     Step(who=SECRETARY, types="/quorate clauses", keeps=True, shows=("Guidance and principles",)),
-    Step(who=SECRETARY, at=OPEN, taps="guidance.enter", fills=GUIDE, shows=("Guidance saved",)),
+    Step(who=SECRETARY, at=OPEN, taps="guidance.enter", fills=GUIDE, sees=("Guidance saved",)),
 )
 YEARS_MONEY = {"name": "The year’s money", "source": "The PCPG", "begins": "2026-04-01", "ends": "2027-03-31"}
 BUDGETS = (

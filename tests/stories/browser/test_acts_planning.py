@@ -17,7 +17,7 @@ BEFORE = (
     Step(who=VICE, at=OPEN, taps="agenda.add", fills={"title": "One team"}, shows=("One team",)),
 )
 MEETING = (
-    Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("has not begun",)),
+    Step(who=CHAIR, at="pcpg", types="/quorate run", keeps=True, shows=("has not started",)),
     Step(who=CHAIR, at=OPEN, taps="meeting.begin", keeps=True, shows=("Meeting started",)),
     Step(who=CHAIR, at=OPEN, taps="meeting.attendance", fills={"present": THERE}, keeps=True, shows=("present",)),
     Step(who=CHAIR, at=OPEN, taps="meeting.settle", sends=True, keeps=True, shows=("Now: One team",)),
@@ -63,8 +63,8 @@ def confided(day):
     return (
         Step(who=LEAD, types="/quorate open", taps="open.more", keeps=True, shows=("Reason for confidentiality",)),
         Step(who=LEAD, at=OPEN, fills={**rota, "class": "Ordinary", "time": "17:00"}, sees=("Vote started.",)),
-        Step(who=GP, sees=("A confidential matter", "It names staff")),
-        Step(who=LEAD, on=("A confidential matter",), taps="decision.needed", keeps=True, shows=("The rota",)),
+        Step(who=GP, sees=("Confidential vote", "It names staff")),
+        Step(who=LEAD, on=("Confidential vote",), taps="decision.needed", keeps=True, shows=("The rota",)),
         Step(who=LEAD, at=OPEN, taps="decision.disclose", shows=("no longer confidential",)),
         Step(who=GP, sees=("The rota", "That it changes.")),
     )

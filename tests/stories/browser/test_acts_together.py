@@ -38,7 +38,7 @@ def a_meeting(day):
         Step(who=EAST, at="general", on=("has requested a meeting", "2 of the 3"), taps="petition.join"),
         Step(who=EAST, at="general", sees=("Enough members support this", "these members can call it")),
         Step(who=CHAIR, at=MESSAGES, on=("The roof", "Enough members support this"), taps="petition.call", keeps=True),
-        Step(who=CHAIR, at=OPEN, fills=called, shows=("is on its way",)),
+        Step(who=CHAIR, at=OPEN, fills=called, sees=("Meeting called.",)),
         Step(who=NORTH, at="general", sees=("has requested a meeting", "The meeting has been called")),
     )
 
@@ -85,7 +85,7 @@ async def test_whoever_votes_against_gives_the_reason_with_which_alone_it_counts
     steps = (
         Step(who=NORTH, at="general", types="/quorate open", fills=bins),
         Step(who=SOUTH, at="general", on=("New bins",), taps="vote.against", keeps=True),
-        Step(who=SOUTH, at=OPEN, fills={"reason": "There is no room for them."}, shows=("Recorded",)),
+        Step(who=SOUTH, at=OPEN, fills={"reason": "There is no room for them."}, sees=("You voted Against",)),
         Step(who=SOUTH, at=MESSAGES, sees=("New bins", "You voted Against")),
     )
     await play(await visit(), steps)
@@ -100,7 +100,7 @@ async def test_a_policy_is_discussed_reworded_carried_and_vetoed(demo, visit):
     window = await visit()
     steps = (
         Step(who=CHAIR, at="general", types="/quorate open", fills=policy),
-        Step(who=CHAIR, at="general", on=("Reviews", "Open for discussion"), taps="decision.needed", keeps=True),
+        Step(who=CHAIR, at="general", on=("Reviews", "Voting opens"), taps="decision.needed", keeps=True),
         Step(who=CHAIR, at=OPEN, taps="decision.correct", shows=("Voting starts again",), keeps=True),
         Step(who=CHAIR, at=OPEN, fills={"title": "Second readers"}, sees=("Corrected.", "replaces")),
     )

@@ -11,7 +11,7 @@ pytestmark = pytest.mark.browser
 
 
 @pytest.fixture
-async def page(browser, demo):
+async def page(browser, demo, claims_checked):
     context = await browser.new_context(viewport=WIDE, reduced_motion="reduce")
     context.set_default_timeout(TIMEOUT_SECONDS * 1000)
     page = await context.new_page()
