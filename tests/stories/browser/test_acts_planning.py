@@ -22,11 +22,11 @@ MEETING = (
     Step(who=CHAIR, at=OPEN, taps="meeting.attendance", fills={"present": THERE}, keeps=True, shows=("present",)),
     Step(who=CHAIR, at=OPEN, taps="meeting.settle", sends=True, keeps=True, shows=("Now: One team",)),
     Step(who=CHAIR, at=OPEN, taps="meeting.put", fills=PUT, shows=("One team",)),
-    Step(who=VICE, at="pcpg", on=("Carried and final",), taps="decision.explain", keeps=True, shows=("One team",)),
+    Step(who=VICE, at="pcpg", on=("Carried, not yet final",), taps="decision.explain", keeps=True, shows=("One team",)),
     Step(who=VICE, at=OPEN, taps="approval.need"),
     Step(who=VICE, at=MESSAGES, sees=("your organisation must approve this",)),
     Step(who=PLANNER, at="pcpg", sees=("to get their organisation’s approval",)),
-    Step(who=PLANNER, at="pcpg", types="/quorate approval", sees=("your organisation must approve this",)),
+    Step(who=PLANNER, at="pcpg", types="/quorate approval", sees=("your organisation must still approve",)),
 )
 
 

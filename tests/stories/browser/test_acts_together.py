@@ -48,7 +48,6 @@ def a_seconder(day):
     roof = {
         "title": "Mend the roof",
         "text": "The roof is mended.",
-        "class": "A decision",
         "date": day,
         "time": "17:00",
     }
@@ -112,6 +111,6 @@ async def test_a_policy_is_discussed_reworded_carried_and_vetoed(demo, visit):
     veto = {"taps": "signature.decline", "fills": {"reason": "We have too few people."}}
     steps = (
         Step(who="Alun Griffiths", at=MESSAGES, on=("You can veto",), **veto),
-        Step(who=EAST, at="general", sees=("Vetoed: Second readers",)),
+        Step(who=EAST, at="general", sees=("vetoed this", "Second readers", "Do not act on this.")),
     )
     await play(window, steps)

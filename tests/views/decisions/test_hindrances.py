@@ -55,6 +55,15 @@ def test_card_and_result_say_that_a_decision_is_disputed_and_how_it_was_announce
         assert "to sign by" not in said
 
 
+def test_the_notice_of_an_objection_after_the_close_states_it_once():
+    vote = b.recorded(objected_at=b.OPENED)
+    brief = b.closed(dispute=Dispute(seats=(vote.seat,), stands=True), recorded=(vote,), names={vote.person: "Huw"})
+    notice = RENDER["vote-objected"](brief, {"ballot": vote.ballot}, SAY.naming({vote.seat: "Huw"}))
+    text = "\n".join(read(notice.blocks))
+    assert text.count("Huw says the vote recorded for them is incorrect.") == 1
+    assert "The result is the same without that vote, so it stands." in text
+
+
 @pytest.mark.parametrize("draw", [card, result])
 def test_objections_that_change_nothing_are_only_named(draw):
     drawn = draw(objected(stands=True), SAY)
