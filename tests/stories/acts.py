@@ -97,7 +97,7 @@ async def _tap(window: Window, step: Step) -> None:
     else:
         place = window.page.locator("#home-blocks") if step.at == HOME else window.dialog
     if step.row:
-        place = place.locator("[data-block-id]").filter(has_text=step.row)
+        place = place.locator("[data-block]").filter(has_text=step.row)
     if step.picks:
         select = place.locator(f'select[data-action-id="{step.taps}"]').first
         label = await select.locator("option", has_text=step.picks).first.inner_text()
