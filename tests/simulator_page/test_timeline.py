@@ -69,7 +69,7 @@ async def test_it_is_filtered_and_the_address_keeps_the_filter(sent, read):
     await page.get_by_label("Search").fill("nobody said this")
     await expect(page.locator("#count")).to_have_text("No messages match.")
     await page.get_by_label("Search").fill("")
-    await page.get_by_label("Messages that were changed").check()
+    await page.get_by_label("Include edited and deleted messages").check()
     await expect(rows(page)).to_have_count(4)
     await page.get_by_label("Order").select_option(label="oldest first")
     await expect(rows(page).first).to_contain_text("A decision is open")
@@ -106,7 +106,7 @@ async def test_a_month_is_played_with_the_keyboard_and_what_goes_out_appears(rea
 
     app.woken = post
     page = await read()
-    await page.get_by_label("Play").select_option(label="a month")
+    await page.get_by_label("Play", exact=True).select_option(label="a month")
     await page.get_by_role("button", name="Play").focus()
     await page.keyboard.press("Enter")
     await expect(page.locator("#progress-words")).to_contain_text("Played to the end. Day 30 of 30")
@@ -131,7 +131,7 @@ async def test_a_run_is_paused_gone_on_with_and_stopped(read, room, app):
     await page.get_by_role("button", name="Stop").click()
     gate.set()
     await expect(page.locator("#progress-words")).to_contain_text("Stopped. Day")
-    await expect(page.get_by_label("Play")).to_be_enabled()
+    await expect(page.get_by_label("Play", exact=True)).to_be_enabled()
 
 
 @pytest.fixture

@@ -24,8 +24,7 @@ async def test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it(demo,
     await demo.fill_in("U0LEAD", date=day.date().isoformat(), time="17:00")
     await demo.told("U0DENTAL", "That ruling still applies")
 
-    await demo.slack.settled()
-    (new_card,) = (card for card in demo.cards() if "vote.for" in demo.slack.actions(card))
+    (new_card,) = await demo.until(lambda: demo.cards()[1:], "the new vote's card")
     await demo.slack.press("U0DENTAL", CHANNEL, new_card["ts"], "conflict.declare")
     await demo.fill_in("U0DENTAL", kind="personal", nature="My neighbour is a nurse.")
     await demo.answer("U0LEAD", "My neighbour", "conflict.rule.take-part")

@@ -117,10 +117,14 @@ async def test_axe_finds_no_fault_in_the_card_home_or_the_forms(demo, visit, set
     await card.get_by_role("button", name="More choices").click()
     await check("menu", page.get_by_role("menu"))
     await page.keyboard.press("Escape")
-    for action, field in (("conflict.declare", "nature"), ("away.open", "cover")):
+    for action, field in (("conflict.declare", "nature"), ("away.open", "miss")):
         await window.tap(card, action)
         await check(action, window.field(field))
         await window.close()
+    await window.tap(card, "away.open")
+    await window.fill(miss="A longer period")
+    await check("away.period", window.field("last"))
+    await window.close()
     await page.keyboard.press("Alt+h")
     home = page.locator("#home-blocks")
     await check("home", home.get_by_role("combobox", name="Go to…"))

@@ -23,6 +23,8 @@ async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit)
     state = await demo.move(seconds=1)
     meeting = next(moment for moment in state["moments"] if moment["label"] == "To the next meeting (cluster)")
     await demo.move(moment=meeting["id"])
+    await demo.told("U0LEAD", "is due to start")
+    await demo.move(seconds=4 * 24 * 3600)
     window = await visit()
     await play(
         window, [Step(who=LEAD, at=MESSAGES, on=("Did the meeting on",), taps="ratification.record", keeps=True)]

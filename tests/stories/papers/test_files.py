@@ -30,10 +30,8 @@ async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workboo
     await expect(window.field("form")).to_be_visible()
     await window.picture("file-form")
     await window.send()
-    await expect(window.dialog).to_contain_text("in a moment")
-    await window.dialog.locator("[data-role=close]").click()  # back to the agenda
-    await expect(window.dialog).not_to_contain_text("in a moment")
-    await window.close()
+    await window.sees("Your file is on its way.")
+    await expect(window.dialog).to_have_count(0)
     await window.go(MESSAGES)
     message = await window.sees("Agenda", ".docx")
     await window.picture("file-in-message")
@@ -46,7 +44,6 @@ async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workboo
     await window.fill(**{await kinds.get_attribute("data-input-block"): "CSV", "tongue": "English and Welsh"})
     await window.picture("file-register")
     await window.send()
-    await window.close()
     message = await window.sees("interests.csv")
     await expect(message.locator(".files a")).to_have_count(2)
 
