@@ -92,7 +92,7 @@ def _render_tests(brief: DecisionBrief, outcome: Outcome, words: Words) -> Itera
         clause = next((finding.clause for finding in findings if finding.met is not None), "")
         if unmet := [finding.clause for finding in findings if finding.met is False]:
             clause = unmet[0]
-        quoted = _quote_clause(brief, clause) if position == 0 else ""
+        quoted = _quote_clause(brief, clause, name) if position == 0 else ""
         lines = _describe_test(brief, outcome, findings, "" if quoted else words.cited(clause), words)
         if name in {"majority", "consensus"}:
             lines.append(on_word(brief, words))
@@ -154,10 +154,10 @@ def _chair_took_part(brief: DecisionBrief, findings: Iterable[Finding]) -> bool:
     return office.met is True and office.facts.get("seats") == (brief.terms.chair,) and in_person
 
 
-def _quote_clause(brief: DecisionBrief, clause: str) -> str:
-    """Return the clause's words on this type of decision, or else all its words."""
+def _quote_clause(brief: DecisionBrief, clause: str, test: str) -> str:
+    """For the majority, return the clause's words on this type of decision. Otherwise return all its words."""
     text, rule = clause_text(brief.terms, clause), brief.terms.classes[brief.decision_class].vote
-    start = rule.words[:_QUOTE_START] if rule is not None and rule.clause == clause else ""
+    start = rule.words[:_QUOTE_START] if test == "majority" and rule is not None and rule.clause == clause else ""
     return next((part for part in text.split(GAP) if start and start in part), text)
 
 
