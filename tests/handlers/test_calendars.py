@@ -58,7 +58,7 @@ def link(slack):
     return next(
         e["text"]
         for b in view["blocks"]
-        for p in b["elements"]
+        for p in b.get("elements", ())
         for e in p.get("elements", ())
         if e["text"].startswith("http")
     )

@@ -11,6 +11,7 @@ from bot.handlers import VERBS
 from tests.clauses.cluster.held import NINE, there
 from tests.clauses.room import Room
 from tests.databases import sqlite_url
+from tests.handlers.look_ups import find_look_ups, press_in_message, press_on_home
 from tests.handlers.test_private_answers import RECORDS
 from tests.stories.workspace import open_workspace
 
@@ -42,21 +43,37 @@ def _said(room, who):
     return json.dumps(seen, ensure_ascii=False, default=str)
 
 
-async def leaks(room):
-    """Who reads the word, and by which command."""
+async def _browse(room, who):
+    """Yield the name and content of each screen that they can reach from a message, from Home or by a command."""
+    slack, user = room.slack, f"U0{who}"
+    yield "without typing anything", _said(room, who)
+    home = await slack.home(user)
+    yield "home", json.dumps(home, default=str)
+    for look_up in find_look_ups(home):
+        await press_on_home(slack, user, look_up)
+        yield f"home: {look_up}", _said(room, who)
+    for place in room.places(who):
+        messages = [message for message in slack.messages(place, user) if not message["ephemeral"]]
+        newest = {look_up: message for message in messages for look_up in find_look_ups(message)}
+        for look_up, message in newest.items():
+            await press_in_message(slack, user, place, message, look_up)
+            yield f"message: {look_up}", _said(room, who)
+    for verb in (verb for verb in VERBS if verb not in RECORDS):
+        await slack.command(user, room.channel, f"/quorate {verb}")
+        yield verb, _said(room, who)
+
+
+async def leaks(room, people=tuple(OUTSIDERS)):
+    """Return who reads the word, and on which screen first."""
     await room.slack.settled()
-    found = {}
-    for who in OUTSIDERS:
-        found |= {who: "without typing anything"} if ZEBRA in _said(room, who) else {}
-        for verb in (one for one in VERBS if one not in RECORDS):
-            await room.slack.command(f"U0{who}", room.channel, f"/quorate {verb}")
-            if ZEBRA in _said(room, who):
-                found.setdefault(who, verb)
+    await room.leaves()
+    readers = {}
+    for who in people:
+        async for name, content in _browse(room, who):
+            if ZEBRA in content:
+                readers.setdefault(who, name)
             await room.leaves(who)
-        await room.slack.home(f"U0{who}")
-        if ZEBRA in _said(room, who):
-            found.setdefault(who, "home")
-    return found
+    return readers
 
 
 async def called(room):
@@ -98,7 +115,7 @@ async def held(room):
     await room.sends("LEAD", title=f"{ZEBRA} pay", text=f"That {ZEBRA} is paid.", consensus="vote", **money)
     for who in HERE:
         await room.taps(who, "vote.for", on=f"{ZEBRA} pay")
-    await room.said("All 9 have voted.")
+    await room.said("All 9 have voted")
 
 
 async def test_nobody_but_the_members_reads_a_confidential_item_before_the_meeting(room):
@@ -115,10 +132,10 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     await called(room)
     await held(room)
     assert await leaks(room) == {}
-    assert "Confidential vote" in await room.said("All 9 have voted.")
+    assert "Confidential vote" in await room.said("All 9 have voted")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.close-vote")
-    result = await room.said("Carried, not yet final")
+    result = await room.said("⏳ Carried, not yet final")
     assert "A confidential matter" in result
     assert "77,000" not in result
     assert f"That {ZEBRA} is paid." in await room.told("NURSING", "Confidential vote")
@@ -167,10 +184,10 @@ async def test_a_remote_decision_is_kept_among_the_members_too(room):
     told = await room.said("9 of 12 have voted")
     assert "Confidential vote" in told
     assert f"Confidential: {WHY} Members have the details privately." in told
-    assert await leaks(room) | {"PHARMACY": ""} == {"PHARMACY": ""}
+    assert set(await leaks(room)) == {"PHARMACY"}, "no ruling keeps this member out here"
     await room.goes_to(room.at(2, 13))
-    assert "A confidential matter" in await room.said("Carried, not yet final")
-    assert await leaks(room) | {"PHARMACY": ""} == {"PHARMACY": ""}
+    assert "A confidential matter" in await room.said("⏳ Carried, not yet final")
+    assert set(await leaks(room)) == {"PHARMACY"}, "no ruling keeps this member out here"
     await room.taps("LEAD", "decision.explain", on="Carried")
     assert "Recorded" in await room.taps("LEAD", "decision.disclose")
-    await room.said(f"{ZEBRA} rota.\nCarried")
+    await room.said(f"Carried, not yet final: {ZEBRA} rota")

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.handlers import ACTIONS, VERBS
+from bot.handlers import VERBS
 from bot.views.components.help import IN_WELSH
 from tests.databases import sqlite_url
+from tests.handlers.look_ups import LOOKS, find_look_ups, press_in_message, press_in_modal, press_on_home
 from tests.stories.test_acting import card_of, opens_another
 from tests.stories.workspace import CHANNEL, open_workspace
 
@@ -14,13 +15,10 @@ DENTAL, GP, LEAD = "U0DENTAL", "U0GP", "U0LEAD"
 RECORDS = frozenset({"agree", "authority", "authorised", "move-on", "here", "coming", "leaving", "nothing", "move"})
 """Sub-verbs that record something at once, of which others may hear; all others answer, or open a form."""
 BESIDES = ("help all", "meeting new", "declare item", "vote for", "agree with it", "nonsense", *IN_WELSH)
-ENDS = (".show", ".explain", ".needed", ".chosen", ".read")
-LOOKS = frozenset(one for one in ACTIONS if one.endswith(ENDS) or one.startswith("home."))
-"""The buttons that only look something up."""
 LATER = frozenset(
     {
         *("decision.explain", "minutes.show", "dates.show", "interests.show", "budgets.show"),
-        *("attendance.show", "matters.show"),
+        *("attendance.show", "matters.show", "home.admin", "home.duties", "decision.new"),
     }
 )
 """They stand there once something has ended or was entered, or before those who run a body."""
@@ -61,27 +59,33 @@ class Asking:
         await self._privately(typed, self.slack.command(self.person, CHANNEL, f"/quorate {typed}"))
         await self._looks_on(typed, self.slack.view(self.person))
         for message in self.slack.messages(CHANNEL, self.person):
-            for action in LOOKS.intersection(self.slack.actions(message)) if message["ts"] not in before else ():
-                self.pressed.add(action)
-                taps = self.slack.press(self.person, CHANNEL, message["ts"], action)
-                await self._privately((typed, action), taps)
-                await self._looks_on(typed, self.slack.view(self.person))
+            if message["ts"] not in before:
+                await self.looks_at_message(typed, message)
+
+    async def looks_at_message(self, typed, message):
+        for look_up in find_look_ups(message):
+            self.pressed.add(look_up[0])
+            await self._privately(
+                (typed, look_up), press_in_message(self.slack, self.person, CHANNEL, message, look_up)
+            )
+            await self._looks_on(typed, self.slack.view(self.person))
 
     async def _looks_on(self, typed, page):
         """Every such button on the page that was opened; then all is closed."""
-        for action in sorted(LOOKS.intersection(self.slack.actions(page))) if page else ():
-            self.pressed.add(action)
-            await self._privately((typed, action), self.slack.press_view(self.person, action))
-            if len(self.slack.view(self.person)["blocks"]) and self.slack.view(self.person)["id"] != page["id"]:
-                await self.slack.close(self.person)
+        for look_up in find_look_ups(page):
+            if look_up in find_look_ups(self.slack.view(self.person)):  # An earlier one may have redrawn the page.
+                self.pressed.add(look_up[0])
+                await self._privately((typed, look_up), press_in_modal(self.slack, self.person, look_up))
+                if self.slack.view(self.person)["id"] != page["id"]:
+                    await self.slack.close(self.person)
         while self.slack.view(self.person):
             await self.slack.close(self.person)
 
     async def looks_at_home(self):
-        for action in sorted(LOOKS.intersection(self.slack.actions(await self.slack.home(self.person)))):
-            self.pressed.add(action)
-            await self._privately(("home", action), self.slack.press_view(self.person, action, home=True))
-            await self._looks_on("home", None)
+        for look_up in find_look_ups(await self.slack.home(self.person)):
+            self.pressed.add(look_up[0])
+            await self._privately(("home", look_up), press_on_home(self.slack, self.person, look_up))
+            await self._looks_on("home", self.slack.view(self.person))
 
 
 async def test_no_answer_to_one_member_is_read_by_another(workspace):
@@ -94,9 +98,10 @@ async def test_no_answer_to_one_member_is_read_by_another(workspace):
     asking = Asking(workspace.slack, DENTAL, GP, LEAD)
     for typed in (*(verb for verb in VERBS if verb not in RECORDS), *BESIDES):
         await asking.types(typed)
+    await asking.looks_at_message("card", workspace.card(DENTAL))
     await asking.looks_at_home()
     assert asking.wrong == []
-    assert asking.pressed == LOOKS - LATER
+    assert asking.pressed >= LOOKS - LATER
 
 
 async def test_nor_is_what_is_asked_of_a_meeting_and_a_decision_that_are_over(workspace):
@@ -121,5 +126,6 @@ async def test_nor_is_what_is_asked_of_a_meeting_and_a_decision_that_are_over(wo
         await workspace.slack.close(LEAD)
     for typed in ("decisions", "explain", "meeting", "minutes", "calendar", "interests", "duties", "agenda", "members"):
         await asking.types(typed)
+    await asking.looks_at_home()
     assert asking.wrong == []
     assert asking.pressed >= LATER

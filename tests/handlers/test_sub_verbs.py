@@ -62,6 +62,11 @@ async def test_a_vote_typed_as_a_sub_verb_brings_the_buttons_and_that_it_is_none
         ("deputies", "and proxies", "en", "acting"),
         ("register", "of interests", "en", "interests"),
         ("log", "penderfyniadau", "cy", "decisions"),
+        # Labels from earlier versions of Home.
+        ("my", "votes", "en", "votes"),
+        ("who", "acts for whom", "en", "acting"),
+        ("declared", "interests", "en", "interests"),
+        ("cofrestr", "", "cy", "decisions"),
     ],
 )
 async def test_what_stands_on_a_button_of_the_home_tab_can_be_typed(name, text, language, verb):

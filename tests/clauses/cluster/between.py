@@ -38,7 +38,7 @@ async def a_proxy_vote_counts_once(room):
         await room.taps(who, "vote.for", on="Rota for Easter")
     await room.goes_to(room.at(2, 13))
     result = await room.explains("GP", "Carried, not yet final: Rota for Easter")
-    assert "For 7" in result
+    assert "For (7)" in result
     assert "6 took part" in result
 
 
@@ -68,7 +68,7 @@ async def minutes_are_approved_at_the_next_meeting(room):
     await there(room, *SIX[:4])
     await room.taps("LEAD", "meeting.settle")
     await room.sends("LEAD", outcome="done")
-    assert "no quorum" in await room.taps("LEAD", "minutes.approve")
+    assert "Nothing was recorded. Not quorate" in await room.taps("LEAD", "minutes.approve")
     await room.leaves("LEAD")
     await there(room, *NINE)
     await room.taps("LEAD", "minutes.approve")
@@ -81,7 +81,7 @@ async def remote_decisions_are_ratified(room):
     assert "For ratification: Flu posters" in await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "ratification.ratified")
     assert "Recorded as ratified" in await room.sends("LEAD")
-    await room.said("Flu posters")
+    assert "Carried and final: Flu posters" in await room.said("Ratified on 17 Dec")
 
 
 @clause("3.2.8")

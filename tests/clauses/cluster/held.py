@@ -37,7 +37,7 @@ async def voted(room, title, *, in_favour, against=()):
     for who in against:
         await room.taps(who, "vote.against", on=title)
     everybody = len(in_favour) + len(against)
-    await room.said(f"All {everybody} have voted.")
+    await room.said(f"All {everybody} have voted")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.close-vote")
     return await room.explains("GP", f": {title}")
@@ -71,7 +71,7 @@ async def a_majority_carries_what_costs_nothing(room):
     await put(room, "Winter rota")
     said = await voted(room, "Winter rota", in_favour=SIX, against=["MEDICINES"])
     assert "Not carried" in said
-    assert "7" in said
+    assert "7 were needed" in said
     await put(room, "Shared leaflet")
     assert "Carried" in await voted(room, "Shared leaflet", in_favour=[*SIX, "MEDICINES"])
 
@@ -80,7 +80,7 @@ async def a_majority_carries_what_costs_nothing(room):
 async def consensus_is_sought_first(room):
     """The form that puts a decision asks whether consensus was sought. What all agree to is decided without a vote."""
     await put(room, "Joint newsletter", consensus="agreed")
-    assert "nobody objected" in await room.said("Carried: Joint newsletter")
+    assert "Agreed by consensus, 7 present" in await room.said("Carried and final: Joint newsletter")
 
 
 @clause("3.2.7")
@@ -89,8 +89,8 @@ async def whoever_presides_asks_a_member_to_abstain(room):
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "abstain.ask")
     await room.sends("LEAD", seat="pharmacy", reason="Your shop prints the newsletter.")
-    assert "Your shop prints the newsletter." in await room.told("PHARMACY", "asks you to abstain")
-    await room.taps("LEAD", "item.rule.take-part", on="You have asked")
+    assert "Your shop prints the newsletter." in await room.told("PHARMACY", "has asked you to abstain")
+    await room.taps("LEAD", "item.rule.take-part", on="You asked")
     await room.told("PHARMACY", "after all")
 
 
@@ -100,7 +100,7 @@ async def money_needs_three_quarters_and_a_signatory(room):
     await put(room, "Spirometers", kind="financial", amount="9,000", consensus="vote")
     assert "Carried" in await voted(room, "Spirometers", in_favour=NINE)
     await room.taps("SIGNATORY", "signature.sign", on="Spirometers")
-    await room.said("signed")
+    assert "Carried and final: Spirometers" in await room.said("9 for, 0 against (9 needed)\nSigned by Alun Griffiths")
 
 
 @clause("3.2.3")
@@ -124,8 +124,8 @@ async def an_interest_stands_at_its_item(room):
     assert "Interests declared: Huw Bevan" in room.window("LEAD")
     await room.leaves("LEAD")
     await put(room, "Hire of the hall", consensus="agreed")
-    result = await room.explains("GP", "Carried: Hire of the hall")
-    assert "Interests declared" in result
+    result = await room.explains("GP", "Carried and final: Hire of the hall")
+    assert "Huw Bevan: financial. Carys Llewellyn ruled that Huw could speak but not vote." in result
     assert "8 members took part" in result
 
 

@@ -38,7 +38,8 @@ async def every_decision_explains_itself(room):
     """Every decision stands in a register with its words, its sum and its votes, and explains itself clause by clause."""
     assert "Spirometers" in await room.types("GP", "/quorate decisions")
     explained = await room.types("GP", "/quorate explain cluster-2026-5")
-    assert "75% of 12 is 9, so 9 were needed (clause 3.2.4)" in explained
+    assert "75% of 12 is 9, so 9 were needed." in explained
+    assert "(clause 3.2.4)" in explained
 
 
 @clause("6.2")

@@ -12,13 +12,13 @@ CHAIR, VICE = "DIRECTOROFPUBLICHEALTH", "COUNTYDIRECTOR"
 @clause("3")
 async def each_member_names_an_alternate(room):
     """Each member is asked to name an alternate within four weeks. Whoever is named accepts by one tap."""
-    asked = "Name an alternate for the seat: Integrated Team Leaders – by Tuesday 22 December 2026"
+    asked = "Name an alternate\nIntegrated Team Leaders\nDue Tue 22 Dec"
     assert asked in await room.types("TEAMLEADER", "/quorate duties")
     await room.types("TEAMLEADER", "/quorate alternate")
     await room.sends("TEAMLEADER", person="U0ALTERNATE1")
     await room.taps("ALTERNATE1", "mandate.accept", on="Can you deputise for")
     await room.told("TEAMLEADER", "Dr Ffion Morris will deputise for you")
-    assert "An alternate to be named" not in await room.types("TEAMLEADER", "/quorate duties")
+    assert "Name an alternate" not in await room.types("TEAMLEADER", "/quorate duties")
 
 
 @clause("3")
@@ -28,7 +28,7 @@ async def wider_stakeholders_attend(room):
     place = room.choice("SECRETARY", "Housing Representative")
     await room.sends("SECRETARY", what="takes", place=place, person="U0ALTERNATE2", agreed="The meeting of October")
     await room.told("ALTERNATE2", "appointed to Rhydfelin Pan Cluster Planning Group\nHousing Representative")
-    await room.said("@U0ALTERNATE2 is appointed: Housing Representative")
+    await room.said("@U0ALTERNATE2 is appointed from 24 Nov: Housing Representative")
 
 
 @clause("5")

@@ -43,7 +43,7 @@ async def puts(room, **facts):
 async def consensus_is_tried_first(room):
     """Whoever puts a decision is asked whether consensus was sought. Where all agree there is no vote, and each member can still object."""
     await puts(room, title="Ten beds", text="That ten more beds open in January.", consensus="agreed")
-    result = await room.explains("SENIORAHP", "Carried: Ten beds")
+    result = await room.explains("SENIORAHP", "Carried, not yet final: Ten beds")
     assert "If you did not agree, type" in result
     assert "Consensus: 7 members took part, and no one objected" in result
 
@@ -54,9 +54,10 @@ async def each_organisation_has_one_vote(room):
     await puts(room, title="Night nurses", text="That two nurses are there at night.", consensus="vote")
     for_it = dict.fromkeys((VICE, "DIRECTOROFSOCIALSERVICES", "LEAD", "CVCCHIEFOFFICER", CHAIR), "for")
     await _vote(room, "two nurses are there at night", {**for_it, "DIRECTOROFPLANNING": "against"})
-    result = await room.explains("SENIORAHP", "Carried: Night nurses")
+    result = await room.explains("SENIORAHP", "Carried, not yet final: Night nurses")
     assert "another member casts the organisation’s vote" in result
-    assert "For 5, against 0, abstained 0" in result
+    assert "5 of 5 organisations in favour" in result
+    assert "Against (" not in result
     assert "Did not vote" not in result
 
 
@@ -98,6 +99,6 @@ async def the_chair_decides_a_tie(room):
 @clause("6")
 async def the_chair_confirms_that_the_vote_was_proper(room):
     """After each decision the chair is asked to confirm that it was properly taken. The confirmation is kept with it."""
-    await room.taps(CHAIR, "result.confirm", on="Confirm that the vote was in order")
+    await room.taps(CHAIR, "result.confirm", on="Confirm the result: Day ward")
     await room.sends(CHAIR, note="Counted by hand as well")
     assert "Counted by hand as well" in await room.types("SENIORAHP", "/quorate explain pcpg-2026-3")

@@ -11,14 +11,16 @@ from tests.clauses.rows import clause
 async def an_organisation_can_still_have_to_agree(room):
     """A member says that their organisation must still agree. The channel reads that nothing is carried out before, and the member is reminded."""
     await puts(room, title="One team", text="That we work as one team.", consensus="agreed")
-    await room.taps(VICE, "decision.explain", on="Carried: One team")
+    await room.taps(VICE, "decision.explain", on="Carried, not yet final: One team")
     await room.taps(VICE, "approval.need")
-    assert "must still agree" in await room.said("to get their organisation’s approval")
+    assert "Do not act on this yet." in await room.said("to get their organisation’s approval")
     await room.leaves(VICE)
     assert "Get your organisation’s approval: One team" in await room.types(VICE, "/quorate duties")
     await room.types(VICE, "/quorate done")
     await room.sends(VICE, duty=room.choice(VICE, "Get your organisation’s approval"), note="Cabinet, 15 December")
-    await room.said("Carried: One team.\nThat we work as one team.\nNothing else is needed")
+    await room.taps(CHAIR, "result.confirm", on="Confirm the result: One team")
+    await room.sends(CHAIR)
+    assert "Do not act" not in await room.said("Carried and final: One team, Agreed by consensus")
 
 
 @clause("4")
@@ -29,14 +31,15 @@ async def confidential_matters_stay_among_the_members(room):
     await room.taps(CHAIR, "agenda.confidential")
     await room.sends(CHAIR, item=room.choice(CHAIR, "Winter beds"), **reason)
     await puts(room, title="Jones Ltd", text="That Jones Ltd is asked.", amount="50,000", consensus="agreed")
-    result = await room.said("Carried: A confidential matter")
+    result = await room.said("Carried, not yet final: pcpg-2026-5")
+    assert "A confidential matter" in result
     assert "Jones" not in result
     assert "50,000" not in result
     assert "That Jones Ltd is asked." in await room.told("SENIORNURSE", "Jones Ltd")
     await room.types(CHAIR, "/quorate run")
     await room.taps(CHAIR, "agenda.confidential")
     await room.sends(CHAIR, item=room.choice(CHAIR, "Winter beds"), reason="")
-    await room.said("Carried: Jones Ltd")
+    await room.said("Carried, not yet final: Jones Ltd")
 
 
 @clause("2")
@@ -47,7 +50,7 @@ async def delegated_budgets_are_watched(room):
     year = {"begins": "2026-04-01", "ends": "2027-03-31", "source": "Health Board"}
     await room.sends(CHAIR, name="Joint equipment", amount="80,000", **year)
     await puts(room, title="Hoists", text="That we buy hoists.", amount="30,000", consensus="agreed")
-    explained = await room.explains("SENIORAHP", "Carried: Hoists")
+    explained = await room.explains("SENIORAHP", "Carried, not yet final: Hoists")
     assert "Joint equipment: £50,000 left after this" in explained
 
 
@@ -58,5 +61,5 @@ async def commissioning_principles_are_read_and_answered(room):
     await puts(
         room, title="Night sitters", text="That we ask for night sitters.", consensus="agreed", consulted="Carers"
     )
-    said = await room.explains("SENIORAHP", "Carried: Night sitters")
+    said = await room.explains("SENIORAHP", "Carried, not yet final: Night sitters")
     assert "Consulted under “Commissioning Principles” (Appendix 2): Carers" in said

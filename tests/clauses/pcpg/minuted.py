@@ -74,4 +74,4 @@ async def a_meeting_is_stood_down_by_two(room):
     await room.taps(VICE, "meeting.stand-down")
     await room.sends(VICE, reason="The water is gone")
     await room.taps(CHAIR, "meeting.agree-stand-down", on="The water is gone")
-    assert "The water is gone" in await room.told("SENIORAHP", "Meeting cancelled")
+    assert "Meeting cancelled" in await room.told("SENIORAHP", "The water is gone")

@@ -28,9 +28,7 @@ async def the_membership_is_reviewed_each_year(room):
 
 
 async def _reminded(room, who, title, number):
-    """The newest reminder of this tells them by when, and under which clause."""
-    lines = (await room.told(who, title)).split("\n")
-    assert any(title in line and f"by Wednesday 24 November 2027 (clause {number})" in line for line in lines)
+    await room.reminded(who, title, date(2027, 11, 24), number)
 
 
 @clause("2")

@@ -21,7 +21,7 @@ async def nobody_commits_an_absent_partner(room):
     await room.sends(CHAIR, outcome="done")
     await room.taps(CHAIR, "meeting.action")
     wrong = await room.wrong(CHAIR, words="Pay half of the overspend", owner=f"U0{COUNCIL}")
-    assert "City Council is not here" in wrong, wrong
+    assert "City Council is absent and sent no written position" in wrong, wrong
     await room.sends(CHAIR, words="Pay half of the overspend", owner=f"U0{CCG}")
     await closed(room)
 

@@ -10,7 +10,7 @@ from tests.clauses.rows import clause
 @clause("4.6")
 async def a_voting_member_calls_an_extraordinary_meeting(room):
     """Any voting member can call an extraordinary meeting. It needs three clear days, and its notice names the matters."""
-    assert "Only a member with a vote can call" in await room.types("COUNCILS151OFFICER", "/quorate meeting new")
+    assert "Only a voting member can call" in await room.types("COUNCILS151OFFICER", "/quorate meeting new")
     await room.types(CCG, "/quorate meeting new")
     facts = {"kind": "extraordinary", "time": "10:00", "matters": "Day care costs\nSchedule 3"}
     short = await room.wrong(CCG, date=room.day(3).isoformat(), **facts)
@@ -60,7 +60,7 @@ async def a_notified_deputy_counts(room):
     seat = room.choice(CHAIR, "CCG Chief Finance Officer")
     assert "Quorate: 2 partners present" in await room.sends(CHAIR, seat=seat, person=f"U0{DEPUTY}")
     await _puts(room, "Day care")
-    await room.told(DEPUTY, "You are at the meeting for")
+    await room.told(DEPUTY, "You’re voting on behalf of")
 
 
 @clause("1.1")
@@ -74,9 +74,9 @@ async def an_alternate_chair_may_have_no_vote(room):
 async def who_lacks_authority_has_it_deferred(room):
     """Whoever may not agree to a matter on behalf of their organisation says so by one tap. It is deferred to the next meeting, and they are reminded to seek approval."""
     await room.taps(COUNCIL, "authority.lack", on="That we agree to this: Day care")
-    await room.taps(DEPUTY, "vote.for", on="You are at the meeting for")
+    await room.taps(DEPUTY, "vote.for", on="You’re voting on behalf of")
     await _closes_the_vote(room)
-    why = await room.explains("COUNCILS151OFFICER", "Deferred to the next meeting: Day care")
+    why = await room.explains("COUNCILS151OFFICER", "Deferred: Day care")
     assert "Deferred to the next meeting, because" in why
     assert "did not have authority to decide (clause 5.2)" in why
     await room.leaves(COUNCIL)
@@ -105,7 +105,7 @@ async def both_partners_authorise_within_their_authority(room):
     await room.taps(COUNCIL, "vote.for", on="That we agree to this: Schedule 3")
     await room.taps(DEPUTY, "vote.for", on="That we agree to this: Schedule 3")
     await _closes_the_vote(room)
-    await room.said("Carried: Schedule 3 as revised")
+    await room.said("Carried and final: Schedule 3 as revised")
 
 
 @clause("2.1.7")

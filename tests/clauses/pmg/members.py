@@ -36,4 +36,4 @@ async def the_pooled_fund_is_reported_every_month(room):
 @clause("4.1")
 async def the_report_comes_before_the_meeting(room):
     """A report is also due on the day before each meeting. A monthly report since the last meeting is enough for it."""
-    assert "before the group meets" not in await room.types("SECRETARY", "/quorate duties")
+    assert "Pooled Fund Manager's report for the meeting" not in await room.types("SECRETARY", "/quorate duties")

@@ -22,7 +22,7 @@ async def the_council_is_reminded_of_its_budget(room):
 async def risks_and_spending_are_looked_at_every_quarter(room):
     """The Risk Register and the section 256 monies come round every three months. So does the progress report, of which its two directors are reminded."""
     await room.reminded(CHAIR, "Review of the Risk Register", date(2027, 7, 26), "2.1")
-    await room.reminded(CHAIR, "Look at progress, outcomes and spend", date(2027, 7, 26), "2.1")
+    await room.reminded(CHAIR, "Review section 256 progress", date(2027, 7, 26), "2.1")
     for who in ("DIRECTOROFBETTERCARE", "DIRECTOROFQUALITY"):
         await room.reminded(who, "Progress report on the plan for the ICS", date(2027, 7, 26), "2.1")
 
@@ -75,7 +75,7 @@ async def the_ccg_is_reminded_of_its_budget(room):
 @clause("6.1")
 async def what_is_not_agreed_can_be_raised_between_the_partners(room):
     """The explanation of a vote that was not unanimous says that the partners may also raise the matter between themselves."""
-    explained = await room.explains("COUNCILS151OFFICER", "Not agreed by all")
+    explained = await room.explains("COUNCILS151OFFICER", "Not carried: Falls pilot")
     assert "raise it with each other directly (clause 6.1)" in explained
 
 
