@@ -156,6 +156,8 @@ def _list_extras(tx: Transaction, body: Body, duties: Sequence[Duty], call: Call
     for duty in duties:
         if duty.on > last or duty.name == HELD or (duty.on < day and not is_weekly):
             continue
+        if _awaits_ratifying_meeting(duty, day):
+            continue
         if person in duty.owners:
             if duty.on < day or duty.due > morning(day, call.zone):
                 yield replace(call, owed=duty, kind=RungKind.OWNER, rung_on=day)
@@ -234,6 +236,11 @@ def _calls(tx: Transaction, body: Body, owing: Sequence[Duty], since: datetime, 
                         yield Call(owed=owed, kind=rung.kind, rung_on=rung.on, person=person, zone=zone, day=day)
 
 
+def _awaits_ratifying_meeting(duty: Duty, day: date) -> bool:
+    """Until its meeting is over, a ratification has its own notice and prompt, so no digest lists it."""
+    return duty.name == "ratification" and day <= duty.on
+
+
 def _told_elsewhere(tx: Transaction, owed: Duty, rung: Rung) -> bool:
     """Whether the terms, or the duty itself, have another way of telling the same on another message."""
     if owed.act in VOTES and rung.kind is RungKind.OWNER:
@@ -243,7 +250,7 @@ def _told_elsewhere(tx: Transaction, owed: Duty, rung: Rung) -> bool:
         return True
     if owed.name in ASKED_ONCE and rung.kind is RungKind.SECRETARIAT:
         return True
-    if owed.name == "ratification" and rung.on <= owed.on:  # It has its own notice, and a prompt at the meeting.
+    if _awaits_ratifying_meeting(owed, rung.on):
         return True
     if owed.name in _ASKED_YEARLY:
         return rung.kind is RungKind.CHAIR or rung.on > owed.on + LONG_LATE

@@ -15,7 +15,7 @@ from tests.services.bodies.test_appointing import give
 from tests.services.duties.owing import owed
 from tests.services.duties.test_settling_duties import say
 from tests.services.reminded import goes_to, london
-from tests.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, START
+from tests.services.world import CHANNEL, OTHER, PEOPLE, SECRETARY, START
 from tests.views.reading import read
 
 CY, EN = words("cy"), words("en")
@@ -37,7 +37,7 @@ async def taken(world, kind):
 async def test_a_message_that_waited_in_the_outbox_names_the_seat_in_its_readers_language(either):
     await give(either)
     (notice,) = await taken(either, "appointed")
-    assert notice.to == COLLEAGUE
+    assert notice.to == OTHER
     said = [render(notice.kind, None, notice.data, tongues(one)).text for one in ("cy", "en")]
     assert "Arweinydd Cydweithredol Deintyddol" in said[0]
     assert "Dental Collaborative Lead" in said[1]

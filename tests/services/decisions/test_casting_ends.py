@@ -189,8 +189,9 @@ async def test_only_the_person_who_has_it_declines_it_and_that_is_final(either):
     refused(await declines(either, decision, CHAIR), "casting-ended", "6")
     assert not await has_task(either, CHAIR)
     await assert_ended(either, decision, "declined")
-    (message,) = await either.parcels("casting-given")
-    assert "was declined" in str(casting_given(await either.brief(decision), message["data"], ENGLISH))
+    assert (len(await either.parcels("result")), await either.parcels("casting-given")) == (1, [])
+    queued_by_an_earlier_release = casting_given(await either.brief(decision), {"ended": "declined"}, ENGLISH)
+    assert "did not use the casting vote" in str(queued_by_an_earlier_release)
 
 
 async def test_a_casting_vote_that_was_given_cannot_be_declined_and_does_not_lapse(world):
@@ -243,14 +244,16 @@ async def test_between_meetings_it_can_be_given_until_the_fifth_working_day_ends
     assert (await gives(world, decision)).result == "carried"
 
 
-async def test_the_job_ends_it_when_the_fifth_working_day_ends(world):
+async def test_the_job_ends_it_when_the_fifth_working_day_ends(world, monkeypatch):
     decision, deadline = await tied_before_christmas(world)
     world.now = deadline - timedelta(hours=1)
     await jobs.sweep(world.store)
+    refreshed = []
+    monkeypatch.setattr(casting_vote, "refresh_result", lambda _, tie: refreshed.append(tie.id))
     world.now = deadline
     await jobs.sweep(world.store)
     await assert_ended(world, decision, "lapsed")
-    assert len(await world.parcels("casting-given")) == 1
+    assert (refreshed, await world.parcels("casting-given")) == ([decision], [])
     assert [message["to"] for message in await world.parcels("confirmation-request")] == [LEAD]
 
 

@@ -62,7 +62,7 @@ def test_every_field_is_known_to_these_tests(cls):
 def test_the_handler_reads_every_field_from_the_submitted_form():
     entered = defaultdict(str, SAMPLE)
     submission = SimpleNamespace(act=None, view={}, all_entered=entered, entered=entered.__getitem__)
-    assert missing_from(opening_handlers._command(submission)) == []
+    assert missing_from(opening_handlers._parse_form(submission)) == []
 
 
 async def test_every_field_is_stored_and_reaches_the_card(world, decision):

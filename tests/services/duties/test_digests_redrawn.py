@@ -154,11 +154,13 @@ async def test_what_was_done_and_is_owed_again_it_follows_for_a_month(world, lat
     await sweep(world.store)
     await sends(world)
     shown = await world.look(lambda tx: tx.settled_lines(GP, day(9), day(9)))
-    assert [line.duty for line in shown] == ([] if later < KEPT else [key])
+    assert [line.duty for line in shown if line.duty.startswith("action:")] == ([] if later < KEPT else [key])
 
 
 async def test_a_sent_digest_does_not_change_when_its_task_becomes_overdue(world):
     key = await told(world)
+    await goes_to(world, london(12, 10, 23))
+    assert await sends(world) == ["drawn anew"], "its other row, to declare interests, ended with the meeting"
     await goes_to(world, london(12, 18))
     assert await sends(world) == []
     assert await reads(world) == ([key], [])
