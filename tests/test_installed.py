@@ -72,7 +72,7 @@ def works(quorate, folder):
         assert line, demo.stderr.read()
         url = f"http://{line.partition('http://')[2].split()[0]}"
         with urlopen(url, timeout=TIMEOUT_SECONDS) as page:
-            assert b"The rehearsal workspace" in page.read()
+            assert b"<title>Quorate demo</title>" in page.read()
         assert any("Carried and final" in text for text in follow_guide(url))
         demo.send_signal(signal.SIGINT)
         _, err = demo.communicate(timeout=TIMEOUT_SECONDS)

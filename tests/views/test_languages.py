@@ -90,7 +90,13 @@ def test_slack_takes_everything_in_both_languages_at_once(speak, own):
         check_message(said.blocks)
         assert width(said.text) <= TOP_TEXT, name
         assert _text(said.blocks) <= TEXT_IN_BLOCKS, name
-        assert [one["action_id"] for one in buttons(said.blocks)] == [one["action_id"] for one in buttons(first.blocks)]
+        assert _list_actions(said, "actions") == _list_actions(first, "actions"), name
+        assert _list_actions(said, "section") == _list_actions(first, "section") * 2, name
+
+
+def _list_actions(shown, block_type):
+    """A row of buttons is shown once. A button beside a section is shown with it, in each language."""
+    return [one["action_id"] for one in buttons([block for block in shown.blocks if block["type"] == block_type])]
 
 
 def test_a_card_in_both_languages_says_all_of_it_in_each_and_has_its_buttons_once():
@@ -119,10 +125,10 @@ def test_in_welsh_a_deadline_and_a_meeting_have_their_days_written_out_once():
     assert shown[1] == "Pleidleisiwch erbyn dydd Mawrth 1 Rhagfyr 2026, 17:00 · £12,500"
     assert "dydd Mawrth" not in " ".join(shown[2:])
     meeting = test_meetings.brief()
-    assert "*dydd Iau 3 Rhagfyr 2026 am 14:00 GMT*" in read(notice(meeting, {}, WELSH).blocks)
+    assert read(notice(meeting, {}, WELSH).blocks)[0] == "Cyfarfod ychwanegol: dydd Iau 3 Rhagfyr 2026, 14:00"
     entry = test_calendars.entry()
     page = test_calendars.calendar(test_calendars.brief(entry), WELSH, site="")
-    assert any("dydd Iau 3 Rhagfyr 2026 am 14:00 GMT: " in line for line in read(page.blocks))
+    assert any("dydd Iau 3 Rhagfyr 2026, 14:00: " in line for line in read(page.blocks))
 
 
 def test_no_heading_is_left_with_nothing_below_it():
@@ -189,7 +195,7 @@ def test_the_page_of_languages_names_each_in_its_own_words():
         ("language.cy", "Darllen yn Gymraeg"),
         ("language.en", "Read in English"),
     ]
-    assert read(page["blocks"])[-1] == ("Each body chooses which language its channel is in: English, Welsh or both.")
+    assert read(page["blocks"])[-1] == "Each committee chooses its channel’s language: English, Welsh or both."
 
 
 def test_whoever_is_in_charge_sets_the_channel_there():

@@ -31,8 +31,10 @@ def _docstrings(tree: ast.AST) -> set[int]:
 
 
 def _annotations(tree: ast.AST) -> set[int]:
-    """Strings inside `Callable["A | None", ...]`: types, not words."""
+    """Strings inside `Callable["A | None", ...]` or `cast("A", ...)`: types, not words."""
     inside = [node for node in ast.walk(tree) if isinstance(node, ast.Subscript)]
+    calls = (node for node in ast.walk(tree) if isinstance(node, ast.Call))
+    inside += [call.args[0] for call in calls if getattr(call.func, "id", "") == "cast"]
     return {id(part) for node in inside for part in ast.walk(node) if isinstance(part, ast.Constant)}
 
 

@@ -45,10 +45,7 @@ def test_a_concern_reaches_the_chair_with_the_step_to_the_vote():
     assert text.startswith("<@U0DENTAL> has raised a concern.")
     assert tapped == ["consensus.vote"]
     text, tapped = message("concern-raised", b.opened(), {"statement": "S000000001"})
-    assert (text, tapped) == (
-        "You need do nothing more about this: members are no longer asked whether they agree.",
-        [],
-    )
+    assert (text, tapped) == ("This concern no longer needs a response. Wound-care clinic", [])
 
 
 @pytest.mark.parametrize("kind", ["nudge", "reminder"])

@@ -207,7 +207,8 @@ def test_where_a_result_says_that_the_matter_can_be_opened_again_the_lead_is_off
     assert tapped("lead") == ["decision.explain", *to_a_meeting, "decision.again"]
     assert tapped("gp") == ["decision.explain", *to_a_meeting]
     assert tapped("finance", seats=()) == ["decision.explain"]
-    assert tapped("lead", channel=Channel.MEETING) == ["decision.explain", "decision.again"]
-    assert tapped("gp", opened_by=b.person_of("gp"), channel=Channel.MEETING) == ["decision.explain"]
+    to_another = [] if ended is Result.INQUORATE else to_a_meeting
+    assert tapped("lead", channel=Channel.MEETING) == ["decision.explain", *to_another, "decision.again"]
+    assert tapped("gp", opened_by=b.person_of("gp"), channel=Channel.MEETING) == ["decision.explain", *to_another]
     waits = dataclasses.replace(outcome, waiting_for=frozenset({Waiting.CASTING_VOTE}))
     assert tapped("lead", waits) == ["decision.explain"]

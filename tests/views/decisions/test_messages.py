@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.views.messages import RENDER, RENDER_EXPIRED, render
+from bot.views.messages import AT_MEETINGS, RENDER, RENDER_EXPIRED, render
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState, Person
 from tests.views import briefs as b
@@ -23,57 +23,55 @@ TEXT = f"> {b.TEXT}"
 def test_one_message_tells_the_ruling_and_that_the_vote_falls():
     brief = b.opened(conflicts=(b.conflict(ruled_by="U0LEAD", ruling=Ruling.SPEAK, asked=None),))
     data = {"conflict": "C000000001", "ruling": "speak", "ballot": "7Q3F-2K"}
-    assert "Your vote 7Q3F-2K no longer counts. It stays on record." in as_read("conflict-ruled", brief, data)[0]
+    assert "Your earlier vote no longer counts." in as_read("conflict-ruled", brief, data)[0]
+    assert "Your earlier vote no longer counts." not in as_read("conflict-ruled", brief, {**data, "ballot": ""})[0]
 
 
 def test_whoever_presides_is_asked_with_buttons_that_carry_the_conflict():
-    brief = b.opened(conflicts=(b.conflict(),))
+    brief = b.opened(conflicts=(b.conflict(),), names={"U0DENTAL": "Huw Bevan"})
     drawn = RENDER["conflict-ruling"](brief, {"conflict": "C000000001"}, SAY)
     assert read(drawn.blocks) == [
-        f"@U0DENTAL (Dental Collaborative Lead) has declared a conflict on {IT}. Please decide whether they may vote.",
-        "Kind: financial. In the member’s own words:",
+        "Ruling needed",
+        "Wound-care clinic",
+        "Huw Bevan has declared a financial interest:",
         "> My practice would rent the room to the clinic.",
-        (
-            f"Please rule before {UNTIL}. Until you do, they may vote. If you rule that they may not, a vote already cast "
-            "no longer counts."
-        ),
+        "Voting closes Tue 1 Dec 2026, 5pm · cluster-2026-3",
     ]
     assert [(one["action_id"], one["value"]) for one in buttons(drawn.blocks)] == [
         ("conflict.rule.take-part", "C000000001"),
         ("conflict.rule.speak", "C000000001"),
         ("conflict.rule.withdraw", "C000000001"),
         ("conflict.rule.send-alternate", "C000000001"),
+        ("decision.needed", brief.id),
     ]
 
 
 def test_somebody_who_rules_in_the_leads_place_is_told_as_what():
     brief = b.opened(conflicts=(b.conflict(asked="U0SECRETARY", asked_as="secretariat"),))
     said, _, _ = as_read("conflict-ruling", brief, {"conflict": "C000000001"})
-    assert said[0].endswith("You are asked because you act for the Lead here: the secretariat.")
+    assert "You rule in place of the Lead, as the secretary." in said
 
 
 def test_a_conflict_that_was_ruled_on_can_be_ruled_on_anew_until_the_close():
-    brief = b.opened(conflicts=(b.conflict(ruling=Ruling.SPEAK, asked=None),))
+    brief = b.opened(conflicts=(b.conflict(ruling=Ruling.SPEAK, asked=None),), names={"U0DENTAL": "Huw Bevan"})
     said, tapped, _ = as_read("conflict-ruling", brief, {"conflict": "C000000001"})
-    assert (
-        said[-1] == f"This conflict has been ruled on: speak, but not vote. You can change your ruling until {UNTIL}."
-    )
-    assert tapped == [f"conflict.rule.{one}" for one in ("take-part", "speak", "withdraw", "send-alternate")]
+    assert said[0] == "You ruled that Huw can speak but not vote."
+    assert said[-1] == "Voting closes Tue 1 Dec 2026, 5pm · cluster-2026-3"
+    assert tapped == [f"conflict.rule.{one}" for one in ("take-part", "withdraw", "send-alternate")]
 
 
 @pytest.mark.parametrize(
     ("ruling", "said", "tapped"),
     [
-        ("take-part", f"You may vote on {IT}.", VOTING),
-        ("speak", f"You may speak on {IT}, but not vote.", []),
-        ("withdraw", f"You may not vote on {IT}, or take part in it.", []),
+        ("take-part", "You can vote.", VOTING),
+        ("speak", "You can speak but not vote.", []),
+        ("withdraw", "You must withdraw, and can’t vote.", []),
     ],
 )
-def test_the_member_is_told_the_ruling_with_its_clause(ruling, said, tapped):
+def test_the_member_is_told_the_ruling_and_who_gave_it(ruling, said, tapped):
     brief = b.opened(conflicts=(b.conflict(ruled_by="U0SECRETARY", ruling=Ruling(ruling), asked=None),))
     shown, buttons_shown, _ = as_read("conflict-ruled", brief, {"conflict": "C000000001", "ruling": ruling})
-    assert shown[0].startswith(said)
-    assert shown[0].endswith("@U0SECRETARY has ruled on the conflict that you declared (clause 3.2.7).")
+    assert shown[:3] == [said, "Wound-care clinic", "@U0SECRETARY has ruled on your interest."]
     assert buttons_shown == tapped
 
 
@@ -165,17 +163,17 @@ def test_whoever_gave_a_proxy_sees_how_it_votes_and_counts_as_answered_for_on_th
 @pytest.mark.parametrize(
     ("why", "reason"),
     [
-        ("alternate-acts", ": a deputy votes for that seat"),
-        ("revoked", ": it was taken back"),
-        ("replaced", ": another was given instead"),
-        ("recused", ", because of a conflict"),
+        ("alternate-acts", "A deputy is voting instead."),
+        ("revoked", "It was withdrawn."),
+        ("replaced", "Another proxy has replaced it."),
+        ("recused", "This follows a ruling on an interest."),
     ],
 )
 def test_a_void_proxy_says_why(why, reason):
     said, _, _ = as_read(
         "proxy-void", b.opened(proxies=(b.proxy(),)), {"proxy": "P000000001", "seat": "ahp", "why": why}
     )
-    assert said == [f"The proxy of @U0AHP on {IT} no longer counts{reason}."]
+    assert said == ["The proxy for @U0AHP no longer counts.", "Wound-care clinic", reason, "cluster-2026-3"]
 
 
 @pytest.mark.parametrize("data", [{"slot": "opened"}, {"slot": "1d"}, {"here": True}])
@@ -211,7 +209,7 @@ def test_a_reminder_that_is_no_longer_owed_is_not_sent():
     assert RENDER["reminder"](b.closed(), {"seat": "dental"}, SAY) is None
 
 
-@pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED))
+@pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED.keys() - AT_MEETINGS.keys()))
 def test_what_was_sent_and_asks_for_nothing_more_says_so_without_a_voting_button(kind):
     answered, over = b.opened(reader=b.reader(owes=False)), b.closed()
     tongue = (SAY,)

@@ -46,15 +46,15 @@ def test_whoever_has_no_vote_is_never_said_not_to_have_answered():
     """The Executive Sponsor and joint posts sit there without a vote, and a lead votes for the rest."""
     outcome = dataclasses.replace(b.CARRIED, findings=())
     told = read(pages.explanation(b.closed(outcome=outcome, **planning_group("county-director")), SAY)["blocks"])
-    silent = [line for line in told[told.index("Did not vote") + 1 :] if line.startswith("- ")]
+    silent = told[told.index("Did not vote") + 1]
     quorate = b.outlook(quorate=True, missing_heads=0, missing_offices=())
     page = read(pages.needed(b.opened(outlook=quorate, **planning_group("county-director")), SAY)["blocks"])
     needed = page[page.index("Yet to vote") + 1]
     without = ("Executive Sponsor", "Senior Community Nurse", "Director of Planning", "County / Locality Director")
     for title in without:
-        assert not any(line.startswith(f"- {title}") for line in silent)
+        assert title not in silent
         assert title not in needed
-    assert "- Director of Social Services" in silent
+    assert "Director of Social Services" in silent
     assert "Director of Social Services" in needed
 
 

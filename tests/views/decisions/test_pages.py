@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.slack_simulator.blocks.surfaces import check_message
 from bot.views.decisions.register import register
 from storage.facts import DecisionState
 from tests.views import briefs as b
@@ -18,10 +19,16 @@ def test_the_register_gives_each_decision_its_state_and_a_button():
     drawn = register(lines, SAY)
     assert read(drawn.blocks) == [
         "Decision log",
-        "- cluster-2026-3, “Wound-care clinic”: Financial, £12,500. Open for votes until Tuesday 1 December 2026 at 17:00 GMT.",
-        (
-            "- cluster-2026-3, “Clinic”: Financial, £12,500. Carried, but not final: it still needs the authorised signatory’s "
-            "signature and ratification at the next meeting. Closed on Tuesday 1 December 2026."
-        ),
+        *("Wound-care clinic", "Voting closes Tue 1 Dec 2026, 5pm.", "£12,500 · cluster-2026-3"),
+        *("Clinic", "Carried, not yet final. Closed 1 Dec 2026.", "£12,500 · cluster-2026-3"),
     ]
     assert [one["action_id"] for one in buttons(drawn.blocks)] == ["decision.needed", "decision.explain", "file.ask"]
+
+
+def test_rows_that_do_not_fit_are_counted_among_those_in_the_download():
+    drawn = register([every.line("&" * 150)] * 25, SAY)
+    check_message(drawn.blocks)
+    *rows, download = (one["action_id"] for one in buttons(drawn.blocks))
+    assert 0 < len(rows) < 20
+    assert read(drawn.blocks)[-1] == f"{25 - len(rows)} more in the download."
+    assert download == "file.ask"

@@ -65,9 +65,9 @@ def test_votes_that_are_shown_as_they_are_cast_stand_on_the_card():
 def test_where_votes_are_never_shown_the_result_says_so_and_names_nobody_as_silent():
     hidden = tuple(dataclasses.replace(seat, voted=None) for seat in b.closed().seats)
     said = whole(pages.explanation(b.closed(terms=under(shown="never"), seats=hidden), SAY))
-    assert "Nobody’s choice is shown, then or later." in said
+    assert "This was a secret ballot." in said
     assert "Did not vote" not in said
-    assert "Nobody’s choice" not in whole(pages.explanation(b.closed(), SAY))
+    assert "secret ballot" not in whole(pages.explanation(b.closed(), SAY))
 
 
 @pytest.mark.parametrize(
@@ -99,14 +99,13 @@ def test_a_member_whose_vote_stands_is_told_so_on_the_page():
 
 @pytest.mark.parametrize(
     ("when", "why"),
-    [("all-answered", "everybody who may vote had answered"), ("outcome-certain", "nothing could change the result")],
+    [("all-answered", "everyone had voted"), ("outcome-certain", "the result was certain")],
 )
 def test_an_early_close_is_told_with_its_clause(when, why):
     at = b.CLOSES - timedelta(days=2)
     said = whole(pages.explanation(b.closed(terms=early(when), closed_at=at), SAY))
-    assert f"Voting closed early, on Sunday 29 November 2026 at 17:00 GMT: {why}" in said
-    assert "(clause 3.9)" in said
-    assert "Voting closed on Tuesday 1 December" in whole(pages.explanation(b.closed(terms=early(when)), SAY))
+    assert f"Closed early on 29 Nov 2026, as {why} (clause 3.9)" in said
+    assert "Closed 1 Dec 2026" in whole(pages.explanation(b.closed(terms=early(when)), SAY))
 
 
 class TestDetails:

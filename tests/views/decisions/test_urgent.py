@@ -74,9 +74,7 @@ def test_what_the_members_vote_on_keeps_its_card():
 
 def test_the_signatory_reads_who_decided_it_alone_and_why_before_signing():
     text, tapped = message("signature-request", urgent())
-    assert text.startswith(
-        "Urgent: please sign “Wound-care clinic” (£12,500) today. <@U0LEAD> has decided it alone. "
-        "Why it cannot wait: “The freezer has failed.”"
-    )
+    assert text.startswith("Signature needed urgently: Wound-care clinic, £12,500, Chair’s action by Carys Llewellyn")
+    assert "Why it can’t wait: “The freezer has failed.”" in text
     assert tapped == ["signature.sign", "signature.decline", "decision.explain"]
-    assert "alone" not in message("signature-request", b.closed())[0]
+    assert "Chair’s action" not in message("signature-request", b.closed())[0]

@@ -139,11 +139,18 @@ def test_somebody_who_never_accepted_is_not_told_that_they_acted():
     ended = b.opened(nominations=(b.nomination(state=b.OfferState.ENDED),))
     told = {"nomination": "N000000001", "why": "replaced"}
     assert as_read("alternate-ended", ended, {**told, "was": "offered"})[0][0].startswith(
-        "You are no longer asked to vote"
+        "You no longer need to deputise for"
     )
-    assert as_read("alternate-ended", ended, {**told, "was": "accepted"})[0][0].startswith("You no longer vote on")
+    assert as_read("alternate-ended", ended, {**told, "was": "accepted"})[0][0].startswith(
+        "You’re no longer deputising"
+    )
 
 
 def test_a_void_ballot_is_told_to_its_caster():
     said, _, _ = as_read("ballot-void", b.opened(), {"ballot": "7Q3F-2K", "seat": "dental", "why": "recused"})
-    assert said[0] == f"Your vote 7Q3F-2K on {IT} no longer counts: it was ruled that there is a conflict."
+    assert said[:4] == [
+        "Your vote no longer counts.",
+        "Wound-care clinic",
+        "It was set aside by a ruling on an interest.",
+        "It stays on record.",
+    ]
