@@ -66,7 +66,7 @@ def test_a_remark_that_terms_are_malformed_names_the_near_miss_in_welsh():
 
 
 def test_the_body_calls_its_chair_by_its_own_word_in_every_sentence():
-    """`chair` alone is a word of ours: of a key of the terms, of other offices, or where the word itself is defined."""
+    """`chair` alone is a word of ours: of a key of the terms, of other offices, a verb, or said of any committee."""
     meant = {"word-chair", "word-chairperson", "role-vice-chair", "actor-vice-chair", "actor-alternate-chair"}
     meant |= {"lint-tie-unsettled", "members-vice-chair", "members-alternate-chair"}
     meant |= {"terms-part-offices", "terms-part-stand_in", "publish-not-yet"}
@@ -74,10 +74,11 @@ def test_the_body_calls_its_chair_by_its_own_word_in_every_sentence():
     before_there_is_a_body = ("asked-", "finding-asked-")
     for entry in re.split(r"^(?=[a-z])", source("en"), flags=re.MULTILINE):
         said = re.sub(
-            r"\{[^{}]*\}|\(chair\)|[Vv]ice-[Cc]hairs?|(takes?|[Ii]n|[Hh]and over) the chair|[Cc]hair’s action",
+            r"\{[^{}]*\}|\(chair\)|[Vv]ice-[Cc]hairs?|(takes?|[Ii]n|[Hh]and over) the chair|[Cc]hair’s action"
+            r"|\b(to|will) chair\b|Chair handed over|[Aa] committee’s Chair|\.to-chair =",
             "",
             "\n".join(line for line in entry.partition("=")[2].splitlines() if not line.startswith("#")),
         )
         if re.search(r"\bchair", said, re.IGNORECASE) and not entry.startswith(before_there_is_a_body):
             found.add(entry.partition(" ")[0])
-    assert found <= meant
+    assert sorted(found - meant) == []

@@ -45,4 +45,4 @@ def views(vote: OpeningBrief, own: str):
     partnership = dataclasses.replace(vote, terms=b.terms("pmg"))
     several = routes(partnership, can_act_urgently=False, committees=(vote.body, b.body(id="B1", name=own)))
     yield "new decision, only at meetings", render_chooser(several, SAY)
-    yield "request a meeting", petitions.render_request_form(vote.body, SAY)
+    yield "request a meeting", petitions.render_request_form(vote.body, vote.terms, SAY)

@@ -214,7 +214,7 @@ def test_a_member_is_asked_once_a_year_and_answers_by_one_tap():
     check_message(drawn.blocks)
     assert read(drawn.blocks) == [
         "Will you continue as a member for another year?",
-        "Answer by Wed 24 Nov 2027. If you don’t answer, you stay a member and the Chair is told.",
+        "Answer by Wed 24 Nov 2027. If you don’t answer, you stay a member and the person in the chair is told.",
         "Rhydfelin Cluster",
     ]
     assert [button["action_id"] for button in buttons(drawn.blocks)] == ["confirm.member", "confirm.open"]
@@ -230,7 +230,7 @@ def test_a_member_is_asked_to_check_their_interests_in_the_annual_form():
     ("confirms", "confirmed", "said"),
     [
         ("membership", True, "You’re continuing as a member."),
-        ("membership", False, "You’re not continuing as a member. The Chair has been told."),
+        ("membership", False, "You’re not continuing as a member. The person in the chair has been told."),
         ("declarations", True, "You confirmed that your interests are correct and complete."),
     ],
 )

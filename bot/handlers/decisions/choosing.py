@@ -41,7 +41,7 @@ async def open_request_form(desk: HandlerContext, tap: Interaction) -> Answer:
     routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=tap.value))
     if routes is None or not routes.is_member:
         return await open_chooser(desk, tap)
-    await desk.open_modal(tap, render_request_form(routes.vote.body, await desk.words(tap)))
+    await desk.open_modal(tap, render_request_form(routes.vote.body, routes.vote.terms, await desk.words(tap)))
     return None
 
 

@@ -177,8 +177,8 @@ petition-ask-intro = { $needed ->
    *[other] Rhaid galw cyfarfod os bydd { $needed } aelod, gan eich cynnwys chi, yn gofyn.
  }
 petition-ask-title = Beth fydd y cyfarfod yn ei drafod?
-    .to-chair = Bydd hyn yn mynd at y cadeirydd, a fydd yn penderfynu a ddylid ei alw.
-meeting-requested-done = Mae’r cais wedi’i anfon at y cadeirydd.
+    .to-chair = Bydd { Y($chair) } yn cael hwn, ac yn penderfynu a ddylid ei alw.
+meeting-requested-done = Mae eich cais am gyfarfod wedi’i anfon.
 petition-ask-days = { $days ->
     [0] Pan fydd digon o aelodau’n cefnogi, gallwch alw’r cyfarfod eich hunain.
     [one] Os na fydd wedi’i alw o fewn diwrnod, gallwch ei alw eich hunain.

@@ -177,8 +177,8 @@ petition-ask-intro = { $needed ->
    *[other] A meeting must be called if { $needed } members, including you, request it.
  }
 petition-ask-title = What is the meeting about?
-    .to-chair = This goes to the Chair, who decides whether to call it.
-meeting-requested-done = Request sent to the Chair.
+    .to-chair = This goes to the { CAP($chair) }, who decides whether to call it.
+meeting-requested-done = Your request for a meeting has been sent.
 petition-ask-days = { $days ->
     [0] Once enough members support it, you can call the meeting yourselves.
     [one] If it isn’t called within 1 day, you can call it yourselves.

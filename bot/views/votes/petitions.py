@@ -6,13 +6,14 @@ from collections.abc import Mapping
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 
-from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
+from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, message, quote, rich, section
 from bot.views.components.form import Field
 from bot.views.components.message_data import text_of
 
 if TYPE_CHECKING:
+    from bot.rules.terms.parts import Terms
     from bot.services.petitions.meeting_requests import AskingBrief
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Body
@@ -60,9 +61,10 @@ def asking(brief: AskingBrief, words: Words) -> Block:
     return form.sheet("petition.ask", "petition-ask", blocks, words, about=brief.body.id)
 
 
-def render_request_form(body: Body, words: Words) -> Block:
+def render_request_form(body: Body, terms: Terms, words: Words) -> Block:
     """Render the form in which a member asks the Chair for a meeting, where the rules give no right to one."""
-    field = Field(name="title", label=words.say("petition-ask-title"), hint=words.say("petition-ask-title.to-chair"))
+    hint = words.say("petition-ask-title.to-chair", **body_words(terms))
+    field = Field(name="title", label=words.say("petition-ask-title"), hint=hint)
     blocks = [context(own(body.name, 100)), form.typed(field, most=TITLE)]
     return form.sheet("meeting.request", "petition-ask", blocks, words, about=body.id)
 
