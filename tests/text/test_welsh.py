@@ -20,7 +20,7 @@ SAY = words("cy")
 PLURALS = {"zero", "one", "two", "few", "many", "other"}
 LABEL, MODAL_WORD = 75, 24
 OWN = ("alternate", "deputy", "substitute", "representative")
-BRACED = {"date-token", "problem-name-or-blank", "problem-true-or-blank", "problem-number-or-blank"}
+BRACED = {"date-token", "date-token-short", "problem-name-or-blank", "problem-true-or-blank", "problem-number-or-blank"}
 """Braces that are meant: Slack's date, and how a blank is written in a file of terms."""
 
 
@@ -76,10 +76,7 @@ def test_every_result_has_welsh_words(result):
 
 def test_what_is_waited_for_reads_as_a_list():
     outcome = Outcome(result=Result.CARRIED, waiting_for=frozenset({Waiting.RATIFICATION, Waiting.SIGNATURE}))
-    assert SAY.result(outcome) == (
-        "Derbyniwyd, ond nid yw’n derfynol. Mae angen hyn o hyd: llofnod y llofnodwr awdurdodedig a’r cadarnhad yn y "
-        "cyfarfod nesaf"
-    )
+    assert SAY.result(outcome) == ("Derbyniwyd, yn amodol ar hyn: llofnod a’r cadarnhad yn y cyfarfod nesaf")
 
 
 @pytest.mark.parametrize(

@@ -14,8 +14,6 @@ from tests.views import briefs as b
 from tests.views.decisions.private import SAY, as_read
 from tests.views.reading import buttons, read
 
-UNTIL = "Tuesday 1 December 2026 at 17:00 GMT"
-IT, NAMED = "“Wound-care clinic” (£12,500)", "“Wound-care clinic” (cluster-2026-3)"
 VOTING = ["vote.for", "vote.against", "vote.abstain"]
 TEXT = f"> {b.TEXT}"
 
