@@ -83,7 +83,7 @@ def find_excess(screen: Screen) -> list[str]:
     }
     limits = {"highlights": 1}
     if screen.surface == "home":
-        limits |= {"words": 25 if "no committee" in screen.note or "nobody" in screen.note else 15}
+        limits |= {"words": 25 if "not on a committee" in read(screen.blocks)[0] else 15}
     elif screen.kind == "digest":
         limits |= {"words": 15, "buttons": 1}
     elif screen.surface == "message" and screen.kind not in LISTS:
