@@ -34,8 +34,12 @@ def show_outcome(desk: HandlerContext, tap: Interaction, result: object) -> None
     """Show a vote where it was cast, in the background. The outbox sends the lasting receipt, or the refusal."""
     refresh_details(desk, tap, result)
     is_in_channel = tap.message and (tap.is_ephemeral or not tap.channel.startswith("D"))
-    if is_in_channel and not isinstance(result, Refusal):
-        desk.run_in_background(_show_receipt(desk, tap))
+    if is_in_channel:
+        desk.run_in_background(_show_refusal(desk, tap) if isinstance(result, Refusal) else _show_receipt(desk, tap))
+
+
+async def _show_refusal(desk: HandlerContext, tap: Interaction) -> None:
+    await desk.send_ephemeral(tap, (await desk.words(tap)).say("vote-refused-here"))
 
 
 def refresh_details(desk: HandlerContext, tap: Interaction, result: object) -> None:

@@ -100,7 +100,7 @@ def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew
     about, people = _about(decision, meeting, anew=anew), list_free_recorders(tx, decision, terms)
     data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "count": count}
     if not anew and not is_meeting_over(tx, terms, meeting):
-        about, data[STARTING] = f"{about}:{STARTING}", True
+        about, data[STARTING] = f"{meeting.id}:{STARTING}", True  # One prompt covers all of the meeting's decisions.
         people = tuple(dict.fromkeys((*people, *tx.officers(decision.body, SECRETARIAT))))
     elif (sitting is not None and sitting.began_at is not None) or tx.answered_by(meeting.id):
         data["held"] = True
@@ -113,7 +113,9 @@ def redraw_prompts(tx: Transaction, decision: Decision) -> None:
     people = dict.fromkeys((*recorders(tx, decision, tx.terms_on(decision)), *tx.officers(decision.body, SECRETARIAT)))
     for meeting in tx.meetings(decision.body, after=decision.closed_at):
         about = _about(decision, meeting, anew=False)
-        for prompt, person in product((about, f"{about}:{STARTING}", _about(decision, meeting, anew=True)), people):
+        for prompt, person in product(
+            (about, f"{meeting.id}:{STARTING}", _about(decision, meeting, anew=True)), people
+        ):
             if tx.posted_at(key := f"ratification-prompt:{prompt}:{person}") is not None:
                 tx.redraw(key=key)
 

@@ -50,6 +50,7 @@ def carry_out_ruling(
     for one in tx.conflicts(decision.id):
         redraw_ruling(tx, decision, one)  # each question says what it does to the sum, and this changed it
     redraw_receipts(tx, decision, conflict)
+    tx.redraw(key=f"matter-told:{decision.id}:{conflict.declared_by}")  # A ruling can hide a confidential proposal.
     return voided
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from bot.rules.calendar.notice import check_notice, earliest
@@ -118,7 +119,8 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
     bodies = (here,) if here else bodies_for(tx, query.act.person)
     if not bodies:
         return None
-    body = next((one for one in bodies if one.id == query.body), bodies[0])
+    named = (body for body in bodies if body.id == query.body)
+    body = next(chain(named, (body for body in bodies if _can_call_any(tx, body))), bodies[0])
     terms = tx.terms(body.terms)
     findings = {kind: may_call(tx, body, terms, kind, "?") for kind in terms.meetings.kinds}
     kinds = tuple(kind for kind, finding in findings.items() if finding.met)
@@ -140,6 +142,11 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
         earliest=earliest(terms, kind=kind, given=now, holidays=off) if kind else None,
         clock=changed_clock(held) if query.time else None,
     )
+
+
+def _can_call_any(tx: Transaction, body: Body) -> bool:
+    terms = tx.terms(body.terms)
+    return any(may_call(tx, body, terms, kind, "?").met for kind in terms.meetings.kinds)
 
 
 def may_call(tx: Transaction, body: Body, terms: Terms, kind: str, matters: str) -> Finding:

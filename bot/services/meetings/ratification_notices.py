@@ -48,7 +48,7 @@ def send_notices(tx: Transaction, body: str) -> None:
 
 
 def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, str, dict[str, object]]]:
-    """Yield each notice that is due. A meeting that is moved to another day gets a new one."""
+    """Yield each notice that is due. A decision gets one, before the first meeting that is to ratify it."""
     for meeting in list_coming_meetings(tx, body):
         agenda = (item for item in tx.items(meeting.id) if item.state not in _UNLISTED)
         for number, item in enumerate(agenda, 1):
@@ -56,7 +56,7 @@ def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, st
             decision = tx.decision(item.decision) if is_pending else None
             if decision is None or tx.now() < compute_notice_time(tx.terms_on(decision), meeting):
                 continue
-            about = f"{decision.id}:{meeting.id}:{meeting.held_at.date()}"
+            about = decision.id
             data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "item": number}
             for person in list_free_recorders(tx, decision, tx.terms_on(decision)):
                 if tx.posted_at(f"ratification-notice:{about}:{person}") is None:

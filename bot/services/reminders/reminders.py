@@ -22,7 +22,7 @@ from bot.services.people.clocks import clocks_of
 from bot.services.people.in_body import bodies_of, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.reminders.own_messages import just_asked
-from bot.services.reminders.schedule import WEEK, find_week_start, list_reminder_days
+from bot.services.reminders.schedule import CHASED, WEEK, find_week_start, list_reminder_days
 from storage.facts import Act, PersonKind
 from storage.facts.digests import Reminder
 
@@ -46,6 +46,7 @@ ASKED_ONCE = frozenset({"begin", "held", "no-meeting"})
 """Questions to whoever presides: nobody else is asked them."""
 ITEMS, ASKED_APART = "items-asked", frozenset({"declarations", "accuracy"})
 """What each member is asked in the notice; the day before the meeting, and with the draft of its minutes."""
+DONE_AT_MEETING = frozenset({"begin", "minutes-approval"})
 _ASKED_YEARLY = frozenset(duty_of(confirms) for confirms in Confirms)
 AHEAD = 2 * DAY
 """Wherever somebody lives, what comes within a day from now lies on one of so many days."""
@@ -252,6 +253,8 @@ def _told_elsewhere(tx: Transaction, owed: Duty, rung: Rung) -> bool:
         return True
     if _awaits_ratifying_meeting(owed, rung.on):
         return True
+    if owed.name in DONE_AT_MEETING and rung.on <= owed.on:  # The meeting's own reminder goes out the day before.
+        return True
     if owed.name in _ASKED_YEARLY:
         return rung.kind is RungKind.CHAIR or rung.on > owed.on + LONG_LATE
     return owed.name in ASKED_APART and rung.kind is RungKind.OWNER
@@ -268,7 +271,19 @@ def _enter(tx: Transaction, call: Call, off: Container[date], now: datetime) -> 
     if call.kind is RungKind.OWNER and just_asked(tx, call.owed, call.person, at):
         return None
     call = replace(call, day=day)
-    return (call, at) if into_digest(tx, call, at) else None
+    return (call, at) if not _is_needless_repeat(tx, call) and into_digest(tx, call, at) else None
+
+
+def _is_needless_repeat(tx: Transaction, call: Call) -> bool:
+    """Return whether this repeats an overdue task to an officer whose recent weekly list already showed it."""
+    duty, ladder = call.owed, call.owed.ladder
+    escalated_on = duty.on + max(ladder.chair_after, ladder.secretariat_after) * DAY
+    body = tx.body(duty.body)
+    if duty.name == CHASED or call.rung_on <= escalated_on or body is None:
+        return False
+    recent = tx.reminders(call.person, call.day - ladder.again * DAY, call.day - DAY)
+    days = {entry.day for entry in recent if entry.day > escalated_on}
+    return any(has_weekly_list(tx, (body,), call.person, day) for day in days)
 
 
 def into_digest(tx: Transaction, call: Call, at: datetime) -> bool:

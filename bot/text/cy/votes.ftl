@@ -218,6 +218,7 @@ you-rule = Buddiannau sy’n aros am eich dyfarniad yn y tab Home: { $count }.
 you-sign = Os caiff hyn ei dderbyn, cewch gais i lofnodi{ $cited }. Ni allwch bleidleisio a llofnodi.
 against-done = Rydych wedi pleidleisio Yn erbyn. Mae eich rheswm wedi’i gofnodi.
 refusal-about = { $decision }
+vote-refused-here = Ni chofnodwyd y dewis hwnnw. Mae Quorate wedi anfon neges atoch i egluro pam.
 refusal-about-open = { $decision }. Dyddiad cau: { $moment }.
 
 ## Vote details
@@ -389,7 +390,7 @@ open-money-alone = A yw hyn yn cynnwys gwariant?
 open-money-none = Dim gwariant
     .gloss = Bydd pawb yn gweld mai chi ddywedodd hynny.
 open-money-some = Mae gwariant, neu nid yw’n hysbys eto
-    .gloss = Dewiswch fath o wariant uchod.
+    .gloss = Nodwch y gost, neu dewiswch fath sy’n cynnwys gwariant.
 money-intro = Ar gyfer gwariant mae angen: { $needs }{ $cited }.
 money-intro-plan = Ar gyfer gwariant y tu allan i’r cynllun mae angen: { $needs }{ $cited }.
 money-reason = Pa wariant sydd dan sylw?

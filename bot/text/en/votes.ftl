@@ -242,6 +242,7 @@ you-rule = { $count ->
 you-sign = If this is carried, you’ll be asked to sign{ $cited }. You can’t both vote and sign.
 against-done = You voted Against. Your reason is recorded.
 refusal-about = { $decision }
+vote-refused-here = That tap was not recorded. Quorate has sent you a message that says why.
 refusal-about-open = { $decision }. Voting closes { $moment }.
 
 ## Vote details
@@ -420,7 +421,7 @@ open-money-alone = Does this involve spending?
 open-money-none = No spending
     .gloss = Everyone will see that you said so.
 open-money-some = Yes, or not known yet
-    .gloss = Choose a spending type above.
+    .gloss = Enter the cost, or choose a spending type.
 money-intro = Spending needs { $needs }{ $cited }.
 money-intro-plan = Unplanned spending needs { $needs }{ $cited }.
 money-reason = What spending does it involve?

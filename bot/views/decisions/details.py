@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
-from bot.text import Words, linked, own, own_lines
+from bot.text import Words, linked, own, own_lines, strong
+from bot.views.components.blocks import Block, context, section
 from bot.views.decisions.consensus import deadline_words
 from bot.views.decisions.consulted import consulted
 from bot.views.decisions.funding import paid_from
@@ -43,6 +44,11 @@ def kept(brief: DecisionBrief, words: Words) -> str:
         return ""
     key = "card-withheld" if brief.withheld else "card-confidential"
     return words.say(key, reason=reason_kept(brief.confidential))
+
+
+def render_withheld(brief: DecisionBrief, status: str, words: Words) -> list[Block]:
+    """Render all that an outsider may know of a confidential decision: its status, the reason and the reference."""
+    return [section(strong(own(brief.title))), section(status, kept(brief, words)), context(brief.ref)]
 
 
 def falls_under(brief: DecisionBrief, words: Words) -> str:

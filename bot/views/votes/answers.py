@@ -43,8 +43,16 @@ def refusal(place: DecisionBrief | Seated | None, data: Data, words: Words) -> M
     if brief is None:
         return note(lines)
     key = "refusal-about-open" if running(brief) and brief.closes_at else "refusal-about"
-    lines += [words.say(key, decision=named(brief, words), moment=closing_time(brief, words)), *signing(brief, words)]
+    lines += [
+        words.say(key, decision=_name_discreetly(brief, words), moment=closing_time(brief, words)),
+        *signing(brief, words),
+    ]
     return note(lines, *instead(finding, brief, words))
+
+
+def _name_discreetly(brief: DecisionBrief, words: Words) -> str:
+    """Name a decision for a notification, in which a confidential title must not appear."""
+    return named(brief, words) if brief.confidential is None else brief.ref
 
 
 def private_answer(brief: DecisionBrief | None, data: Data, words: Words) -> Message:
@@ -53,7 +61,7 @@ def private_answer(brief: DecisionBrief | None, data: Data, words: Words) -> Mes
     finding = spoken(found if isinstance(found, Mapping) else data)
     lines = [words.finding(finding, brief.terms if brief else None, marked=True)]
     if brief is not None:
-        lines.append(words.say("refusal-about", decision=named(brief, words)))
+        lines.append(words.say("refusal-about", decision=_name_discreetly(brief, words)))
     return note(lines)
 
 

@@ -12,7 +12,7 @@ from bot.views.components.clauses import GAP, clause_text
 from bot.views.components.form import modal
 from bot.views.decisions.conflicts import after_close
 from bot.views.decisions.consensus import all_said
-from bot.views.decisions.details import list_background
+from bot.views.decisions.details import list_background, render_withheld
 from bot.views.decisions.funding import left_after
 from bot.views.decisions.layout import MAX_NAME, get_cost, get_first_name, get_title, join_facts
 from bot.views.decisions.money import money_said
@@ -46,6 +46,10 @@ _QUOTE_START = 30
 
 def render_modal(brief: DecisionBrief, words: Words) -> Block:
     words, outcome = words.naming(brief.held), brief.outcome
+    title, close = words.say("title-explanation"), words.say("close-page")
+    if brief.withheld:
+        status = withdrawn(brief, words) if outcome is None else get_headline(brief, outcome, words).text
+        return modal("page.explanation", title, render_withheld(brief, status, words), close=close, about=brief.id)
     sections = [section(strong(withdrawn(brief, words)))] if outcome is None else render_sections(brief, outcome, words)
     code = words.say("decided-code", check=brief.check) if brief.check else ""
     blocks = [
@@ -55,7 +59,6 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
         *acts_after(brief, words),
         context(join_facts(brief.ref, code)),
     ]
-    title, close = words.say("title-explanation"), words.say("close-page")
     return modal("page.explanation", title, blocks, close=close, about=brief.id, rest=words.say("cut-list"))
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from bot.services.common.fields import parse_amount
 from bot.text import Words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, header, message, quote, rich, section
@@ -33,20 +34,21 @@ def proposing(about: OpeningBrief, words: Words) -> Block:
 def made(_brief: object, data: Data, words: Words) -> Message:
     """Ask those who can start a vote to do so or decline. Once answered, the outcome replaces the question."""
     facts, text = _facts(data, words), own_lines(text_of(data, "text"), TEXT)
-    amount = own(text_of(data, "amount"), AMOUNT)
+    pence = parse_amount(typed := text_of(data, "amount"))
+    amount = words.money(pence) if typed and isinstance(pence, int) else own(typed, AMOUNT)
     cost = words.say("proposal-amount", amount=amount) if amount else ""
-    proposal = [section(strong(facts["title"]), cost), rich(quote(text))]
-    footer = words.say("proposal-made.footer", **facts)
+    source = words.say("proposal-made.footer", **facts)  # Small print cannot show a mention.
+    proposal = [section(strong(facts["title"]), cost, source), rich(quote(text))]
     if text_of(data, "by"):
         outcome = words.say("proposal-taken-up" if text_of(data, "ref") else "proposal-declined", **facts)
-        return message([outcome, facts["title"], footer], [section(outcome), *proposal], footer=footer)
+        return message([outcome, facts["title"], source], [section(outcome), *proposal])
     question, proposal_id = words.say("proposal-made"), text_of(data, "proposal") or "-"
     row = actions(
         "proposal",
         button("proposal.take", words.say("submit-opening"), proposal_id),
         button("proposal.decline", words.say("submit-proposal-decline"), proposal_id),
     )
-    return message([question, facts["title"], cost, footer, text], [header(question), *proposal, row], footer=footer)
+    return message([question, facts["title"], cost, source, text], [header(question), *proposal, row])
 
 
 def answered(_brief: object, data: Data, words: Words) -> Message:

@@ -12,7 +12,7 @@ from bot.views.decisions import buttons
 from bot.views.decisions.card import list_public_votes, list_voting_rules
 from bot.views.decisions.conflicts import list_interest_rulings, many_recused
 from bot.views.decisions.consensus import concerns, deadline_words, own_lines_for, render_choices, rows
-from bot.views.decisions.details import by_when, closing_time, list_background
+from bot.views.decisions.details import by_when, closing_time, list_background, render_withheld
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import list_outstanding, silent
 from bot.views.decisions.prospects import lacking, no_way, prospects, rulings
@@ -37,7 +37,10 @@ _SUMMARISED = frozenset({"inquorate", "recusals", "many-recused", "quorum-heads"
 
 def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False, outcome: str = "") -> Block:
     """Render the modal. `changing` shows the vote buttons to someone who has voted, and `outcome` goes first."""
-    words = words.naming(brief.held)
+    words, title, close = words.naming(brief.held), words.say("title-vote-details"), words.say("close-page")
+    if brief.withheld:
+        withheld = render_withheld(brief, by_when(brief, words), words)
+        return modal(CALLBACK_ID, title, [*withheld, *acts(brief, words)], close=close, about=brief.id)
     labelled = {
         "details-consensus": [*deadline_words(brief, words), *concerns(brief, words)] if brief.consenting else [],
         "details-majority-label": _describe_majority(brief, words),
@@ -61,7 +64,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         *_render_proposal(brief, words),
         context(join_facts(words.say("details-receipt", ballot=ballot[1]) if ballot else "", brief.ref)),
     ]
-    return modal(CALLBACK_ID, words.say("title-vote-details"), blocks, close=words.say("close-page"), about=brief.id)
+    return modal(CALLBACK_ID, title, blocks, close=close, about=brief.id)
 
 
 def _render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool) -> list[Block]:

@@ -25,13 +25,23 @@ PREPARATION = {"papers", "agenda", "call-for-items", "declarations", "apologies-
 ENTRY = re.compile(r"(\S+): (\S+) for the \w+, due (\d{4}-\d\d-\d\d)")
 
 
+class DatedRoom(Room):
+    """Keeps the simulator's clock in step with Quorate's, so that the timeline gives each message its day."""
+
+    async def goes_to(self, moment):
+        ledger = self.slack.world.ledger
+        shift = moment.timestamp() - ledger.clock()
+        ledger.shift = lambda: shift
+        await super().goes_to(moment)
+
+
 @pytest.fixture
 async def room(tmp_path):
     unpaced = {"MESSAGES_PER_SECOND": 1e6, "MAX_BURST": 1e6, "MAX_UPDATES": 10**6}
     with patch.multiple(rate_limit, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
         async with open_prepared_workspace(tmp_path) as workspace:
             now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
-            yield Room(workspace, "C0CLUSTER", now)
+            yield DatedRoom(workspace, "C0CLUSTER", now)
 
 
 async def meets(room, day):
@@ -82,6 +92,7 @@ async def read_timeline(room):
 def list_reminders_of_past_meetings(lines):
     """Return the digest entries that still raise a meeting's preparation, or its start, once it is over."""
     entries = [(line["at"], entry) for line in lines if line["kind"] == "digest" for entry in line["why"]["duties"]]
+    assert len({at[:7] for at, _ in entries}) > len(MEETINGS), "the digests are dated"
     parsed = [(date.fromisoformat(at[:10]), *ENTRY.match(entry).groups()) for at, entry in entries]
     cluster = [(day, name, date.fromisoformat(due)) for day, body, name, due in parsed if body == "cluster"]
     assert {name for _, name, _ in cluster} >= {"papers", "call-for-items"}, "the reminders that the terms set"

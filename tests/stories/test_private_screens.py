@@ -1,0 +1,42 @@
+"""What someone learns who may not vote on a proposal, or may not read it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.views.messages import RENDER
+from bot.views.votes.explanation import explanation
+from tests.stories.workspace import CHANNEL
+from tests.views import every
+from tests.views.reading import read
+
+SECRET = "Hafan settlement"
+
+
+@pytest.mark.parametrize("state", [0, 1], ids=["open", "closed"])
+def test_an_outsider_gets_no_votes_or_interests_on_a_confidential_proposal(state):
+    brief = replace(every.decisions("Hidden")[state], confidential="Commercial")
+    assert "Interests" in read(explanation(brief, every.SAY)["blocks"])
+    lines = read(explanation(replace(brief, withheld=True), every.SAY)["blocks"])
+    assert (len(lines), lines[-1]) == (4, brief.ref)
+    assert "Commercial" in lines[2]
+
+
+@pytest.mark.parametrize("kind", ["refusal", "private-answer"])
+def test_a_notification_does_not_name_a_confidential_proposal(kind):
+    brief, data = every.decisions(SECRET)[0], every.data("x")[kind]
+    assert SECRET in RENDER[kind](brief, data, every.SAY).text
+    assert SECRET not in RENDER[kind](replace(brief, confidential="Commercial"), data, every.SAY).text
+
+
+async def test_a_refused_vote_is_shown_where_it_was_tapped(demo):
+    await demo.tap("U0FINANCE", "vote.for")
+    await demo.until(lambda: "was not recorded" in demo.slack.messages(CHANNEL, "U0FINANCE")[-1]["text"], "the refusal")
+
+
+async def test_call_a_meeting_starts_on_a_committee_that_the_secretary_can_call(demo):
+    await demo.slack.home("U0SECRETARY")
+    await demo.slack.press_view("U0SECRETARY", "meeting.call", home=True)
+    assert "Type of meeting" in read(demo.slack.view("U0SECRETARY")["blocks"])
