@@ -176,6 +176,8 @@ class Life:
         require(not self.meeting and self.model.get_seat(person) is None)
         proxies = self.model.next_proxies + (self.open_vote.proxies if self.open_vote else [])
         require(all(proxy.holder != seat for proxy in proxies))
+        # The terms do not say whether an accepted proxy is a vote already cast, which would outlast its member.
+        require(not self.open_vote or all(proxy.seat != seat for proxy in self.open_vote.proxies))
         product.add_person(self.database, person)
         self.model.replace_member(seat, person)
         self.run(appoint, Appoint, SECRETARY, body=self.body, place=f"seat:{seat}", person=person, agreed="Minute 3")
@@ -521,6 +523,7 @@ class Life:
     def hand_over(self, matter: str, person: str) -> None:
         require(self.meeting and self.model.get_item_chair(self.meeting, matter) is None)
         require(person in self.meeting.attendance.values() and not person.endswith("-deputy"))
+        require(person == self.meeting.presiding or self.model.is_presider_ruled_out(matter))
         self._take_item(matter)
         fields = {"meeting": self.meeting_id, "seat": self.model.get_seat(person)}
         response = self.database.run(preside, Preside, SECRETARY, **fields)
@@ -531,6 +534,12 @@ class Life:
         item = self.find_item(matter)
         require(item and item.state is ItemState.ACCEPTED)
         require(not by_consensus or self.committee is not PMG)
+        # PMG 4.3 does not say whether agreeing one motion at the second meeting starts the count again for the next.
+        results = {
+            (each.meeting is self.meeting, self.model.get_result(each)) for each in self.model.list_decisions(matter)
+        }
+        has_failed_before = not results.isdisjoint({(False, "referred"), (False, "disputed")})
+        require(not has_failed_before or results.isdisjoint({(True, "carried"), (True, "lost")}))
         fields = {"item": item.id, "consensus": "agreed" if by_consensus else "vote", "declared": DECLARED}
         by = self.model.get_item_chair(self.meeting, matter) or self.chair
         require(not by_consensus or None not in self.model.get_rulings(matter).values())
@@ -600,6 +609,7 @@ class Life:
             result = self.model.ratify(decision, votes)
         self.seen[f"ratification: {result}"] += 1
         fields = {"decision": self.ids[decision], "against": (*against,), "abstained": (*abstaining,)}
+        fields["proxy_votes"] = tuple((proxy.seat, Choice.FOR) for proxy in self.meeting.proxies if not proxy.choice)
         response = self.database.run(ratify, Ratify, chair, ratified=True, declared=DECLARED, **fields)
         self.expect("ratification", result == "carried", response)
         if result != "carried":

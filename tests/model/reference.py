@@ -185,6 +185,10 @@ class Model:
         person = meeting.item_chairs.get(matter, meeting.presiding)
         return None if self._is_barred(self.get_rulings(matter), person, self.get_seat(person)) else person
 
+    def is_presider_ruled_out(self, matter: str) -> bool:
+        person = self.meetings[-1].presiding
+        return self._is_barred(self.get_rulings(matter), person, self.get_seat(person))
+
     def _take_roll(self, decision: Decision, rulings: dict) -> Roll:
         seats, meeting = self.committee.seats, decision.meeting
         actors = {seat: self._get_actor(decision, seat, rulings) for seat in seats}
@@ -480,9 +484,11 @@ class Model:
     def _is_item_waiting(self, matter: str) -> bool:
         time, _, is_waiting = next(event for event in reversed(self.items) if event[1] == matter)
         motion = next((each for each in reversed(self.list_decisions(matter)) if each.meeting), None)
-        if motion is None or any(motion.meeting.opened < meeting.opened < time for meeting in self.meetings):
+        if motion is None:
             return is_waiting
         result = self.get_result(motion)
+        if any(motion.meeting.opened < meeting.opened < time for meeting in self.meetings):
+            return is_waiting and not (motion.last_ruled > time and result in ("carried", "lost"))
         if result in ("referred", "deferred", "disputed"):
             return result != "disputed"
         return (
