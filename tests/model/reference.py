@@ -199,12 +199,13 @@ class Model:
             if not ballot.is_void and not self._is_barred(rulings, ballot.person, ballot.seat)
         }
         proxies = {proxy.seat: self._get_proxy_vote(decision, proxy, rulings) for proxy in self.list_proxies(decision)}
+        present = {seat for seat in seats if actors[seat]} if meeting else set(votes)
         roll = Roll(
             in_post=set(seats),
-            present={seat for seat in seats if actors[seat]} if meeting else set(votes),
+            present=present,
             votes=votes,
             proxies={seat: choice for seat, choice in proxies.items() if choice and seat not in ruled_out},
-            recused={seat for seat in ruled_out if not actors[seat]},
+            recused=ruled_out - present,
             without_authority=decision.without_authority | {seat for seat in seats if self._lacks(actors[seat])},
         )
         if meeting:
