@@ -127,7 +127,7 @@ def test_the_demo_begins_anew_where_it_was_with_nothing_of_before(tmp_path):
         assert address() == first
         assert "Good morning" not in str(ask("/desk/messages?as=U0GP&channel=C0CLUSTER"))
         process.send_signal(signal.SIGINT)
-        assert "over" in process.communicate(timeout=TIMEOUT_SECONDS)[0]
+        assert "The demo has stopped." in process.communicate(timeout=TIMEOUT_SECONDS)[0]
     finally:
         process.kill()
 

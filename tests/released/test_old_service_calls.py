@@ -3,7 +3,7 @@
 from dataclasses import fields, replace
 from datetime import UTC, date, datetime, timedelta
 from types import SimpleNamespace
-from unittest.mock import AsyncMock, MagicMock, call
+from unittest.mock import ANY, AsyncMock, MagicMock, call
 
 import pytest
 from slack_sdk.errors import SlackApiError
@@ -400,7 +400,7 @@ async def test_opens_next_needs_no_button(world):
     desk, command = typed_by(world, LEAD)
     meeting = await begun(world)
     assert await verb(desk, command) is None
-    desk.client.views_open.assert_awaited_once_with(trigger_id="", view={"about": meeting})
+    desk.client.views_open.assert_awaited_once_with(trigger_id="", view={"about": meeting, "external_id": ANY})
 
 
 async def test_asking_can_mean_a_decision_that_has_ended(world):

@@ -12,17 +12,19 @@ from bot.views.messages import RENDER
 from bot.views.votes.outcome_form import render_form
 from tests.views import briefs as b
 
+SAY = words()
+
 
 def messages(own: str):
     for ending in Result:
         brief = b.closed(title=own, outcome=replace(b.CARRIED, result=ending, waiting_for=frozenset(), findings=()))
-        yield f"result ({ending})", RENDER["result"](brief, {}, words())
+        yield f"result ({ending})", RENDER["result"](brief, {}, SAY)
     waiting = b.closed(title=own, text=own, body=b.body(name=own), asked_meeting=b.MEETING)
-    yield "result (not yet final)", RENDER["result"](waiting, {}, words())
-    yield "signature-request (asked)", RENDER["signature-request"](waiting, {}, words())
+    yield "result (not yet final)", RENDER["result"](waiting, {}, SAY)
+    yield "signature-request (asked)", RENDER["signature-request"](waiting, {}, SAY)
     for stage, is_starting in (("start", True), ("after", False)):
         data = {"meeting": b.MEETING.id, "starting": is_starting}
-        yield f"ratification-prompt ({stage})", RENDER["ratification-prompt"](waiting, data, words())
+        yield f"ratification-prompt ({stage})", RENDER["ratification-prompt"](waiting, data, SAY)
 
 
 def views(own: str):
@@ -31,5 +33,5 @@ def views(own: str):
     pending = PendingRatifications(
         meeting=b.MEETING, body=own, terms=b.terms(), was_run=False, members=members, present=(), items=(item,)
     )
-    yield "record outcome", render_form(pending, words())
-    yield "record outcome (votes)", render_form(pending, words(), {"outcome.D1": "votes"})
+    yield "record outcome", render_form(pending, SAY)
+    yield "record outcome (votes)", render_form(pending, SAY, {"outcome.D1": "votes"})

@@ -16,13 +16,26 @@ from bot.views.components.form import modal
 from bot.views.meetings.meeting import notice
 from bot.views.messages import render
 from bot.views.votes import explanation as pages
-from tests.views import acting_briefs, every, interest_briefs, test_calendars
+from tests.views import (
+    acting_briefs,
+    away_briefs,
+    body_briefs,
+    decision_briefs,
+    duty_briefs,
+    every,
+    interest_briefs,
+    result_briefs,
+    test_calendars,
+)
 from tests.views import briefs as b
 from tests.views.bodies import test_bodies
 from tests.views.meetings import test_meetings
 from tests.views.reading import buttons, read
 
-SPEAKING = (every, acting_briefs, interest_briefs, test_bodies, test_meetings)
+SPEAKING = (
+    *(every, test_bodies, test_meetings, acting_briefs, away_briefs, body_briefs),
+    *(decision_briefs, duty_briefs, interest_briefs, result_briefs),
+)
 DRAWING = (every, test_bodies, test_meetings)
 WELSH, ENGLISH = words("cy"), words()
 PAIR = (WELSH, ENGLISH)

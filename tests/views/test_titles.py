@@ -14,14 +14,14 @@ from bot.views.duties.home import render_roles
 from bot.views.messages import render
 from bot.views.people.away import render_form
 from bot.views.votes import explanation as pages
-from tests.views import acting_briefs, away_briefs, every, interest_briefs
+from tests.views import away_briefs, every
 from tests.views import briefs as b
 from tests.views.bodies import test_bodies
 from tests.views.meetings import test_meetings
 from tests.views.reading import read
+from tests.views.test_languages import SPEAKING
 
 CY = words("cy")
-SPEAKING = (every, acting_briefs, interest_briefs, test_bodies, test_meetings)
 DRAWING = (every, test_bodies, test_meetings)
 
 
@@ -48,7 +48,7 @@ def test_a_refusal_names_the_seat():
 
 def test_a_result_gives_each_seat_with_its_vote():
     said = "\n".join(read(pages.explanation(b.closed(), CY)["blocks"]))
-    assert re.search(r"Arweinydd Cydweithredol Meddygon Teulu.*: O blaid", said)
+    assert re.search(r"O blaid \(\d+\)\n.*Arweinydd Cydweithredol Meddygon Teulu", said)
     assert "Collaborative Lead" not in said
 
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.handlers.bodies import written_terms
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
@@ -19,9 +17,10 @@ def _make_details_command(otherwise: Handler) -> Handler:
     open_details = make_decision_command(looking_up.needed)
 
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        if tap.text or await desk.read(meant_here, MeantQuery(act=tap.act, typed="", channel=tap.channel)):
+        if tap.text:
             return await open_details(desk, tap)
-        return await otherwise(desk, replace(tap, text=""))
+        votes = await desk.read(meant_here, MeantQuery(act=tap.act, typed="", channel=tap.channel))
+        return await (open_details if votes else otherwise)(desk, tap)
 
     return handle
 

@@ -82,10 +82,7 @@ def brief_of(
         **_describe_turnout(facts, terms),
         chosen=_chosen(facts, reader),
         names=_names(tx, facts, signing, recorded) if names else {},
-        consenting=facts.consenting,
-        needs_no_vote=facts.needs_no_vote,
-        statements=facts.statements,
-        steps=facts.steps,
+        **_describe_stage(facts),
         money=money_brief(tx, decision, presiding.person if presiding else None),
         recorded=recorded,
         taken_down=frozenset(vote.ballot for vote in recorded) & {ballot.id for ballot in facts.ballots},
@@ -98,6 +95,15 @@ def brief_of(
         periods=periods_of(tx, decision, outcome, now),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
+
+
+def _describe_stage(facts: DecisionFacts) -> dict[str, Any]:
+    return {
+        "consenting": facts.consenting,
+        "needs_no_vote": facts.needs_no_vote,
+        "statements": facts.statements,
+        "steps": facts.steps,
+    }
 
 
 def _describe_turnout(facts: DecisionFacts, terms: Terms) -> dict[str, Any]:
