@@ -201,7 +201,7 @@ def founding() -> tuple[Step, ...]:
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Paste your YAML file",)),
         Step(who=SECRETARY, at=OPEN, fills=own_terms(), keeps=True, shows=("Paste your membership list",)),
         Step(who=SECRETARY, at=OPEN, fills={"roster": roster}, keeps=True, shows=("Check the list before",)),
-        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("different people",)),
+        Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Chair and secretary must differ",)),
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("When were people appointed",)),
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Check and send",)),
     )
