@@ -19,6 +19,7 @@ from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
 from bot.services.meetings.apologies import sent_apologies
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.came import sent_enough
+from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.missed import vote_lost
@@ -170,7 +171,8 @@ def _list_absences(tx: Transaction, body: Body, person: str) -> list[Absence]:
 def _describe_vote(tx: Transaction, decision: Decision, person: str) -> Absence:
     right = right_to_vote(tx, decision, tx.terms_on(decision), person, None)
     has_voted = not isinstance(right, Finding) and tx.live_ballot(decision.id, right.seat) is not None
-    return Absence(kind=VOTE, id=decision.id, title=decision.title, at=decision.closes_at, is_settled=has_voted)
+    title = decision_told(tx, decision, person).title
+    return Absence(kind=VOTE, id=decision.id, title=title, at=decision.closes_at, is_settled=has_voted)
 
 
 def _describe_meeting(tx: Transaction, meeting: MeetingFacts, person: str) -> Absence:
