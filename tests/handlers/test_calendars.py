@@ -58,7 +58,8 @@ def link(slack):
     return next(
         e["text"]
         for b in view["blocks"]
-        for p in b.get("elements", ())
+        if b["type"] == "rich_text"
+        for p in b["elements"]
         for e in p.get("elements", ())
         if e["text"].startswith("http")
     )

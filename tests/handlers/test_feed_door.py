@@ -68,7 +68,7 @@ async def test_the_calendar_is_read_back_with_its_meetings_dates_and_deadlines(w
     assert "Clause 5.5" in str(papers["description"])
     closes = found[f"deadline-{decision}@t1.quorate"]
     assert closes.decoded("dtstart") == datetime(2026, 12, 1, 17, tzinfo=UTC)
-    assert str(closes["summary"]).endswith("Clinics, beds; and\\more")
+    assert str(closes["summary"]).endswith("Clinics, beds; and\\more (cluster-2026-1)")
     assert all(event.decoded("dtstamp") == event.decoded("last-modified") for event in found.values())
 
 

@@ -124,7 +124,7 @@ async def test_where_the_act_is_stored_and_the_answer_fails_nobody_is_told_that_
     answer = await workspace.slack.press(DENTAL, CHANNEL, workspace.card(DENTAL)["ts"], "vote.for")
     assert answer.good
     said = next(m["text"] for m in reversed(workspace.slack.messages(CHANNEL, DENTAL)) if NUMBER.search(m["text"]))
-    assert "is recorded" in said
+    assert "Your change was recorded" in said
     assert "Nothing was recorded" not in said
     assert _numbers(capfd) == [NUMBER.search(said)[1]]
     await workspace.told(DENTAL, "Vote recorded")
@@ -143,7 +143,7 @@ async def test_where_the_act_is_stored_and_ones_own_page_cannot_be_drawn_the_per
     assert answer.good
     shown = await workspace.until(lambda: workspace.slack.view(DENTAL), "a page over one's own")
     said = str(shown["blocks"])
-    assert "is recorded" in said
+    assert "Your change was recorded" in said
     assert _numbers(capfd) == [NUMBER.search(said)[1]]
 
 

@@ -28,7 +28,7 @@ async def additional_resources_are_added(room):
 
 @clause("3.2.4")
 async def money_names_its_budget_and_instruction(room):
-    """A decision about money names its budget, and the line of the plan or the instruction. All read what left of it."""
+    """A decision about money names its budget, and the line of the plan or the instruction. All read what is left of it."""
     await room.types("LEAD", "/quorate open")
     assert "Cluster money: £25,000 left" in await room.taps("LEAD", "open.more")
     facts = {"title": "Foot clinic", "text": "That we pay for a foot clinic.", "amount": "30,000"}

@@ -89,6 +89,6 @@ async def variations_stand_in_the_register(room):
 @clause("10.4")
 async def the_missing_table_is_named(room):
     """The terms refer to a table that they do not have. The body says at set-up where it stands, and members read that with the terms."""
-    assert "Where does it stand? Schedule 4 of the agreement" in await room.types(
+    assert "Where can it be found? Schedule 4 of the agreement" in await room.types(
         "DIRECTOROFQUALITY", "/quorate clauses"
     )
