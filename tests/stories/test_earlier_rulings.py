@@ -39,6 +39,6 @@ async def test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it(demo,
     await expect(window.dialog).to_contain_text("My practice would rent")
     await window.fill(ruling="Can vote", reason="The room is now free of charge.")
     await window.send()
-    await expect(window.dialog).to_contain_text("Ruling changed")
+    await window.sees("Ruling changed.")
     await demo.answer("U0DENTAL", "You can vote.", "vote.for")
     await demo.told("U0DENTAL", "Vote recorded")

@@ -40,7 +40,7 @@ async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit)
             on=REQUEST,
             taps="money.committed",
             fills={"amount": "1,500"},
-            shows=("now in the financial log",),
+            sees=("now in the financial log",),
         ),
         Step(who=LEAD, at=MESSAGES, sees=("Already committed: £1,500.",)),
     )
