@@ -40,7 +40,7 @@ async def test_a_secretary_sets_a_body_up_and_the_chair_activates_it(demo, visit
     await window.send()
     await expect(window.dialog).to_contain_text("Paste your membership list")
     await _list(window)
-    await expect(window.dialog).to_contain_text("The Lead and secretary must be different people")
+    await expect(window.dialog).to_contain_text("The Lead and secretary must differ")
     await window.picture("bodies-officers")
     await window.send()
     await expect(window.dialog).to_contain_text("When were people appointed?")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from playwright.async_api import expect
 
 from tests.stories.acts import MESSAGES, Step, play
 
@@ -29,6 +30,7 @@ async def test_the_lead_records_what_was_committed_before_a_refusal(demo, visit)
     await play(
         window, [Step(who=LEAD, at=MESSAGES, on=("Did the meeting on",), taps="ratification.record", keeps=True)]
     )
+    await expect(window.field("present")).to_be_visible()
     for member in await window.dialog.get_by_role("checkbox").all():
         await member.check()
     await window.dialog.get_by_label("Not ratified").check()
