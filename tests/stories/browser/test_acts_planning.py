@@ -87,7 +87,9 @@ async def test_the_chooser_leads_to_an_urgent_vote_and_an_extraordinary_meeting(
         Step(who=LEAD, at=OPEN, taps="new.body", picks="Planning", shows=("allow decisions only at meetings",)),
         Step(who=LEAD, types="/quorate new", taps="decision.urgent-vote", keeps=True, shows=("Links to papers",)),
         Step(who=LEAD, at=OPEN, fills=FRIDGE, sees=("Vote started.",)),
-        Step(who=GP, types="/quorate new", taps="meeting.request", fills={"title": "Flooding"}, sees=("Request sent",)),
+        Step(
+            who=GP, types="/quorate new", taps="meeting.request", fills={"title": "Flooding"}, sees=("has been sent",)
+        ),
         Step(who=LEAD, at=MESSAGES, on=("has requested a meeting",), taps="meeting.call-extra", fills=meeting),
         Step(who=GP, sees=("Additional meeting", "Flooding")),
     )
