@@ -29,7 +29,7 @@ class DatedRoom(Room):
     """Keeps the simulator's clock in step with Quorate's, so that the timeline gives each message its day."""
 
     async def goes_to(self, moment):
-        ledger = self.slack.world.ledger
+        ledger = self.slack.stage.ledger
         shift = moment.timestamp() - ledger.clock()
         ledger.shift = lambda: shift
         await super().goes_to(moment)
