@@ -93,7 +93,7 @@ async def the_chair_decides_a_tie(room):
     against = dict.fromkeys(("LEAD", "CVCCHIEFOFFICER"), "against")
     await _vote(room, "the day ward closes in May", {**for_it, **against, CHAIR: "abstain"})
     await room.taps(CHAIR, "casting.against", on="You have the casting vote")
-    assert "Decided on the Chair’s casting vote." in await room.said("Not carried: Day ward")
+    assert "Not carried: Day ward" in await room.said("Decided on the Chair’s casting vote.")
 
 
 @clause("6")
