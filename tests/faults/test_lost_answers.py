@@ -151,13 +151,20 @@ async def test_a_reminder_on_its_way_is_dropped_when_its_reader_votes_first(data
     async with open_workspace(database_url) as workspace:
         await workspace.card_says("5 of 12 have voted")
         before = next(one for one in await workspace.moments() if one.endswith("1d"))
+        await _idle(workspace.demo.bot.store)
+        earlier = {m["ts"] for user in ("U0PHARMACY", "U0DENTAL") for m in workspace.slack.dms(user)}
+
+        def list_reminders(user):
+            return [m for m in workspace.slack.dms(user) if m["ts"] not in earlier and "Vote recorded" not in m["text"]]
+
         workspace.slack.weather.add(method="chat.postMessage", kind="rate_limited", seconds=2, count=12)
         await workspace.move(moment=before)
         await workspace.tap("U0DENTAL", "vote.for")
-        await workspace.told("U0PHARMACY", "ou have not answered yet")
+        (reminder,) = await workspace.until(lambda: list_reminders("U0PHARMACY"), "the reminder")
+        assert reminder["text"].startswith("Vote by ")
         await workspace.told("U0DENTAL", "Vote recorded")
         await _idle_reminders(workspace)
-        assert not [m for m in workspace.slack.dms("U0DENTAL") if "ou have not answered yet" in m["text"]]
+        assert list_reminders("U0DENTAL") == []
         assert workspace.slack.messages(CHANNEL, "U0LEAD")
 
 

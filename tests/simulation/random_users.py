@@ -7,20 +7,21 @@ from collections import Counter
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from random import Random
-from typing import Any
+from typing import Any, NamedTuple
 
 from bot.slack_simulator.blocks.elements import elements_of, options_of
 from bot.slack_simulator.errors import DeskError
+from bot.views.components.blocks import MENU
 from bot.views.components.help import GROUPS
 
 CHANNELS = ("C0CLUSTER", "C0CLUSTER", "C0CLUSTER", "C0PCPG")
 WORDS = ("The boiler is broken.", "We need more nurses", "Ça va? <b> & co")
 NONSENSE = ("<!channel>", "£1,200", "12.5", "no", "x" * 400, "")
 ABOUT = ("", "", "", "cluster-2026-1", "U0DENTAL", "for", "tomorrow", "clinic")
-READ = (".explain", ".needed", ".help", ".show", "file.ask", ".stand-down")
+READ = (".explain", ".needed", ".check", ".help", ".show", "file.ask", ".stand-down")
 BUSINESS = ("meeting.put", "meeting.close-vote", "meeting.take", "meeting.begin", "vote.for", "petition.join")
 ANSWERS = (*["vote.for"] * 4, "vote.against", "petition.join")
-OFTEN = ("open", "open", "urgent", "meeting", "run", "agenda", "alternate", "proxy", "declare")
+OFTEN = ("new", "open", "urgent", "meeting", "run", "agenda", "away", "away", "proxy", "declare", "ratify")
 """What is typed more often: much follows from it."""
 OFTEN_IS = 0.6
 VERBS = [verb for group in GROUPS.values() for verb in group]
@@ -31,8 +32,19 @@ GOES_ON, MEMBERS = 0.85, 0.8
 AT_HOME = ("Cluster members", "Officers")
 TRIES, SENSIBLE = 2, 0.93
 """How often somebody sends a form that stays as it is; how much of what is typed is what its field asks for."""
+USES_BUTTON, REDRAWS = 0.15, 0.25
+"""How often someone in a form presses one of its buttons, or changes a choice that redraws it, before submitting."""
 LATEST = 6
 """Messages of a conversation that people still look at."""
+
+
+class Press(NamedTuple):
+    """A button, or one option of a menu or field. `name` is the action that handles it."""
+
+    name: str
+    block: str
+    action: str
+    value: Any
 
 
 class RandomUsers:
@@ -86,7 +98,7 @@ class RandomUsers:
             self.did.append(f"  {error}")
 
     async def _preside(self, user: str) -> None:
-        words = f"/quorate {'run' if self.sitting else self.dice.choice(('open', 'open', 'urgent', 'run'))}"
+        words = f"/quorate {'run' if self.sitting else self.dice.choice(('open', 'open', 'new', 'urgent', 'run'))}"
         self.did.append(f"{user} types {words}")
         await self.slack.command(user, CHANNELS[0], words)
 
@@ -101,10 +113,8 @@ class RandomUsers:
         if place == "home":
             view = await self.slack.home(user)
             if view is not None and (chosen := self._button(view["blocks"])) is not None:
-                block, element = chosen
-                self.did.append(f"{user} taps {element['action_id']} at home")
-                value = self._value(element)
-                await self.slack.press_view(user, element["action_id"], value, block_id=block, home=True)
+                self.did.append(f"{user} taps {chosen.name} at home")
+                await self.slack.press_view(user, chosen.action, chosen.value, block_id=chosen.block, home=True)
             return
         channel = self.slack.dm_channel(user) if place == "dm" else place
         found = [one for one in self.slack.messages(channel, user)[-LATEST:] if one["bot"]]
@@ -113,10 +123,9 @@ class RandomUsers:
         message = self.dice.choice(found)
         if (chosen := self._button(message["blocks"])) is None:
             return
-        block, element = chosen
-        self.did.append(f"{user} taps {element['action_id']} on {message['text'][:50]!r}")
+        self.did.append(f"{user} taps {chosen.name} on {message['text'][:50]!r}")
         await self.slack.press(
-            user, channel, message["ts"], element["action_id"], self._value(element), block_id=block, state={}
+            user, channel, message["ts"], chosen.action, chosen.value, block_id=chosen.block, state={}
         )
 
     async def _form(self, user: str) -> None:
@@ -129,6 +138,9 @@ class RandomUsers:
         if not view.get("submit"):
             await self._page(user, view)
             return
+        if (chosen := self._choose_in_form(view["blocks"])) is not None:
+            await self._press_in_view(user, view, chosen)
+            return
         values: dict[str, Any] = {}
         for block in view["blocks"]:
             for _, element in elements_of(block):
@@ -136,33 +148,57 @@ class RandomUsers:
                 fills = self.dice.random() < (0.2 if spare else 0.97)
                 if block["type"] == "input" and element["type"] != "file_input" and fills:
                     values.setdefault(block["block_id"], {})[element["action_id"]] = self._value(element)
-        if "class" in values and self.dice.random() < SENSIBLE:
+        names = {block["block_id"] for block in view["blocks"]}
+        if {"title", "amount"} <= names and self.dice.random() < SENSIBLE:
             money = self.dice.random() < 0.5
-            values |= {"class": "financial" if money else "ordinary", "amount": "1200" if money else ""}
+            values["amount"] = "1200" if money else ""
+            if "class" in names:
+                values["class"] = "financial" if money else "ordinary"
         self.did.append(f"{user} sends {view['callback_id']} {values}")
         await self.slack.submit(user, values)
         stays = (self.slack.view(user) or {}).get("callback_id") == view["callback_id"]
         self.stuck[user] = self.stuck[user] + 1 if stays else 0
 
+    def _choose_in_form(self, blocks: list[Any]) -> Press | None:
+        """Sometimes return a button or a choice that redraws the form. None means that the form is submitted."""
+        drawn = self.dice.random()
+        if drawn < USES_BUTTON:
+            return self._button([block for block in blocks if block["type"] != "input"])
+        redrawing = [block for block in blocks if block.get("dispatch_action")]
+        if drawn > USES_BUTTON + REDRAWS or not redrawing:
+            return None
+        block = self.dice.choice(redrawing)
+        action = block["element"]["action_id"]
+        return Press(action, block["block_id"], action, self._value(block["element"]))
+
     async def _page(self, user: str, view: Any) -> None:
-        if (chosen := self._button(view["blocks"])) is None or chosen[1]["action_id"].endswith(".show"):
+        if (chosen := self._button(view["blocks"])) is None or chosen.name.endswith(".show"):
             await self.slack.close(user)
             return
-        block, element = chosen
-        self.did.append(f"{user} taps {element['action_id']} in {view['callback_id']}")
-        await self.slack.press_view(user, element["action_id"], self._value(element), block_id=block)
+        await self._press_in_view(user, view, chosen)
 
-    def _button(self, blocks: list[Any]) -> tuple[str, Any] | None:
-        """Rather one by which something is done than one that opens a page to read."""
-        found = [
-            (block["block_id"], element)
+    async def _press_in_view(self, user: str, view: Any, chosen: Press) -> None:
+        self.did.append(f"{user} taps {chosen.name} in {view['callback_id']}")
+        await self.slack.press_view(user, chosen.action, chosen.value, block_id=chosen.block)
+
+    def _button(self, blocks: list[Any]) -> Press | None:
+        """Choose a button or a menu's command, preferring those that do something to those that open a page."""
+        presses = [
+            press
             for block in blocks
             for _, element in elements_of(block)
             if element["type"] in {"button", "overflow", "static_select"} and not element.get("url")
+            for press in self._list_presses(block["block_id"], element)
         ]
-        names = [element["action_id"] for _, element in found]
-        weights = [1 if one.endswith(READ) else 30 if one in BUSINESS else 4 for one in names]
-        return self.dice.choices(found, weights)[0] if found else None
+        weights = [1 if press.name.endswith(READ) else 30 if press.name in BUSINESS else 4 for press in presses]
+        return self.dice.choices(presses, weights)[0] if presses else None
+
+    def _list_presses(self, block: str, element: Any) -> list[Press]:
+        action = element["action_id"]
+        if action != MENU:
+            return [Press(action, block, action, self._value(element))]
+        values = (option["value"] for option in options_of(element))
+        return [Press(value.partition("|")[0], block, MENU, value) for value in values]
 
     def _value(self, element: Any) -> Any:
         dice, kind = self.dice, element["type"]

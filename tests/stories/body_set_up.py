@@ -54,6 +54,6 @@ async def set_up(workspace, user="U0SECRETARY"):
     assert (await slack.submit(user, {})).result == "update"
     await slack.press_view(user, "setup.defaults")
     wrong = await slack.submit(user, {**BLANKS, "fill.majority": "13"})
-    assert wrong.errors == {"fill.majority": "This must be from 1 to 12, as the clause requires."}
+    assert wrong.errors == {"fill.majority": "Change this answer. It must be from 1 to 12, as the clause requires."}
     assert (await slack.submit(user, BLANKS)).result == "update"
     assert shown(workspace, user)[0] == "setup.people"

@@ -13,6 +13,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.meetings.absences import LaterStepRefusedError, ReportAbsence, report_absence
 from bot.views.components import form
 from storage.facts import Act
+from tests.stories.reminders import REQUEST, open_vote_from_digest, send_digest, send_reminder
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.views.reading import read
 
@@ -56,7 +57,10 @@ class Away:
             await self.slack.home(user)
             await self.slack.press_view(user, "away.open", home=True)
         elif way == "request":
-            await self.workspace.answer(user, "Your vote is needed", "away.open")
+            await self.workspace.answer(user, REQUEST, "away.open")
+        elif way == "digest":
+            await open_vote_from_digest(self.workspace, user)
+            await self.slack.press_view(user, "away.open")
         else:
             action, value = way.split()
             ids = {"BODY": self.body.id, "VOTE": self.decision.id, "MEETING": self.meeting.id}
@@ -198,6 +202,19 @@ async def test_a_task_stores_the_same_from_every_way_in(away, kind, cover, monke
     assert await away.stored() == {}
     assert (await away.send(MEMBER, **values)).result == "clear"
     assert await away.stored() == expected
+
+
+async def test_a_digest_and_a_reminder_open_the_same_form_and_store_the_same(away):
+    await send_digest(away.workspace, MEMBER)
+    await away.enter(MEMBER, "digest")
+    reminder = await send_reminder(away.workspace, "U0DENTAL")
+    await away.slack.press("U0DENTAL", away.slack.dm_channel("U0DENTAL"), reminder["ts"], "away.open")
+    for member, deputy in ((MEMBER, DEPUTY), ("U0DENTAL", "U0ALTERNATE2")):
+        assert away.presets(member) == [away.body.id, away.targets["vote"], "deputy"]
+        assert not (await away.send(member, person=deputy)).errors
+        await away.confirmed(member, "Request sent to")
+    expected = [(MEMBER, DEPUTY, "offered"), ("U0DENTAL", "U0ALTERNATE2", "offered")]
+    assert await away.stored() == {"deputies": expected}
 
 
 async def test_a_deputy_for_a_period_gets_the_open_vote_on_accepting(away):

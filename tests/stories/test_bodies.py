@@ -47,7 +47,8 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     await workspace.answer("U0LEAD", "Approve the rules for Blaenau Cluster", "setup.activate")
     await workspace.told(user, "approved the rules for Blaenau Cluster")
     await workspace.until(
-        lambda: any("Blaenau Cluster now decides" in m["text"] for m in slack.messages(GENERAL, user)), "the channel"
+        lambda: any("Blaenau Cluster now takes its decisions" in m["text"] for m in slack.messages(GENERAL, user)),
+        "the channel",
     )
     assert any("nawr yn penderfynu" in m["text"] for m in slack.messages(GENERAL, user)), "the channel reads both"
     members = (await slack.command("U0LEAD", GENERAL, "/quorate members")).as_json()["text"]
@@ -55,7 +56,7 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     assert "9 vacancies" in members
     assert "Ann Lee (ann@example.org), not in Slack" in members
     await slack.command("U0LEAD", GENERAL, "/quorate report")
-    assert "This goes to Regional Board, which is not in this Slack" in shown(workspace, "U0LEAD")[1]
+    assert "Regional Board isn’t in this workspace." in shown(workspace, "U0LEAD")[1]
 
 
 async def test_the_first_steps_ask_only_what_is_not_known_yet(workspace):
@@ -103,7 +104,7 @@ async def test_whoever_submitted_cannot_activate_and_the_second_person_can_send_
     assert "Approve the rules for Blaenau" not in str((await slack.home("U0LEAD"))["blocks"])
     assert "setup.resume" in str((await slack.home(user))["blocks"])
     await workspace.told(user, "asked for changes to the rules for Blaenau Cluster")
-    await workspace.told("U0LEAD", "has sent it back")
+    await workspace.told("U0LEAD", "asked for changes to the rules for Blaenau Cluster")
 
 
 async def test_a_new_version_of_the_terms_holds_from_its_day_and_open_decisions_keep_theirs(workspace):
@@ -125,7 +126,8 @@ async def test_a_new_version_of_the_terms_holds_from_its_day_and_open_decisions_
     changed = {one.key: one.terms for one in await workspace.demo.bot.store.bodies()}
     assert changed["pcpg"] != next(one.terms for one in before if one.key == "pcpg")
     await workspace.until(
-        lambda: any("apply from now on" in m["text"] for m in slack.messages("C0PCPG", "U0LEAD")), "the channel is told"
+        lambda: any("has new terms of reference from now on" in m["text"] for m in slack.messages("C0PCPG", "U0LEAD")),
+        "the channel is told",
     )
 
 

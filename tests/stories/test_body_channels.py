@@ -16,7 +16,7 @@ async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(w
     world = workspace.slack.stage.world
     world.archive(world.channels[CHANNEL], "U0SECRETARY")
     await workspace.told("U0SECRETARY", "is archived")
-    await workspace.answer("U0DENTAL", "This comes directly", "vote.for")
+    await workspace.answer("U0DENTAL", "can’t post in the committee’s channel, so vote here", "vote.for")
     await workspace.told("U0DENTAL", "Vote recorded")
     world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
     await workspace.told("U0SECRETARY", "was restored without Quorate")
@@ -56,7 +56,7 @@ async def test_when_a_private_channel_is_shared_its_body_goes_on_there_under_its
     world.share(place)
     (before,) = [one for one in slack.messages(place.id, "U0LEAD") if "have voted" in one["text"]]
     await slack.press("U0DENTAL", place.id, before["ts"], "vote.for")
-    await workspace.told("U0SECRETARY", "is now shared with another Slack workspace")
+    await workspace.told("U0SECRETARY", "is now shared with another workspace")
     await workspace.until(
         lambda: ["6 of 12" in one["text"] for one in slack.messages(place.id, "U0LEAD") if "have voted" in one["text"]] == [True],
         "the one card, drawn anew",
@@ -71,7 +71,7 @@ async def test_when_the_bot_is_removed_officers_learn_and_the_card_comes_back_wi
     bot = world.app.bot_user
     world.leave(world.channels[CHANNEL], bot)
     await workspace.told("U0SECRETARY", "Quorate was removed from the channel")
-    await workspace.answer("U0DENTAL", "This comes directly", "vote.for")
+    await workspace.answer("U0DENTAL", "can’t post in the committee’s channel, so vote here", "vote.for")
     world.join(world.channels[CHANNEL], bot)
     await workspace.card_says("6 of 12 have voted")
 
@@ -85,7 +85,7 @@ async def test_a_body_moves_to_another_channel_with_its_cards(workspace):
     done = await slack.command("U0SECRETARY", GENERAL, "/quorate move cluster")
     assert "now uses this channel" in done.body
     await workspace.until(
-        lambda: any(f"cluster-{YEAR}-1. " in shown(m) for m in slack.messages(GENERAL, "U0LEAD")), "the card"
+        lambda: any(shown(m).endswith(f" · cluster-{YEAR}-1") for m in slack.messages(GENERAL, "U0LEAD")), "the card"
     )
 
 

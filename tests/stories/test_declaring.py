@@ -17,6 +17,7 @@ from tests.stories.forms import (
     wait_for_confirmation,
 )
 from tests.stories.meetings.running import called, day, fill_in
+from tests.stories.reminders import open_vote_from_digest, send_digest, send_reminder
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.stories.years import YEAR
 
@@ -73,6 +74,13 @@ async def open_form(workspace, route, user=MEMBER):
     elif route == "request":
         await slack.command(user, slack.dm_channel(user), "/quorate vote")
         await workspace.answer(user, "Wound-care", "conflict.declare")
+    elif route == "digest":
+        await send_digest(workspace, user)
+        await open_vote_from_digest(workspace, user)
+        await slack.press_view(user, "conflict.declare")
+    elif route == "reminder":
+        reminder = await send_reminder(workspace, user)
+        await slack.press(user, slack.dm_channel(user), reminder["ts"], "conflict.declare")
     elif route == "message":
         await slack.command(user, slack.dm_channel(user), "/quorate declare")
     else:
@@ -92,6 +100,8 @@ async def test_every_entry_point_presets_the_open_vote_and_stores_the_same_decla
         "conflict": "U0OPTOMETRY",
         f"declare {FIRST}": "U0THIRDSECTOR",
         "message": LEAD,
+        "digest": "U0MENTALHEALTH",
+        "reminder": "U0DEVELOPMENTMANAGER",
     }
     for route, user in routes.items():
         await open_form(workspace, route, user)
@@ -99,6 +109,8 @@ async def test_every_entry_point_presets_the_open_vote_and_stores_the_same_decla
         await submit(workspace, user, **INTEREST)
         assert workspace.slack.view(user) is None
     assert await list_conflicts(workspace) == sorted((FIRST, user, NATURE) for user in routes.values())
+    (decision,) = await workspace.demo.bot.store.open_decisions()
+    assert {it.kind for it in await read_store(workspace, lambda tx: tx.conflicts(decision.id))} == {"financial"}
     assert await list_register(workspace) == []
     await workspace.told(LEAD, NATURE)
     confirmation = await wait_for_confirmation(workspace, "U0DENTAL", "Interest declared.")

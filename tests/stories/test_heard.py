@@ -17,7 +17,7 @@ async def test_whoever_presides_is_told_who_has_not_voted_and_closes_the_vote_on
         lambda: next((m for m in workspace.cards() if "Flu clinics" in m["text"]), None), "the card"
     )
     await workspace.slack.press(LEAD, CHANNEL, card["ts"], "vote.for")
-    await workspace.said("one vote so far")
+    await workspace.said("1 vote so far")
     await workspace.slack.press_view(LEAD, "meeting.close-vote")
     shown = words(workspace.slack.view(LEAD))
     assert "Present but yet to vote" in shown
@@ -31,7 +31,7 @@ async def test_a_member_who_is_said_to_have_agreed_hears_of_it_and_says_that_it_
     await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Nothing to declare."})
     put = {"title": "Flu clinics", "text": "That we hold them.", "class": "ordinary", "consensus": "agreed"}
     await fill_in(workspace, "meeting.put", put)
-    await workspace.said("Carried: Flu clinics")
+    await workspace.said("Carried and final: Flu clinics")
     await workspace.answer(GP, "present and agreeing", "vote.object")
     assert (await workspace.slack.submit(GP, {"said": "agreeing", "words": "I asked for a vote."})).errors == {}
     told = await workspace.said("they did not agree.")

@@ -23,9 +23,7 @@ async def test_whoever_chooses_welsh_reads_welsh_and_nobody_else_does(workspace)
     await workspace.slack.command(OPTOMETRY, CHANNEL, "/quorate language")
     assert "Your language" in page(workspace, OPTOMETRY)
     await workspace.slack.press_view(OPTOMETRY, "language.cy")
-    await workspace.until(
-        lambda: "O hyn ymlaen byddaf yn ysgrifennu atoch yn Gymraeg." in page(workspace, OPTOMETRY), "Welsh"
-    )
+    await workspace.until(lambda: "Bydd eich negeseuon yn Gymraeg o hyn ymlaen." in page(workspace, OPTOMETRY), "Welsh")
     await workspace.slack.close(OPTOMETRY)
     await workspace.tap(OPTOMETRY, "vote.for")
     receipt = await workspace.told(OPTOMETRY, "Pleidlais wedi’i chofnodi")
@@ -44,11 +42,11 @@ async def test_a_refusal_is_in_the_language_of_whoever_tapped(workspace):
 
 async def test_a_language_is_named_by_typing_it_and_one_that_is_not_there_is_said_so(workspace):
     answer = await workspace.slack.command(GP, CHANNEL, "/quorate language Cymraeg")
-    assert "O hyn ymlaen byddaf yn ysgrifennu atoch yn Gymraeg." in str(answer)
+    assert "Bydd eich negeseuon yn Gymraeg o hyn ymlaen." in str(answer)
     await workspace.slack.command(GP, CHANNEL, "/quorate language Breton")
-    assert "Nid wyf yn ysgrifennu “Breton”." in page(workspace, GP)
+    assert "Nid yw “Breton” ar gael." in page(workspace, GP)
     await workspace.slack.press_view(GP, "language.en")
-    await workspace.until(lambda: "From now on I write to you in English." in page(workspace, GP), "English")
+    await workspace.until(lambda: "Your messages will now be in English." in page(workspace, GP), "English")
 
 
 async def test_ones_own_page_changes_its_language_from_settings(workspace):
@@ -66,7 +64,7 @@ async def test_the_chair_has_the_channel_written_in_both_up_to_the_result(worksp
     assert "channel.language" not in page(workspace, GP)
     await workspace.slack.command(LEAD, CHANNEL, "/quorate language")
     await workspace.slack.press_view(LEAD, "channel.language.both")
-    await workspace.until(lambda: "The channel is now in: Welsh and English." in page(workspace, LEAD), "what was set")
+    await workspace.until(lambda: "The channel is now in Welsh and English." in page(workspace, LEAD), "what was set")
     card = await workspace.card_says("Pleidleisiwch erbyn dydd ")
     assert "Vote by " in card["text"]
     assert "O blaid / For" in str(card["blocks"])
@@ -75,7 +73,8 @@ async def test_the_chair_has_the_channel_written_in_both_up_to_the_result(worksp
     assert "6 of 12 have voted." in workspace.card()["text"]
     moments = await workspace.moments()
     await workspace.move(moment=next(one for one in moments if one.endswith(":close")))
-    result = await workspace.said("Gwrthodwyd: ")
+    result = await workspace.said("6 for, 0 against")
+    assert "Ni dderbyniwyd: " in result["text"]
     assert "Not carried: " in result["text"]
     assert "Sut y penderfynwyd / How this was decided" in str(result["blocks"])
 

@@ -87,12 +87,25 @@ async def test_more_options_keeps_what_was_typed_and_can_make_the_vote_confident
 
 
 async def test_every_route_to_chairs_action_stores_the_same_decision(workspace):
-    for title, route in {"Boiler": "urgent", "Locum": "new > decision.urgent"}.items():
+    routes = {"Boiler": "urgent", "Locum": "new > decision.urgent", "Roof": "home > decision.new > decision.urgent"}
+    for title, route in routes.items():
         await follow(workspace, route)
         assert list(list_fields(workspace, LEAD)) == ["title", "text", "amount", "reason", "papers"]
         await submit(workspace, LEAD, title=title, text=title, amount="900", reason="It is needed today.")
         action = await find_decision(workspace, title)
         assert (action.channel, action.decision_class, action.amount_pence) == (Channel.URGENT, "financial", 90_000)
+
+
+async def test_every_route_to_an_extraordinary_meeting_stores_the_same_meeting(workspace):
+    routes = {10: "extraordinary", 13: "new > meeting.call-extra", 14: "home > decision.new > meeting.call-extra"}
+    for ahead, route in routes.items():
+        await follow(workspace, route)
+        outcome = await submit(workspace, LEAD, date=day(workspace, ahead), time="14:00", matters=f"Flood {ahead}")
+        assert (outcome.errors, workspace.slack.view(LEAD)) == ({}, None), route
+    cluster = next(body for body in await workspace.demo.bot.store.bodies() if body.channel == CHANNEL)
+    meetings = await read_store(workspace, lambda tx: tx.meetings(cluster.id))
+    called = [f"{meeting.held_at:%Y-%m-%d %H:%M}" for meeting in meetings if meeting.kind == "additional"]
+    assert called == [f"{day(workspace, ahead)} 14:00" for ahead in routes]
 
 
 async def test_a_hidden_field_appears_with_its_error(workspace):

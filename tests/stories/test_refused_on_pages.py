@@ -26,7 +26,6 @@ async def workspace(tmp_path):
         for reason in ({"reason": "It charges rent."}, {}):
             await open_one.slack.command(LEAD, CHANNEL, "/quorate money")
             await open_one.fill_in(LEAD, **reason)
-            await open_one.slack.close(LEAD)
         await open_one.slack.command(LEAD, CHANNEL, "/quorate run")
         yield open_one
 

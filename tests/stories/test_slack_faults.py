@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from collections import Counter
 from itertools import pairwise
 
@@ -62,7 +63,7 @@ async def test_of_two_taps_that_arrive_in_the_wrong_order_the_later_tap_stands(w
     await workspace.until(lambda: len(receipts(workspace, "U0DENTAL")) == 2, "two receipts")
     close = next(one for one in await workspace.moments() if one.endswith(":close"))
     await workspace.move(moment=close)
-    assert "For 4, against 2" in (await workspace.said("Not carried: "))["text"]
+    assert "Not carried: " in (await workspace.said("4 for, 2 against"))["text"]
 
 
 @pytest.mark.parametrize(
@@ -118,8 +119,7 @@ async def test_nobody_sees_a_choice_before_the_close(workspace):
     for entry in workspace.slack.ledger.find("chat.*"):
         if entry.channel == CHANNEL:
             assert "voted for" not in entry.text.lower()
-            assert "against 1" not in entry.text.lower()
-            assert "For 4" not in entry.text
+            assert not re.search(r"\d (for|against|abstention)|(for|against) \d", entry.text.lower())
 
 
 async def test_while_slack_is_down_votes_are_taken_and_the_news_follows(workspace):

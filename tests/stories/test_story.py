@@ -10,10 +10,10 @@ import pytest
 from bot.cli import records
 from bot.delivery import rate_limit
 from tests.databases import postgres_url, sqlite_url
+from tests.stories.reminders import REQUEST
 from tests.stories.workspace import CHANNEL, open_workspace, shown
 from tests.stories.years import YEAR
 
-REMINDER = "Your vote is needed"
 WAYS = [
     "sqlite-http",
     pytest.param("sqlite-socket", marks=pytest.mark.e2e),
@@ -114,13 +114,21 @@ async def _outsiders(workspace):
 
 async def _reminder(workspace):
     """A proxy lodged and accepted is a vote: its grantor owes none. Neither does anybody who answered or is recused."""
-    reminder = next(one for one in await workspace.moments() if one.endswith(":1d"))
-    await workspace.move(moment=reminder)
-    for person in ("U0AHP", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER"):
-        await workspace.answer(person, REMINDER, "vote.for")
+    owing = ("U0AHP", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER")
+    others = ("U0GP", "U0DENTAL", "U0OPTOMETRY", "U0FINANCE", "U0THIRDSECTOR", "U0PHARMACY", "U0ALTERNATE1")
+    await workspace.move(seconds=1, settle=True)
+    earlier = {message["ts"] for person in (*owing, *others) for message in workspace.slack.dms(person)}
+
+    def list_reminders(person):
+        """The first request reads the same as a reminder, so it is left out."""
+        return [m for m in workspace.slack.dms(person) if m["ts"] not in earlier and REQUEST in shown(m)]
+
+    await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith(":1d")), settle=True)
+    for person in owing:
+        (reminder,) = await workspace.until(lambda person=person: list_reminders(person), f"a reminder to {person}")
+        await workspace.slack.press(person, workspace.slack.dm_channel(person), reminder["ts"], "vote.for")
         await workspace.told(person, "Vote recorded")
-    for person in ("U0GP", "U0DENTAL", "U0OPTOMETRY", "U0FINANCE", "U0THIRDSECTOR", "U0PHARMACY", "U0ALTERNATE1"):
-        assert not any(REMINDER in shown(m) for m in workspace.slack.dms(person)), person
+    assert [person for person in others if list_reminders(person)] == []
 
 
 async def _close(workspace):

@@ -75,7 +75,7 @@ async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_
     await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
     await workspace.slack.press_view("U0DENTAL", "money.say")
     await workspace.fill_in("U0DENTAL", reason="It charges rent.")
-    await workspace.said("involves spending:")
+    await workspace.said("says this involves spending.")
     await workspace.slack.command("U0DENTAL", CHANNEL, "/quorate money")
     await workspace.fill_in("U0DENTAL")
     await workspace.said("involves no spending")
@@ -83,6 +83,6 @@ async def test_at_a_meeting_whoever_closes_the_vote_reads_who_took_back_that_it_
     assert "now says this involves no spending" in page(workspace)
     (asked,) = [one for one in workspace.slack.view("U0LEAD")["blocks"] if one.get("block_id") == "money"]
     await workspace.fill_in("U0LEAD", money=asked["element"]["options"][0]["value"])
-    result = await workspace.said("Carried: ")
+    result = await workspace.said("Carried and final: The hub, 7 for")
     await workspace.slack.press("U0GP", CHANNEL, result["ts"], "decision.explain")
     assert "now says this involves no spending" in str(workspace.slack.view("U0GP"))

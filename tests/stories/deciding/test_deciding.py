@@ -59,7 +59,6 @@ async def test_a_deadline_is_never_moved_and_the_matter_opens_again_with_everyth
     await workspace.fill_in("U0LEAD", reason="We need another week.")
     await workspace.said("has withdrawn")
     await workspace.told("U0GP", "We need another week.")
-    await workspace.slack.close("U0LEAD")
     await workspace.slack.press("U0LEAD", CHANNEL, shown["ts"], "decision.again")
     assert "wound" in page(workspace, "U0LEAD").lower()
     now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
@@ -77,15 +76,16 @@ async def test_what_hides_its_money_is_carried_by_seven_no_more_once_a_member_sa
     await workspace.slack.press_view("U0DENTAL", "money.say")
     assert "three quarters of the members" in page(workspace, "U0DENTAL")
     await workspace.fill_in("U0DENTAL", reason="The clinic pays rent.")
-    said = await workspace.said("involves spending:")
+    said = await workspace.said("says this involves spending.")
     assert "The clinic pays rent." in said["text"]
     assert "At least 9 of 12" in said["text"]
-    told = await workspace.told("U0GP", "involves spending:")
-    assert "You voted For" in told["text"]
+    told = await workspace.told("U0GP", "says this involves spending.")
+    assert "You voted For" in as_shown(told)
+    assert "You voted" not in told["text"]
     assert workspace.slack.actions(told)[:3] == ["vote.for", "vote.against", "vote.abstain"]
     moments = await workspace.moments()
     await workspace.move(to=max(at for name, at in moments.items() if name.endswith(":close")))
-    result = await workspace.said("For 7, against 0")
+    result = await workspace.said("7 for, 0 against (9 needed)")
     assert "Not carried" in result["text"]
     assert not any("signature.sign" in workspace.slack.actions(m) for m in workspace.slack.dms("U0SIGNATORY"))
 
@@ -96,11 +96,11 @@ async def test_whoever_said_that_it_commits_money_takes_that_back_where_it_was_s
     await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
     await workspace.slack.press_view("U0DENTAL", "money.say")
     await workspace.fill_in("U0DENTAL", reason="The clinic pays rent.", amount="40,000")
-    assert "Up to £40,000." in (await workspace.said("involves spending:"))["text"]
+    assert "Up to £40,000." in (await workspace.said("says this involves spending."))["text"]
     await workspace.slack.press("U0DENTAL", CHANNEL, card["ts"], "decision.needed")
     await workspace.slack.press_view("U0DENTAL", "money.back")
     await workspace.fill_in("U0DENTAL", reason="The landlord waives it.")
-    said = await workspace.said("involves no spending:")
+    said = await workspace.said("now says this involves no spending.")
     assert "The landlord waives it." in said["text"]
     assert "At least 7 of 12" in said["text"]
 
@@ -163,17 +163,20 @@ async def tie_after_seeking_agreement(workspace):
 async def test_the_chair_declines_the_casting_vote_and_the_card_says_so(workspace):
     await tie_after_seeking_agreement(workspace)
     await workspace.answer("U0LEAD", "Casting vote needed", "casting.decline")
-    await general_card(workspace, "the vote was tied and the casting vote was declined")
-    await workspace.told("U0LEAD", "The casting vote was declined")
+    await general_card(workspace, "Tied, so not carried")
+    await general_card(workspace, "The Lead did not use the casting vote.")
+    await workspace.told("U0LEAD", "The Lead did not use the casting vote.")
 
 
 async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(workspace):
     await tie_after_seeking_agreement(workspace)
     await workspace.answer("U0LEAD", "Casting vote needed", "casting.for")
-    await general_card(workspace, "Decided on the Chair’s casting vote")
+    await general_card(workspace, "Decided on the Lead’s casting vote")
     await workspace.answer("U0LEAD", "Confirm the result", "result.confirm")
     await workspace.fill_in("U0LEAD", note="All in order.")
-    await general_card(workspace, "that the vote was in order")
+    result = await general_card(workspace, "subject to ratification")
+    await workspace.slack.press("U0GP", GENERAL, result["ts"], "decision.explain")
+    assert "Confirmed by Carys Llewellyn on 27 Nov: “All in order.”" in page(workspace, "U0GP")
 
 
 async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_lead_rules(workspace):
@@ -185,11 +188,11 @@ async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_l
     await workspace.told("U0LEAD", "Ruling needed")
     close = next(one for one in await workspace.moments() if one.endswith(":close"))
     await workspace.move(moment=close)
-    result = await workspace.said("Result awaiting a ruling: ")
-    assert "Carys Llewellyn has been asked to rule on it." in result["text"]
+    result = await workspace.said("Carys Llewellyn to rule on Huw Bevan’s interest")
+    assert result["text"].startswith("Result awaiting a ruling: ")
 
     def questions():
-        return [m for m in workspace.slack.dms("U0LEAD") if "My practice would rent" in m["text"]]
+        return [m for m in workspace.slack.dms("U0LEAD") if "My practice would rent" in as_shown(m)]
 
     await workspace.until(lambda: len(questions()) >= 2, "a question of its own")
     await workspace.until(
@@ -209,19 +212,20 @@ async def test_a_conflict_that_changes_nothing_asks_for_no_ruling_once_voting_ha
     await workspace.tap("U0DENTAL", "conflict.declare")
     await workspace.fill_in("U0DENTAL", kind="financial", nature="My practice would rent the room out.")
     await workspace.answer("U0LEAD", "My practice would rent", "conflict.rule.speak")
-    await workspace.told("U0LEAD", "You can change your ruling until")
+    ruled = await workspace.told("U0LEAD", "You ruled that Huw can speak but not vote.")
+    assert "conflict.rule.take-part" in workspace.slack.actions(ruled), "the ruling can be changed while voting is open"
     close = next(one for one in await workspace.moments() if one.endswith(":close"))
     await workspace.move(moment=close)
     await workspace.card_says("not quorate")
     await workspace.until(
-        lambda: not any("conflict.rule.speak" in workspace.slack.actions(m) for m in workspace.slack.dms("U0LEAD")),
+        lambda: not any("conflict.rule." in str(m["blocks"]) for m in workspace.slack.dms("U0LEAD")),
         "no button that is dead",
     )
 
 
 async def test_nobody_is_told_of_a_tie_or_offered_to_confirm_where_nothing_is_asked_of_them(workspace):
     await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith(":close")))
-    await workspace.said("there was no quorum")
+    await workspace.said("5 members voted (6 needed)")
     for user in ("U0GP", "U0LEAD"):
         await workspace.slack.command(user, CHANNEL, "/quorate casting")
         assert answered(workspace, user, CHANNEL, "Your rules don’t give anyone a casting vote")
@@ -231,7 +235,7 @@ async def test_nobody_is_told_of_a_tie_or_offered_to_confirm_where_nothing_is_as
 
 async def test_a_vote_without_a_quorum_goes_on_the_next_agenda_by_one_tap_of_a_member(workspace):
     await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith(":close")))
-    result = await workspace.said("It can go to the next meeting")
+    result = await workspace.said("The proposal can go to the meeting on")
     assert workspace.slack.actions(result) == ["decision.explain", "agenda.bring"]
     await workspace.slack.press("U0GP", CHANNEL, result["ts"], "agenda.bring")
     assert answered(workspace, "U0GP", CHANNEL, "Added to the agenda for")

@@ -29,13 +29,13 @@ async def starts_correcting(workspace, card):
 
 async def test_the_form_keeps_the_deadline_and_only_one_message_is_new_in_the_channel(workspace):
     card = await newest(workspace)
-    before = len(workspace.slack.messages(CHANNEL, "U0LEAD"))
+    before = len(workspace.slack.messages(CHANNEL, "U0GP"))
     await starts_correcting(workspace, card)
     outcome = await workspace.fill_in("U0LEAD", text="That we open a second clinic, in May.")
     assert outcome.result == "clear", outcome
     assert f"cluster-{YEAR}-3" in shown(await workspace.said("in May"))
-    await workspace.said(f"Withdrawn, and corrected as cluster-{YEAR}-3.")
-    assert len(workspace.slack.messages(CHANNEL, "U0LEAD")) == before + 1
+    await workspace.said(f"Withdrawn, and corrected as cluster-{YEAR}-3: ")
+    assert len(workspace.slack.messages(CHANNEL, "U0GP")) == before + 1
 
 
 async def test_where_somebody_has_voted_meanwhile_it_can_be_withdrawn_by_the_next_tap(workspace):
@@ -74,7 +74,7 @@ async def test_the_private_question_is_the_one_that_changes_and_nobody_gets_a_se
     await workspace.fill_in("U0LEAD", text="That we open a clinic in May.")
     corrected = await workspace.told("U0GP", "That we open a clinic in May.")
     assert corrected["ts"] == asked["ts"]
-    await workspace.said(f"Withdrawn, and corrected as cluster-{YEAR}-3.")
+    await workspace.said(f"Withdrawn, and corrected as cluster-{YEAR}-3: ")
     assert len(workspace.slack.dms("U0GP")) == before
     await workspace.slack.press("U0GP", workspace.slack.dm_channel("U0GP"), corrected["ts"], "vote.for")
     await workspace.told("U0GP", "Vote recorded: A second clinic")

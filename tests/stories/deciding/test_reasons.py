@@ -44,7 +44,7 @@ async def test_a_reason_is_asked_of_whoever_votes_against_and_only_those_with_a_
     moments = await workspace.moments()
     await workspace.move(to=max(at for name, at in moments.items() if name.endswith(":close")))
     result = await workspace.until(
-        lambda: next((m for m in workspace.slack.messages(GENERAL, "U0LEAD") if "For 2, against 1" in str(m)), None),
+        lambda: next((m for m in workspace.slack.messages(GENERAL, "U0LEAD") if "2 for, 1 against" in str(m)), None),
         "the result",
     )
     await workspace.slack.press("U0GP", GENERAL, result["ts"], "decision.explain")

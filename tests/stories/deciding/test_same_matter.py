@@ -65,7 +65,8 @@ async def test_a_motion_under_another_item_is_asked_about(room):
     await room.taps("LEAD", "meeting.put")
     assert QUESTION in await room.sends("LEAD", **REVISED, consensus="vote")
     await answer(room, "LEAD", "Yes")
-    assert "0 of 11 have voted" in await room.said("Bevan Motors")
+    card = await room.said("Bevan Motors")
+    assert "0 of 6 have voted. Needs 6 in favour to carry. Huw Bevan has declared an interest and can’t vote." in card
 
 
 async def test_chairs_action_on_a_similar_matter_waits_for_the_secretary(room):

@@ -108,7 +108,6 @@ async def test_the_chair_is_proposed_dates_and_calls_one_of_them(workspace):
     outcome = await workspace.slack.submit(PCPG_CHAIR, {})
     assert outcome.errors == {}
     await workspace.told("U0COUNTYDIRECTOR", "Ordinary meeting on ")
-    await workspace.slack.close(PCPG_CHAIR)
     await workspace.slack.command(PCPG_CHAIR, "C0PCPG", "/quorate dates")
     again = told(workspace, PCPG_CHAIR, "C0PCPG")
     assert again["text"] != proposed["text"]

@@ -33,4 +33,4 @@ def test_a_meeting_of_the_opening_story_falls_on_a_working_day_and_on_the_one_th
 )
 async def test_the_opening_story_can_be_told_on_any_day(tmp_path, begins):
     async with open_workspace(sqlite_url(tmp_path), begins=datetime.fromisoformat(begins)) as workspace:
-        assert f"cluster-{begins[:4]}-1. " in shown(workspace.card())
+        assert shown(workspace.card()).endswith(f" · cluster-{begins[:4]}-1")

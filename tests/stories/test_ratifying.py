@@ -1,0 +1,67 @@
+"""After a meeting that no one ran in Quorate, the Chair says what became of a decision that awaits ratification."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from tests.stories.forms import list_fields, read_store, submit, wait_for_confirmation
+from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
+
+LEAD = "U0LEAD"
+QUESTION = "Did the meeting on 17 Dec go ahead?"
+PRESENT = ["lead", "gp", "pharmacy", "dental", "optometry", "nursing", "ahp", "medicines", "third-sector"]
+
+
+@pytest.fixture
+async def workspace(tmp_path, swift):
+    async with open_prepared_workspace(tmp_path) as opened:
+        (opened.decision,) = await opened.demo.bot.store.open_decisions()
+        for voter in ("U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH"):
+            await opened.tap(voter, "vote.for")
+        await opened.move(moment=next(moment for moment in await opened.moments() if moment.endswith(":close")))
+        await opened.answer("U0SIGNATORY", "Signature needed", "signature.sign")
+        await opened.said("subject to ratification on Thu 17 Dec")
+        await opened.move(to=(await opened.moments("label"))["To the next meeting (cluster)"], settle=True)
+        await opened.advance(timedelta(days=1))
+        await opened.told(LEAD, QUESTION)
+        yield opened
+
+
+async def read_ratification(workspace):
+    return await read_store(workspace, lambda tx: tx.ratification(workspace.decision.id))
+
+
+async def test_a_meeting_that_did_not_go_ahead_is_cancelled_and_the_decision_still_awaits_ratification(workspace):
+    prompt = await workspace.told(LEAD, QUESTION)
+    await workspace.answer(LEAD, QUESTION, "meeting.stand-down")
+    assert (await submit(workspace, LEAD, reason="The hall was flooded.")).result == "clear"
+    await wait_for_confirmation(workspace, LEAD, "Meeting cancelled.")
+    await workspace.said("The hall was flooded.")
+    settled = await workspace.told(LEAD, "Ratification has moved to a later meeting.")
+    assert any(
+        message["ts"] == prompt["ts"] and QUESTION not in shown(message) for message in workspace.slack.dms(LEAD)
+    )
+    assert workspace.slack.actions(settled) == []
+    assert await read_ratification(workspace) is None
+    result = await workspace.said("subject to ratification at the next meeting")
+    assert "Carried, not yet final" in shown(result)
+    assert "17 Dec" not in shown(result)
+
+
+@pytest.mark.parametrize("route", ["prompt", "home", "command"])
+async def test_every_entry_point_stores_the_same_outcome(workspace, route):
+    slack = workspace.slack
+    if route == "prompt":
+        await workspace.answer(LEAD, QUESTION, "ratification.record")
+    elif route == "home":
+        await slack.home(LEAD)
+        await slack.press_view(LEAD, "ratification.record", home=True)
+    else:
+        await slack.command(LEAD, CHANNEL, "/quorate ratify")
+    (outcome,) = (name for name in list_fields(workspace, LEAD) if name.startswith("outcome."))
+    assert (await submit(workspace, LEAD, present=PRESENT, **{outcome: "consensus"})).result == "clear"
+    ratification = await read_ratification(workspace)
+    assert (ratification.ratified, ratification.recorded_by) == (True, LEAD)
+    await workspace.said("Carried and final")
