@@ -141,7 +141,7 @@ async def test_in_the_night_in_which_clocks_go_back_the_form_asks_which_time_is_
     outcome = await workspace.slack.submit(LEAD, {**values, "which": "second"})
     assert outcome.errors == {}
     card = await workspace.said("Parking")
-    assert "at 01:30 GMT" in card["text"]
+    assert "Sun 31 Oct, 1:30am GMT" in card["text"]
 
 
 def _last_sunday(year):
