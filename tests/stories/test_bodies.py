@@ -142,10 +142,10 @@ async def test_somebody_is_appointed_and_somebody_leaves(workspace):
     await workspace.whispered("U0SECRETARY", "is in post from")
     await workspace.told("U0ALTERNATE1", "Dental Collaborative Lead")
     await workspace.told("U0DENTAL", "Your appointment")
-    await workspace.said("is appointed: Dental Collaborative Lead")
+    await workspace.said("is appointed from 24 Nov: Dental Collaborative Lead")
     left = await appoint(workspace, what="leaves", place="seat:gp", agreed="Letter of 1 November")
     assert left.result == "clear", left.errors
-    await workspace.said("leaves: General Practice Collaborative Lead")
+    await workspace.said("leaves on 24 Nov: General Practice Collaborative Lead")
     members = (await workspace.slack.command("U0LEAD", CHANNEL, "/quorate members")).as_json()["text"]
     assert "1 vacancy" in members
     await workspace.slack.command("U0GP", CHANNEL, "/quorate appoint")
