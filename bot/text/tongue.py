@@ -132,8 +132,11 @@ class Tongue:
         return self._in(moment, zone, "pattern-moment")
 
     def deadline(self, moment: dt.datetime, zone: str) -> str:
-        """Format a deadline or a meeting for a screen: Wed 30 Dec, 5pm."""
-        return self.say("day-and-time", day=self.due(moment, zone), time=self.clock(moment, zone))
+        """Format a deadline or a meeting for a screen: Wed 30 Dec, 5pm. An hour that occurs twice names its zone."""
+        local, time = moment.astimezone(ZoneInfo(zone)), self.clock(moment, zone)
+        if local.utcoffset() != local.replace(fold=1 - local.fold).utcoffset():
+            time = f"{time} {local:%Z}"
+        return self.say("day-and-time", day=self.due(moment, zone), time=time)
 
     def live_deadline(self, moment: dt.datetime, zone: str) -> str:
         """Like `deadline`, but within a day of it Slack writes "today" or "tomorrow". For Home and digests."""
