@@ -77,10 +77,12 @@ async def test_after_an_absence_all_is_closed_in_order_and_nobody_is_flooded(tmp
     assert results == due, "each result once, in the order of the deadlines"
     reminded = {(parcel["decision"], parcel["to"]) for parcel in fresh if parcel["kind"] == "reminder"}
     assert reminded == {(today, PEOPLE[seat]) for seat in SEATS[10:]}, "reminded of what is closed, or closes at once"
-    assert await _escalated(world, key) == {("chair", LEADING)} | ({("secretariat", SECRETARY)} if days > 1 else set())
+    # Officers hear of an overdue task in their weekly list, and a day's absence from a Tuesday includes no Monday.
+    officers = {("chair", LEADING), ("secretariat", SECRETARY)} if days > 1 else set()
+    assert await _escalated(world, key) == officers
 
     digests = Counter(parcel["to"] for parcel in fresh if parcel["kind"] == "digest")
-    assert digests[LEADING] == 1, "all that is late comes in one digest"
+    assert digests[LEADING] == (1 if officers else 0), "all that is late comes in one digest"
     assert set(digests.values()) <= {1}
     members = set(PEOPLE.values()) - {LEADING}
     told = Counter(parcel["to"] for parcel in fresh if parcel["to"] in members)

@@ -17,7 +17,7 @@ async def test_whoever_presides_is_told_who_has_not_voted_and_closes_the_vote_on
         lambda: next((m for m in workspace.cards() if "Flu clinics" in m["text"]), None), "the card"
     )
     await workspace.slack.press(LEAD, CHANNEL, card["ts"], "vote.for")
-    await workspace.said("1 vote so far")
+    await workspace.said("one vote so far")
     await workspace.slack.press_view(LEAD, "meeting.close-vote")
     shown = words(workspace.slack.view(LEAD))
     assert "Present but yet to vote" in shown

@@ -99,7 +99,8 @@ async def test_a_card_that_somebody_deleted_comes_back(workspace):
     workspace.slack.remove_message(CHANNEL, workspace.card()["ts"])
     assert not [m for m in workspace.slack.messages(CHANNEL, "U0LEAD") if "have voted" in m["text"]]
     card = next(m for m in workspace.slack.dms("U0GP") if "Vote recorded" in m["text"])
-    await workspace.slack.press("U0GP", workspace.slack.dm_channel("U0GP"), card["ts"], "vote.abstain")
+    for action in ("vote.change", "vote.abstain"):
+        await workspace.slack.press("U0GP", workspace.slack.dm_channel("U0GP"), card["ts"], action)
     await workspace.said("5 of 12 have voted")
 
 
