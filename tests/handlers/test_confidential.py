@@ -189,5 +189,5 @@ async def test_a_remote_decision_is_kept_among_the_members_too(room):
     assert "A confidential matter" in await room.said("⏳ Carried, not yet final")
     assert set(await leaks(room)) == {"PHARMACY"}, "no ruling keeps this member out here"
     await room.taps("LEAD", "decision.explain", on="Carried")
-    assert "Recorded" in await room.taps("LEAD", "decision.disclose")
+    assert "This is no longer confidential." in await room.taps("LEAD", "decision.disclose")
     await room.said(f"Carried, not yet final: {ZEBRA} rota")
