@@ -73,7 +73,7 @@ async def test_the_chair_has_the_channel_written_in_both_up_to_the_result(worksp
     assert "6 of 12 have voted." in workspace.card()["text"]
     moments = await workspace.moments()
     await workspace.move(moment=next(one for one in moments if one.endswith(":close")))
-    result = await workspace.said("6 for, 0 against")
+    result = await workspace.said("5 for, 1 against")
     assert "Ni dderbyniwyd: " in result["text"]
     assert "Not carried: " in result["text"]
     assert "Sut y penderfynwyd / How this was decided" in str(result["blocks"])

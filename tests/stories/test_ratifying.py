@@ -45,7 +45,7 @@ async def test_a_meeting_that_did_not_go_ahead_is_cancelled_and_the_decision_sti
     )
     assert workspace.slack.actions(settled) == []
     assert await read_ratification(workspace) is None
-    result = await workspace.said("subject to ratification at the next meeting")
+    result = await workspace.said("subject to ratification on Thu 11 Feb")
     assert "Carried, not yet final" in shown(result)
     assert "17 Dec" not in shown(result)
 

@@ -87,7 +87,7 @@ async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(databas
         (stood,) = await office.owed("state", "sent_ts", key="k")
         assert stood["state"] == "sent"
         shown = next(one for one in office.slack.dms(PEOPLE[0]) if one["ts"] == stood["sent_ts"])
-        assert not [block for block in shown["blocks"] if block["type"] == "actions"], shown
+        assert office.slack.actions(shown) == ["decision.needed"], shown
         assert office.came(since)
 
 

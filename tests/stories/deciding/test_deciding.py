@@ -171,10 +171,9 @@ async def test_the_chair_declines_the_casting_vote_and_the_card_says_so(workspac
 async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_the_casting_vote(workspace):
     await tie_after_seeking_agreement(workspace)
     await workspace.answer("U0LEAD", "Casting vote needed", "casting.for")
-    await general_card(workspace, "Decided on the Lead’s casting vote")
+    result = await general_card(workspace, "Decided on the Lead’s casting vote")
     await workspace.answer("U0LEAD", "Confirm the result", "result.confirm")
     await workspace.fill_in("U0LEAD", note="All in order.")
-    result = await general_card(workspace, "subject to ratification")
     await workspace.slack.press("U0GP", GENERAL, result["ts"], "decision.explain")
     assert "Confirmed by Carys Llewellyn on 27 Nov: “All in order.”" in page(workspace, "U0GP")
 
