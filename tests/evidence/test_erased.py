@@ -54,7 +54,7 @@ def test_words_typed_or_read_as_input_are_erased_with_the_reason_and_all_still_h
     monkeypatch.setattr("sys.stdin", io.StringIO(f"{SAID}\n"))
     status, out, err = run(capsys, "erase", "-", "--reason", "It named a patient", *there)
     assert (status, err) == (0, "")
-    assert out.startswith("Erased from the record of Cwm Taf North Cluster, in ")
+    assert out.startswith("Erased from the record of Cwm Taf North Cluster in ")
     title, log = looked_up(database)
     assert SAID not in title
     assert "It named a patient" in title

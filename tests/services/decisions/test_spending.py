@@ -22,6 +22,7 @@ from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import budgets_told, financial_log
 from bot.text import words
 from bot.views.decisions.card import card
+from bot.views.decisions.result import result
 from bot.views.meetings import forms
 from bot.views.meetings.closing import money_lines
 from bot.views.papers import minutes
@@ -274,9 +275,11 @@ async def test_a_final_decision_says_that_it_was_replaced(world):
     await begin_meeting(world)
     await ratifies(world, first)
     second = await world.brief(await carry(world, 3000, after=first))
-    shown = str(card(await world.brief(first), words()).blocks)
-    assert f"replaced by {second.ref}" in shown
-    assert "Carried and final" not in shown
+    brief = await world.brief(first)
+    assert f"replaced by {second.ref}" in result(brief, words()).text
+    for shown in (str(card(brief, words()).blocks), str(result(brief, words()).blocks)):
+        assert "Replaced by a later vote" in shown
+        assert "Carried and final" not in shown
 
 
 @pytest.mark.parametrize(("amount", "spent"), [(3000, 7000), (4000, 8000), (5000, 9000)])
