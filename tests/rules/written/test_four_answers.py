@@ -56,7 +56,7 @@ def test_check_explain_whatif_and_the_live_service_give_one_answer(path, monkeyp
             assert str(outcome_of(terms, record_of(case, terms)).result) == verdict.got["result"]
             assert said_by(explained.explain_case, path, "", f"Result: {result}.") == (0 if verdict.agrees else 1, 1)
             unchanged = whatif.Changes(ballots={})
-            assert said_by(whatif.whatif_case, path, "", unchanged, f"As it is: {result}.") == (0, 1), case.name
+            assert said_by(whatif.whatif_case, path, "", unchanged, f"Current result: {result}.") == (0, 1), case.name
             assert said_by(whatif.whatif_case, path, "", unchanged, f"Result: {result}.") == (0, 1), case.name
             if opens_live(terms, case):
                 assert live(terms, case) == {name: verdict.got[name] for name in NUMBERS}, case.name

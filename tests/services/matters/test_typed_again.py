@@ -180,7 +180,7 @@ async def test_the_signatory_of_a_chairs_action_is_told_that_members_rejected_it
 async def test_a_sum_in_an_earlier_decision_is_not_called_the_chairs_own_words(world):
     first = await decide(world, Choice.AGAINST)
     form = await answer_in_form(world, first, "same", **VAN | ORDINARY, **URGENT, money="none")
-    assert words().finding(form.errors["class"], None).startswith("An earlier decision on it mentions “£6,000”")
+    assert "An earlier decision on it mentions “£6,000”" in words().finding(form.errors["class"], None)
 
 
 async def test_yes_puts_a_failed_proposal_again(world):
@@ -335,7 +335,7 @@ async def test_no_about_an_unlike_matter_takes_effect_and_members_and_signatory_
     for kind, reader in (("urgent-decided", PEOPLE["gp"]), ("signature-request", SIGNATORY)):
         shown = await read_message(world, kind, taken.decision, reader)
         assert "Person U01 says this is a different matter" in shown
-        assert "Lease of Bryn surgery (agenda of Thursday 10 December 2026)" in shown
+        assert "Lease of Bryn surgery (agenda of Thu 10 Dec 2026)" in shown
 
 
 @pytest.mark.parametrize("ruling", [Ruling.WITHDRAW, None])

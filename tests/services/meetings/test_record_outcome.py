@@ -27,10 +27,16 @@ from tests.views.reading import buttons, read
 AFTER = MEETING + timedelta(days=1)
 
 
-async def record(world, *outcomes, present=SEATS, who=LEAD):
+async def record(world, *outcomes, present=SEATS, who=LEAD, declared=""):
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0]
     return await world.do(
-        record_outcomes, RecordOutcomes, who, meeting=meeting.id, present=tuple(present), outcomes=outcomes
+        record_outcomes,
+        RecordOutcomes,
+        who,
+        meeting=meeting.id,
+        present=tuple(present),
+        outcomes=outcomes,
+        declared=declared,
     )
 
 
@@ -79,13 +85,14 @@ async def test_consensus_is_refused_if_a_proxy_is_against_although_a_vote_would_
     else:
         world.now = AFTER
     present, field = () if was_run else SEATS[:9], f"outcome.{decision}"
-    errors = (await record(world, ItemOutcome(decision=decision, answer=Answer.CONSENSUS), present=present)).errors
+    entered = {"present": present, "declared": "Asked at the start."}
+    errors = (await record(world, ItemOutcome(decision=decision, answer=Answer.CONSENSUS), **entered)).errors
     assert await state(world, decision) == ("carried", {"signature", "ratification"})
     pending = await world.ask(find_pending, PendingQuery, LEAD, about=decision)
     assert describe_errors(errors, pending, ["present", field], words()) == {
         field: "Choose “Enter the votes”. A proxy is against, so there was no consensus."
     }
-    recorded = await record(world, ItemOutcome(decision=decision, answer=Answer.VOTES), present=present)
+    recorded = await record(world, ItemOutcome(decision=decision, answer=Answer.VOTES), **entered)
     assert [outcome for _, outcome in recorded.outcomes] == ["ratified"]
 
 

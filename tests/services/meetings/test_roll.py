@@ -19,8 +19,8 @@ from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from bot.text import plainly, words
+from bot.views.decisions.card import card
 from bot.views.decisions.conflicts import declared_line
-from bot.views.decisions.presence import so_far
 from bot.views.meetings import before_vote, pages
 from bot.views.meetings.items import declared_on, item_line
 from storage.facts import ItemState
@@ -270,11 +270,11 @@ async def test_closing_asks_about_a_free_proxy_that_is_not_cast(world, holder):
     assert [finding.code for finding in (await world.ask(still_to_ask, ItemQuery, LEAD, about=decision)).findings] == [
         "proxy-not-cast"
     ]
-    assert "Yet to vote by proxy" in so_far(await world.brief(decision), EN)
+    assert "Yet to vote by proxy" in card(await world.brief(decision), EN).text
 
     (proxy,) = await world.look(lambda tx: tx.proxies(decision))
     await world.do(cast_for_proxy, CastForProxy, PEOPLE[holder], proxy=proxy.id, choice=Choice.FOR)
-    assert "Yet to" not in so_far(await world.brief(decision), EN)
+    assert "Yet to" not in card(await world.brief(decision), EN).text
     assert (await close(world, decision, asked=False)).result == "carried"  # 9 of 12
 
 
@@ -298,7 +298,7 @@ async def test_closing_asks_an_organisations_lead_whose_vote_would_replace_a_col
     for seat in GROUP.keys() - {lead}:
         await world.vote(decision, GROUP[seat])
     assert refused(await close(world, decision, CHAIR, asked=False), "not-all-voted").facts["seats"] == (lead,)
-    assert "Yet to vote" in so_far(await world.brief(decision), EN)
+    assert "Yet to vote" in card(await world.brief(decision), EN).text
 
 
 async def test_the_released_counts_read_the_roll(world):

@@ -37,7 +37,7 @@ async def test_a_member_whom_the_lead_named_presides_and_the_meeting_can_decide(
     meeting = await without_the_lead(either)
     brief = await look(either, meeting)
     assert (brief.quorum.met, brief.quorum.present, brief.stand_in) == (True, 6, "gp")
-    assert "in place of the Lead" in presence(brief, SAY)[0]
+    assert "), for the Lead" in presence(brief, SAY)[0]
     decision = (await put(either, meeting, by="gp")).decision
     for seat in ("gp", *MEMBERS):
         await either.vote(decision, PEOPLE[seat])

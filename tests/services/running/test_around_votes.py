@@ -194,7 +194,7 @@ async def test_money_that_only_a_meeting_decides_is_not_carried_between_meetings
     await world.votes(decision, SEATS)
     await read(world, "card", decision)
     await at(world, DEADLINE)
-    assert (await read(world, "result", decision)).text.startswith("No decision, as it cannot be made this way")
+    assert (await read(world, "result", decision)).text.startswith("No valid decision")
 
 
 async def test_a_card_says_a_ratio_as_one(world):

@@ -80,7 +80,7 @@ async def test_what_a_crowd_reads_stays_short(tmp_path):
     decision = await world.opened()
     say = words()
     asked = RENDER["reminder"](await world.brief(decision), {"slot": "1d", "everybody": True}, say)
-    assert "If you have not voted yet" in asked.text
+    assert "This reminder is for anyone yet to vote." in asked.text
     for reader in (None, "U0M1"):
         brief = await world.brief(decision, reader)
         page = explanation(brief, say)

@@ -68,7 +68,7 @@ async def test_the_votes_stay_and_those_who_have_not_voted_are_asked_again(world
     asked = (await world.reminders())[before:]
     assert {one["to"] for one in asked} == {*PEOPLE.values()} - {PEOPLE["lead"], PEOPLE["gp"]}
     brief, say = await world.brief(decision, PEOPLE["dental"]), words()
-    assert "so there is more time" in RENDER["reminder"](brief, asked[0]["data"], say).text
+    assert "Voting was extended because it was not quorate." in RENDER["reminder"](brief, asked[0]["data"], say).text
     assert "Voting was extended" in card(brief, say).text
     assert "clock:decision:extended" in await world.events()
 
