@@ -123,7 +123,9 @@ def test_a_conflict_is_shown_with_its_rulings():
     wait = make_wait("rule-on-conflict", decision="D0", id="C0", to_rule=asked, closes_at=briefs.CLOSES)
     assert {button["value"] for button in view("waits:settled_here", wait)} == {"C0"}
     text = view("waits:to_rule_on", wait, asked)
-    assert all(part in text for part in ("Wound clinic", "Please rule on it", "Until", asked.conflict.nature))
+    assert all(
+        part in text for part in ("Wound clinic", "If you rule that they can’t vote", "Until", asked.conflict.nature)
+    )
     assert "Voting has closed" in view("waits:to_rule_on", wait, replace(asked, final=True))
 
 

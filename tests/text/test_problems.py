@@ -69,13 +69,13 @@ def test_the_body_calls_its_chair_by_its_own_word_in_every_sentence():
     """`chair` alone is a word of ours: of a key of the terms, of other offices, a verb, or said of any committee."""
     meant = {"word-chair", "word-chairperson", "role-vice-chair", "actor-vice-chair", "actor-alternate-chair"}
     meant |= {"lint-tie-unsettled", "members-vice-chair", "members-alternate-chair"}
-    meant |= {"terms-part-offices", "terms-part-stand_in", "publish-not-yet"}
+    meant |= {"terms-part-offices", "terms-part-stand_in", "publish-not-yet", "help-officers"}
     found = set()
     before_there_is_a_body = ("asked-", "finding-asked-")
     for entry in re.split(r"^(?=[a-z])", source("en"), flags=re.MULTILINE):
         said = re.sub(
             r"\{[^{}]*\}|\(chair\)|[Vv]ice-[Cc]hairs?|(takes?|[Ii]n|[Hh]and over) the chair|[Cc]hair’s action"
-            r"|\b(to|will) chair\b|Chair handed over|[Aa] committee’s Chair|\.to-chair =",
+            r"|\b(to|will) chair\b|Chair handed over|[Aa] committee’s Chair|\.(to-)?chair =|who chairs",
             "",
             "\n".join(line for line in entry.partition("=")[2].splitlines() if not line.startswith("#")),
         )

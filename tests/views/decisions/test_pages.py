@@ -20,7 +20,11 @@ def test_the_register_gives_each_decision_its_state_and_a_button():
     assert read(drawn.blocks) == [
         "Decision log",
         *("Wound-care clinic", "Voting closes Tue 1 Dec, 5pm.", "£12,500 · cluster-2026-3"),
-        *("Clinic", "Carried, not yet final. Closed 1 Dec.", "£12,500 · cluster-2026-3"),
+        *(
+            "Clinic",
+            "Carried, subject to a signature and ratification at the next meeting. Closed 1 Dec.",
+            "£12,500 · cluster-2026-3",
+        ),
     ]
     assert [one["action_id"] for one in buttons(drawn.blocks)] == ["decision.needed", "decision.explain", "file.ask"]
 
