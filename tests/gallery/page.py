@@ -66,9 +66,7 @@ def _render_block(block: dict) -> str:
 def _render_rich_text(part: dict) -> str:
     if part["type"] == "rich_text_list":
         return f"<ul>{''.join(f'<li>{_render_rich_text(item)}' for item in part['elements'])}</ul>"
-    spans = (
-        (escape(read_span(span)), span.get("style", {})) for span in part["elements"]
-    )
+    spans = ((escape(read_span(span)), span.get("style", {})) for span in part["elements"])
     text = "".join(f"<b>{words}</b>" if style.get("bold") else words for words, style in spans)
     tag = "blockquote" if part["type"] == "rich_text_quote" else "p"
     return f"<{tag}>{'<br>'.join(text.strip().splitlines())}</{tag}>"

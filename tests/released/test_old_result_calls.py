@@ -32,7 +32,9 @@ def test_the_whole_text_is_quoted():
 def test_an_approval_is_named_only_while_it_is_awaited():
     to_agree = old("views.decisions.wording:to_agree")
     assert to_agree(briefs.opened(), WORDS) == to_agree(briefs.closed(), WORDS) == ""
-    line = plainly(to_agree(briefs.closed(approvals=(briefs.statement(seat="gp", kind=briefs.Said.LACKS_AUTHORITY),)), WORDS))
+    line = plainly(
+        to_agree(briefs.closed(approvals=(briefs.statement(seat="gp", kind=briefs.Said.LACKS_AUTHORITY),)), WORDS)
+    )
     assert "General Practice Collaborative Lead to get their organisation’s approval" in line
 
 
