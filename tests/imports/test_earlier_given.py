@@ -88,7 +88,7 @@ def test_where_no_body_names_a_workbook_it_is_said_how(tmp_path):
 
 @pytest.mark.parametrize(
     ("listed", "said"),
-    [("Role,Name\n", "has a heading but no rows"), ("", "Save the list as .xlsx or .csv. No table was found")],
+    [("Role,Name\n", "has a heading but no rows"), ("", "is not a readable table")],
 )
 def test_a_list_of_people_with_nobody_in_it_is_named(tmp_path, listed, said):
     (tmp_path / "members.csv").write_text(listed)

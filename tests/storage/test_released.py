@@ -82,7 +82,7 @@ def test_verify_finds_nothing_wrong(kept, capsys):
     summary, *notes = output.out.splitlines()
     assert (summary, output.err) == (f"{bodies} committees, {events} events, {decisions} decisions checked.", "")
     imported = count(kept, "earlierdecisions")
-    assert ["recorded before Quorate" in note for note in notes] == ([True] if imported else [])
+    assert ["not recounted" in note for note in notes] == ([True] if imported else [])
 
 
 @pytest.mark.parametrize("statement", ["DELETE FROM ballots", "UPDATE events SET type = 'x'"])

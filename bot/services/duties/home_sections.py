@@ -61,6 +61,12 @@ class HomeRole:
     def takes_part(self) -> bool:
         return bool(self.seats or self.deputises)
 
+    @property
+    def follows_all_votes(self) -> bool:
+        """False for someone who is only a deputy for single votes."""
+        covers_all = any(not cover.is_for_one_vote for cover in self.deputises)
+        return bool(self.seats or self.offices or self.attends_as) or covers_all
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HomeMeeting:
@@ -156,6 +162,6 @@ def list_open_votes(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[
         for role in roles
         for decision in tx.unsettled(role.body.id)
         if decision.state is DecisionState.OPEN and decision.id not in to_vote
-        if role.seats or role.offices or role.attends_as or decision.id in deputised
+        if role.follows_all_votes or decision.id in deputised
     )
     return tuple(sorted(votes, key=lambda decision: (decision.closes_at or NO_DAY, decision.ref))[:MAX_OPEN_VOTES])

@@ -89,7 +89,7 @@ async def test_thirty_late_items_are_two_messages_to_each_who_sets_the_agenda(ei
     owed = [p for p in await either.parcels("agenda-asked") if any(item in p["key"] for item in items)]
     assert len(owed) == 4
     settled = agenda_asked(await look(either, meeting, LEAD), {"after": items[0]}, words("en"))
-    assert "Item 5: left off the agenda by" in settled.text
+    assert "Item 5: This item was left off the agenda by" in settled.text
     assert "button" not in str(settled.blocks)
 
 

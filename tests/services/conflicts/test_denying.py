@@ -107,7 +107,7 @@ async def test_a_result_quotes_what_all_agreed_to_and_says_who_denies_it_since(w
     brief = await world.brief(decision)
     said = result(brief, words("en")).text
     assert "That we hold flu clinics on Saturdays until March." in said
-    assert "General Practice Collaborative Lead says the meeting’s record of them is incorrect" in said
+    assert f"Person {PEOPLE['gp']} says the meeting’s record of them is incorrect" in said
     assert "As recorded: No one objected" in str(pages.explanation(brief, words("en")))
 
 

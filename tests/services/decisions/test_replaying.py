@@ -82,7 +82,7 @@ class TestWhatIf:
         given = [f"{seat}=for" for seat in SEATS[:9]]
         told = [await what_if(world, decision, given, alone=True) for decision in (first, second)]
         assert told[0][0] == 0
-        assert "Outcome: Carried, not yet final" in told[0][1]
+        assert "Result: Carried, subject to" in told[0][1]
         assert "Current result" not in told[0][1]
         assert told[0][1].replace("2026-1", "2026-2") == told[1][1]
 
@@ -128,7 +128,7 @@ class TestReplay:
         status, out, err = await replayed(world, path)
         assert err == ""
         assert status == 1
-        assert "Recorded: Carried, not yet final" in out
+        assert "Recorded: Carried, subject to" in out
         assert "Under the draft: Not carried." in out
         assert "Needed in favour: 9; it would be 11." in out
         assert re.search(r"Not met: 10 of 12 in favour. .*, so 11 were needed \(clause 3.2.4\)", out)

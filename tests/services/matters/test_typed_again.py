@@ -335,7 +335,7 @@ async def test_no_about_an_unlike_matter_takes_effect_and_members_and_signatory_
     for kind, reader in (("urgent-decided", PEOPLE["gp"]), ("signature-request", SIGNATORY)):
         shown = await read_message(world, kind, taken.decision, reader)
         assert "Person U01 says this is a different matter" in shown
-        assert "Lease of Bryn surgery (agenda of Thu 10 Dec 2026)" in shown
+        assert "Lease of Bryn surgery (agenda of 10 Dec 2026)" in shown
 
 
 @pytest.mark.parametrize("ruling", [Ruling.WITHDRAW, None])

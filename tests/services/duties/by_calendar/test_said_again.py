@@ -9,7 +9,7 @@ import pytest
 
 from tests.databases import sqlite_url
 from tests.services.reminded import done, entered, give, goes_to, list_digests_only_about, london, told
-from tests.services.world import PEOPLE, World, terms_data
+from tests.services.world import PEOPLE, SECRETARY, World, terms_data
 
 pytestmark = pytest.mark.e2e
 
@@ -32,7 +32,7 @@ async def test_whoever_owes_it_and_whoever_presides_hear_again_until_it_is_done(
     assert len(since(await entered(either, key))) == 2
 
 
-async def test_without_that_rule_it_is_only_a_row_in_the_weekly_lists_that_the_chair_gets_anyway(tmp_path):
+async def test_without_that_rule_it_is_only_a_row_in_weekly_lists_that_officers_get_anyway(tmp_path):
     world = await World.start(sqlite_url(tmp_path))
     await world.people()
     terms = {**terms_data(), "ladder": {"of": {}}}
@@ -40,6 +40,6 @@ async def test_without_that_rule_it_is_only_a_row_in_the_weekly_lists_that_the_c
     key = await give(world, GP)
     await goes_to(world, london(2, 10, year=2027))
     later = {(person, kind, day.weekday()) for person, kind, day in await entered(world, key) if day.year == 2027}
-    assert later == {(LEADING, "chair", MONDAY)}
+    assert later == {(LEADING, "chair", MONDAY), (SECRETARY, "secretariat", MONDAY)}
     assert [day for _, day in await list_digests_only_about(world, key) if day.year == 2027] == []
     await world.store.stop()
