@@ -278,12 +278,12 @@ def _is_needless_repeat(tx: Transaction, call: Call) -> bool:
     """Return whether this repeats an overdue task to an officer whose recent weekly list already showed it."""
     duty, ladder = call.owed, call.owed.ladder
     escalated_on = duty.on + max(ladder.chair_after, ladder.secretariat_after) * DAY
-    body = tx.body(duty.body)
-    if duty.name == CHASED or call.rung_on <= escalated_on or body is None:
+    if duty.name == CHASED or call.rung_on <= escalated_on:
         return False
     recent = tx.reminders(call.person, call.day - ladder.again * DAY, call.day - DAY)
     days = {entry.day for entry in recent if entry.day > escalated_on}
-    return any(has_weekly_list(tx, (body,), call.person, day) for day in days)
+    bodies = bodies_of(tx, call.person) if days else ()
+    return any(has_weekly_list(tx, bodies, call.person, day) for day in days)
 
 
 def into_digest(tx: Transaction, call: Call, at: datetime) -> bool:
