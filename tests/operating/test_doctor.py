@@ -65,8 +65,8 @@ async def test_where_all_is_well_nothing_is_to_be_mended(kind, slack, tmp_path, 
             "every scope",
             "clock",
             "reaches Quorate",
-            "would be believed",
-            "looked at: 1",
+            "Signed requests are accepted",
+            "Channels checked: 1",
         ):
             assert words in lines["ok"]
         monkeypatch.setenv("SLACK_SIGNING_SECRET", "f" * 32)

@@ -10,7 +10,7 @@ from itertools import pairwise
 import pytest
 
 from tests.databases import sqlite_url
-from tests.stories.workspace import CHANNEL, open_workspace, shown
+from tests.stories.workspace import CHANNEL, open_workspace
 
 VOTERS = ("U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH")
 
@@ -60,8 +60,9 @@ async def test_of_two_taps_that_arrive_in_the_wrong_order_the_later_tap_stands(w
     await asyncio.sleep(0.2)
     await workspace.tap("U0DENTAL", "vote.against")
     await first
-    assert "You voted Against." in shown(await workspace.told("U0DENTAL", "Vote recorded"))
-    assert "You voted For." in shown(await workspace.told("U0DENTAL", "does not count, because you voted again later"))
+    await workspace.told("U0DENTAL", "You voted For.")
+    standing = await workspace.told("U0DENTAL", "You voted Against.")
+    await workspace.until(lambda: receipts(workspace, "U0DENTAL") == [standing], "only the later receipt in force")
     close = next(one for one in await workspace.moments() if one.endswith(":close"))
     await workspace.move(moment=close)
     assert "Not carried: " in (await workspace.said("4 for, 2 against"))["text"]

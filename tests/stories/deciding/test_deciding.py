@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from tests.stories.deciding.talks import GENERAL, SEATS, answered, general_card, opens, page, talks, workspace
-from tests.stories.forms import wait_for_confirmation
+from tests.stories.forms import read_page, wait_for_confirmation
 from tests.stories.workspace import CHANNEL
 from tests.stories.workspace import shown as as_shown
 from tests.stories.years import YEAR
@@ -175,7 +175,7 @@ async def test_agreement_is_sought_first_and_after_a_tied_vote_the_chair_gives_t
     await workspace.answer("U0LEAD", "Confirm the result", "result.confirm")
     await workspace.fill_in("U0LEAD", note="All in order.")
     await workspace.slack.press("U0GP", GENERAL, result["ts"], "decision.explain")
-    assert "Confirmed by Carys Llewellyn on 27 Nov: “All in order.”" in page(workspace, "U0GP")
+    assert "Confirmed by Carys Llewellyn on 29 Nov: “All in order.”" in read_page(workspace, "U0GP")
 
 
 async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_lead_rules(workspace):
