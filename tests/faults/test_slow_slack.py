@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import time
+from unittest.mock import patch
 
 import pytest
 
+from bot.handlers.core import context
+from bot.handlers.core.context import ANSWER_SECONDS
 from tests.stories.workspace import CHANNEL, open_workspace
 
 LIMIT = 3.9
@@ -18,7 +21,8 @@ async def workspace(database_url):
         await made.slack.home("U0DENTAL")
         await made.tap("U0OPTOMETRY", "away.open")
         made.slack.weather.add(kind="latency", seconds=5)
-        yield made
+        with patch.object(context, "ANSWER_SECONDS", ANSWER_SECONDS):  # The workspace extends the deadline under test.
+            yield made
         made.slack.weather.clear()
 
 
