@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -40,8 +40,8 @@ async def test_after_its_day_only_one_thing_is_owed_the_answer_whether_it_was_he
 async def test_no_one_is_reminded_of_a_meeting_that_is_over_and_home_asks_the_chair(world):
     meeting = await called(world)
     await goes_to(world, london(3, 1, year=2027))
-    heard = await entered(world, f"begin:{meeting}")
-    assert heard == [(LEAD, "owner", date(2026, 12, 3))]
+    assert LEAD in {message["to"] for message in await world.parcels("meeting-tomorrow")}
+    assert await entered(world, f"begin:{meeting}") == []
     assert await entered(world, f"minutes:{meeting}") == []
     held = (await about(world, meeting))["held"]
     assert held.owners == (LEAD,)
