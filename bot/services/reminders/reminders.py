@@ -280,7 +280,9 @@ def _is_needless_repeat(tx: Transaction, call: Call) -> bool:
     escalated_on = duty.on + max(ladder.chair_after, ladder.secretariat_after) * DAY
     if duty.name == CHASED or call.rung_on <= escalated_on:
         return False
-    recent = tx.reminders(call.person, call.day - ladder.again * DAY, call.day - DAY)
+    # Once a task is long overdue, the previous repeat counts as recent too, which halves how often it is raised.
+    gap = ladder.again if call.day > duty.on + LONG_LATE else ladder.again - 1
+    recent = tx.reminders(call.person, call.day - gap * DAY, call.day - DAY)
     days = {entry.day for entry in recent if entry.day > escalated_on}
     bodies = bodies_of(tx, call.person) if days else ()
     return any(has_weekly_list(tx, bodies, call.person, day) for day in days)
