@@ -53,7 +53,7 @@ async def test_the_messages_tab_answers_with_help(demo, text, is_warned):
 async def test_each_short_command_opens_its_screen(visit):
     window, chair = await visit(CHAIR), "Carys Llewellyn"
     screens = {"away": "What will you miss?", "new": "Urgent vote", "admin": "Budgets", "status": "Yet to vote"}
-    screens |= {"quorum": "Yet to vote", "extraordinary": "Extraordinary"}
+    screens |= {"quorum": "Yet to vote", "extraordinary": "Earliest date"}
     await play(window, [Step(who=chair, types=f"/quorate {verb}", shows=(text,)) for verb, text in screens.items()])
     await play(window, [Step(who=chair, types="/quorate ratify", sees=("has closed here yet",))])
     await window.type("/quorate todo")
