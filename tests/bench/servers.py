@@ -36,7 +36,8 @@ async def stand_in(delay: float) -> str:
         channel = "C0CLUSTER"
         if "chat." in request.path:
             channel = (await request.json()).get("channel") or channel
-            calls.append({"at": time.time(), "channel": channel})
+            if not request.path.endswith("postEphemeral"):  # A private receipt is not a drawing of the card.
+                calls.append({"at": time.time(), "channel": channel})
         await asyncio.sleep(delay)
         answer = {
             "ok": True,

@@ -27,7 +27,8 @@ async def send_digest(workspace, user):
 
     await store.run(add_action, Query(act=Act(team=body.team, person=user, request="", via="test")))
     await workspace.move(to=(START + timedelta(days=1)).isoformat(), settle=True)
-    await workspace.move(seconds=120, settle=True)
+    for _ in range(2):  # A late digest is collected for a minute, which may start only with the first of these.
+        await workspace.move(seconds=120, settle=True)
     return await workspace.told(user, "things to do")
 
 

@@ -152,7 +152,7 @@ async def test_a_member_requests_a_meeting_and_the_chair_sets_its_date(workspace
     await follow(workspace, "new > meeting.request", MEMBER)
     assert set((await submit(workspace, MEMBER, title=" ")).errors) == {"title"}
     await submit(workspace, MEMBER, title="Flooded clinic")
-    await wait_for_confirmation(workspace, MEMBER, "Request sent")
+    await wait_for_confirmation(workspace, MEMBER, "Your request for a meeting has been sent")
     await workspace.answer(LEAD, "Flooded clinic", "meeting.call-extra")
     assert list_fields(workspace, LEAD)["kind"]["element"]["initial_option"]["value"] == "additional"
 

@@ -23,6 +23,7 @@ class Window:
         self.number = 0
         self.asking: set[Request] = set()
         self.idle = asyncio.Event()
+        self.idle.set()
         page.on("request", lambda one: self._asks(one, begins=one.method == "POST"))
         page.on("requestfinished", lambda one: self._asks(one, begins=False))
         page.on("requestfailed", lambda one: self._asks(one, begins=False))

@@ -122,7 +122,7 @@ async def test_a_member_calls_a_vote_on_what_the_plan_agreed(demo, visit):
     await demo.slack.press_view("U0LEAD", "open.class", "planned")
     await demo.until(lambda: "plan_line" in page(demo, "U0LEAD"), "the field for the plan's line")
     assert (await demo.fill_in("U0LEAD", **facts, plan_line="IMTP 4.2")).result == "clear"
-    card = await demo.said("goes to the next meeting for ratification without a vote")
+    card = await demo.said("goes to the next meeting for ratification, without a vote")
     assert "Any member can call a vote until" in card["text"]
     assert "vote.for" not in str(card["blocks"])
     assert "quorate" not in card["text"]

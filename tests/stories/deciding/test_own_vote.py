@@ -61,4 +61,6 @@ async def test_no_receipt_is_shown_in_the_channel_for_a_refused_vote_or_during_a
     await workspace.tap(HUW, "vote.for")
     await workspace.told(HUW, "You voted For.")
     await asyncio.sleep(own_vote.RECEIPT_DELAY_SECONDS * 5)
-    assert list_private(workspace, HUW) == list_private(workspace, "U0FINANCE") == []
+    assert list_private(workspace, HUW) == []
+    refusal = await workspace.shown_privately("U0FINANCE", "was not recorded")
+    assert [message["ts"] for message in list_private(workspace, "U0FINANCE")] == [refusal["ts"]]
