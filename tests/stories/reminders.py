@@ -26,9 +26,9 @@ async def send_digest(workspace, user):
         tx.log(body.id, "test:something:done", {})
 
     await store.run(add_action, Query(act=Act(team=body.team, person=user, request="", via="test")))
+    await workspace.move(seconds=1, settle=True)  # A committee's first check does not look back, so run it now.
     await workspace.move(to=(START + timedelta(days=1)).isoformat(), settle=True)
-    for _ in range(2):  # A late digest is collected for a minute, which may start only with the first of these.
-        await workspace.move(seconds=120, settle=True)
+    await workspace.move(seconds=120, settle=True)
     return await workspace.told(user, "things to do")
 
 
