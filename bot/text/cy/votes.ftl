@@ -139,7 +139,6 @@ button-again = Dechrau pleidlais newydd
 button-next-agenda = Ychwanegu at yr agenda
 button-home-decisions = Log penderfyniadau
 button-proxy-revoke = Canslo’r procsi
-button-declare-for-vote = Datgan ar y bleidlais
 
 ## Requests to vote
 
@@ -363,7 +362,6 @@ open-votes-none = { $count ->
     [one] Nac ydy, mae’n ymwneud â rhywbeth arall
    *[other] Dim un ohonynt
  }
-open-vote-not-covered = Nid yw hyn yn cynnwys y bleidlais agored { $vote }
 
 ## Spending
 

@@ -160,7 +160,6 @@ button-again = Start a new vote
 button-next-agenda = Add to agenda
 button-home-decisions = Decision log
 button-proxy-revoke = Cancel proxy
-button-declare-for-vote = Declare for this vote
 
 ## Requests to vote
 
@@ -394,7 +393,6 @@ open-votes-none = { $count ->
     [one] No, it’s about something else
    *[other] None of them
  }
-open-vote-not-covered = This doesn’t cover the open vote { $vote }
 
 ## Spending
 
