@@ -38,8 +38,8 @@ def _of_sqlite(state: DatabaseHealth) -> Iterator[Remark]:
             "The database version does not match Quorate's.", "Back it up. `quorate serve` upgrades an older one."
         )
     if state.remote:
-        mend = "Move the file to a local disk, or use PostgreSQL."
-        yield trouble(f"The database is on a network drive ({state.remote}), where SQLite can lose votes.", mend)
+        advice = "Move the file to a local disk, or use PostgreSQL."
+        yield trouble(f"The database is on a network drive ({state.remote}), where SQLite can lose votes.", advice)
     if may_lose_pages():
         said = f"SQLite {sqlite3.sqlite_version} has a rare bug that can lose data during a write."
         yield note(said, "Use Python with SQLite 3.51.3, 3.50.7 or 3.44.6, or a later patch release.")
@@ -50,14 +50,14 @@ def _of_server(state: DatabaseHealth) -> Iterator[Remark]:
     if not state.current:
         yield trouble("The database version does not match Quorate's.", "Back it up, then run `quorate migrate`.")
     if not state.fsync:
-        mend = "Set fsync = on in postgresql.conf, and restart the server."
-        yield trouble("PostgreSQL has fsync off, so a power cut can lose votes.", mend)
+        advice = "Set fsync = on in postgresql.conf, and restart the server."
+        yield trouble("PostgreSQL has fsync off, so a power cut can lose votes.", advice)
     if state.unwaited:
         said = f"Replication to {state.unwaited} standby servers is asynchronous, so a failover can lose recent votes."
         yield note(said, "Set synchronous_standby_names on the primary.")
     if state.pooler:
-        mend = "Connect directly, or set pool_mode = session there."
-        yield note("The connection goes through a pooler such as PgBouncer.", mend)
+        advice = "Connect directly, or set pool_mode = session there."
+        yield note("The connection goes through a pooler such as PgBouncer.", advice)
     if (apart := abs(state.clock - Clock().now())) > APART:
         said = f"The clocks of this machine and of the database are {apart.total_seconds():.0f} seconds apart."
         yield trouble(said, "Synchronise both with NTP, for example with chrony.")

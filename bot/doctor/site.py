@@ -21,8 +21,8 @@ async def look_at_site(settings: Settings) -> list[Remark]:
     by_http = not settings.socket_mode
     if not settings.quorate_url:
         if by_http:
-            mend = "Set QUORATE_URL to the address in the app's settings, without /slack/events."
-            return [note("QUORATE_URL is not set, so Slack's route to Quorate was not checked.", mend)]
+            advice = "Set QUORATE_URL to the address in the app's settings, without /slack/events."
+            return [note("QUORATE_URL is not set, so Slack's route to Quorate was not checked.", advice)]
         return [note("QUORATE_URL is not set, so calendar links are off.", "Set it only if you want them.")]
     async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=TIMEOUT_SECONDS)) as session:
         if (away := await _away(session, settings.quorate_url)) is not None:
@@ -34,14 +34,14 @@ async def look_at_site(settings: Settings) -> list[Remark]:
 
 
 async def _away(session: aiohttp.ClientSession, url: str) -> Remark | None:
-    mend = "Start `quorate serve`, and point the proxy at QUORATE_HOST and QUORATE_PORT."
+    advice = "Start `quorate serve`, and point the proxy at QUORATE_HOST and QUORATE_PORT."
     try:
         async with session.get(f"{url}/healthz") as answer:
             if answer.status == HTTPStatus.OK:
                 return None
-            return trouble(f"{url} answers {answer.status}.", mend)
+            return trouble(f"{url} answers {answer.status}.", advice)
     except (aiohttp.ClientError, TimeoutError) as error:
-        return trouble(f"{url} cannot be reached: {type(error).__name__}.", mend)
+        return trouble(f"{url} cannot be reached: {type(error).__name__}.", advice)
 
 
 async def _knocked(session: aiohttp.ClientSession, settings: Settings, secret: str) -> Remark:
@@ -62,5 +62,5 @@ async def _knocked(session: aiohttp.ClientSession, settings: Settings, secret: s
         return trouble(f"{url} cannot be reached: {type(error).__name__}.", "Make the proxy forward POST requests.")
     if _TRIED in said:
         return well("Signed requests are accepted. Socket Mode must be off in the app's settings.")
-    mend = "Give the running server the same SLACK_SIGNING_SECRET. The proxy must not alter bodies or headers."
-    return trouble(f"A correctly signed request was refused ({status}).", mend)
+    advice = "Give the running server the same SLACK_SIGNING_SECRET. The proxy must not alter bodies or headers."
+    return trouble(f"A correctly signed request was refused ({status}).", advice)

@@ -47,8 +47,8 @@ async def look_at_slack(settings: Settings, bodies: Iterable[Body]) -> list[Rema
             code = code_of(error) or str(status_of(error))
             return [trouble(f"Slack refuses SLACK_BOT_TOKEN: {code}.", _KINDS.get(code, "Copy the bot token again."))]
         except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
-            mend = "Allow HTTPS to slack.com. A firewall or proxy may be blocking it."
-            return [trouble(f"Slack cannot be reached: {type(error).__name__}.", mend)]
+            advice = "Allow HTTPS to slack.com. A firewall or proxy may be blocking it."
+            return [trouble(f"Slack cannot be reached: {type(error).__name__}.", advice)]
         found = [well(f"SLACK_BOT_TOKEN belongs to the workspace {known['team']} ({known['team_id']}).")]
         found += _clock(known)
         found += _scopes(known, history=settings.slack_history)
@@ -70,11 +70,11 @@ def _clock(known: AsyncSlackResponse) -> list[Remark]:
     apart = abs((parsedate_to_datetime(said).astimezone(UTC) - _now()).total_seconds())
     if apart < APART_SECONDS:
         return [well("The clock of this machine agrees with Slack's.")]
-    mend = "Synchronise this machine with NTP, for example with chrony."
+    advice = "Synchronise this machine with NTP, for example with chrony."
     words = f"The clock of this machine is {apart:.0f} seconds from Slack's."
     if apart >= SIGNED_SECONDS:
-        return [trouble(f"{words} Every HTTP request from Slack will be rejected.", mend)]
-    return [trouble(words, mend)]
+        return [trouble(f"{words} Every HTTP request from Slack will be rejected.", advice)]
+    return [trouble(words, advice)]
 
 
 def _now() -> datetime:
@@ -88,13 +88,13 @@ def _scopes(known: AsyncSlackResponse, *, history: bool) -> list[Remark]:
     optional = optional_scopes()
     lacking = sorted(scopes() - optional - given - (frozenset() if history else _HISTORY))
     if lacking:
-        mend = "Add them under “OAuth & Permissions”, and install the app again."
-        return [trouble(f"The app is missing required scopes: {', '.join(lacking)}.", mend)]
+        advice = "Add them under “OAuth & Permissions”, and install the app again."
+        return [trouble(f"The app is missing required scopes: {', '.join(lacking)}.", advice)]
     if left := sorted(optional - given):
-        mend = "No action needed. docs/slack.md explains each scope."
+        advice = "No action needed. docs/slack.md explains each scope."
         return [
             well("The app has the scopes that it needs."),
-            note(f"Optional scopes not granted: {', '.join(left)}.", mend),
+            note(f"Optional scopes not granted: {', '.join(left)}.", advice),
         ]
     return [well("The app has every scope that it can use.")]
 
@@ -105,10 +105,10 @@ async def _line(client: AsyncWebClient, token: str) -> Remark:
         await client.apps_connections_open(app_token=token)
     except SlackApiError as error:
         code = code_of(error) or str(status_of(error))
-        mend = (
+        advice = (
             "Create an app-level token with the scope connections:write, and turn Socket Mode on in the app's settings."
         )
-        return trouble(f"Slack refused a Socket Mode connection for SLACK_APP_TOKEN: {code}.", mend)
+        return trouble(f"Slack refused a Socket Mode connection for SLACK_APP_TOKEN: {code}.", advice)
     except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
         return trouble(f"The Socket Mode connection failed: {type(error).__name__}.", "Try again in a minute.")
     return well("Socket Mode can connect.")
@@ -120,8 +120,8 @@ async def _channels(client: AsyncWebClient, bodies: list[Body]) -> AsyncIterator
             answer = await client.conversations_info(channel=body.channel)
         except SlackApiError as error:
             code = code_of(error) or str(status_of(error))
-            mend = "Invite Quorate with /invite. If the channel was deleted, choose another with /quorate move."
-            yield trouble(f"The channel of {body.name} is not found ({code}).", mend)
+            advice = "Invite Quorate with /invite. If the channel was deleted, choose another with /quorate move."
+            yield trouble(f"The channel of {body.name} is not found ({code}).", advice)
             continue
         except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
             yield trouble(f"The channels could not be checked: {type(error).__name__}.", "Try again in a minute.")

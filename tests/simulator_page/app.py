@@ -59,7 +59,7 @@ class App:
     async def faults(self, request):
         if request.method == "POST":
             self.fault = (await request.json())["fault"]
-        known = [{"id": "silent", "label": "The database doesn’t respond", "hint": "Whoever acts waits."}]
+        known = [{"id": "silent", "label": "The database doesn’t respond", "hint": "People have to wait."}]
         return web.json_response({"faults": known, "fault": self.fault})
 
     async def taps(self, count):

@@ -1,4 +1,4 @@
-"""Record after a meeting, all at once, who was present and what became of each decision that it was to ratify."""
+"""Record after a meeting, all at once, who was present and the outcome of each decision that it was to ratify."""
 
 from __future__ import annotations
 

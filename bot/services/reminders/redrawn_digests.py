@@ -1,4 +1,4 @@
-"""A digest that was sent is drawn anew when one of its duties is settled: that line loses its button."""
+"""Refresh a sent digest when one of its tasks is finished, so that the row loses its button."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def told_changes(tx: Transaction, body: Body, owed: Sequence[Duty], now: datetim
 
 
 def redraw_digests(tx: Transaction, command: RedrawDigests) -> int:
-    """Have each digest drawn anew of which a line is settled or owed again; returns how many lines changed.
+    """Refresh each digest in which a task was finished or reopened, and return how many rows changed.
 
     A line that was settled before its digest was sent never stood there. Nothing is sent that was not sent before.
     """

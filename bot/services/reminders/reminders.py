@@ -52,6 +52,8 @@ AHEAD = 2 * DAY
 """Wherever somebody lives, what comes within a day from now lies on one of so many days."""
 LONG_LATE = 30 * DAY
 """So long after its day nobody is reminded any more of what they confirm each year: whoever presides has the list."""
+LONG_OVERDUE = 30 * DAY
+"""After this long, an overdue task is repeated to officers half as often."""
 _SHIFTED = 10
 """Days by which a reminder can move forward to the start of its week, plus those that a check looks ahead."""
 
@@ -281,7 +283,7 @@ def _is_needless_repeat(tx: Transaction, call: Call) -> bool:
     if duty.name == CHASED or call.rung_on <= escalated_on:
         return False
     # Once a task is long overdue, the previous repeat counts as recent too, which halves how often it is raised.
-    gap = ladder.again if call.day > duty.on + LONG_LATE else ladder.again - 1
+    gap = ladder.again if call.day > duty.on + LONG_OVERDUE else ladder.again - 1
     recent = tx.reminders(call.person, call.day - gap * DAY, call.day - DAY)
     days = {entry.day for entry in recent if entry.day > escalated_on}
     bodies = bodies_of(tx, call.person) if days else ()

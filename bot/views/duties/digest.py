@@ -80,7 +80,7 @@ def _write_heading(brief: DigestBrief, count: int, words: Words) -> str:
 
 
 def _find_status(brief: DigestBrief, line: DutyLine, words: Words) -> str:
-    """Return what became of a finished task, or "" if it is still open."""
+    """Return the outcome of a finished task, or "" if it is still open."""
     ended = next(
         (
             settled.ended
