@@ -66,10 +66,12 @@ async def test_a_screen_reader_hears_the_question_before_the_choices_and_which_d
 
 async def test_two_windows_of_one_person_say_the_same(demo, visit):
     one, other = await visit("U0DENTAL"), await visit("U0DENTAL")
+    for window in (one, other):
+        await expect(window.page.locator("#apps")).to_contain_text("1 unread")  # The vote request.
     await one.tap(one.card(REF), "vote.for")
     for window in (one, other):
         await expect(window.card(REF)).to_contain_text("6 of 12")
-        await expect(window.page.locator("#apps")).to_contain_text("1 unread")
+        await expect(window.page.locator("#apps")).to_contain_text("2 unread")  # The request and the receipt.
     await other.tap(other.card(REF), "vote.against")
     await demo.told("U0DENTAL", "You have since changed this vote")
 
