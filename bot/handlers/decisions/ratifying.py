@@ -91,7 +91,7 @@ async def open_outcome_form(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Record the form's outcomes. If one of them is a vote whose fields are not shown yet, add those first."""
+    """Record the form's outcomes. If one needs fields that are not shown yet (votes, proxies), add those first."""
     pending = await desk.read(find_pending, PendingQuery(act=tap.act, about=tap.value))
     entered, words = tap.all_entered, await desk.words(tap)
     view = await _render_outcome_form(desk, tap, pending, entered)

@@ -554,7 +554,6 @@ outcome-disputed = This can’t be ratified while the result is disputed.
 outcome-against = Who voted against?
     .hint = Everyone else present counts as in favour, unless they abstained.
 outcome-abstained = Who abstained?
-outcome-proxy = How did { $who } vote as proxy for { $member }?
 outcome-proxy-against = Choose “Enter the votes”. A proxy is against, so there was no consensus.
 outcome-inquorate = Check the attendance, or choose “Not reached”. { $why }
 outcome-too-few = Check the votes, or choose “Not ratified”. { $why }

@@ -28,7 +28,7 @@ GROUP, MAX_GROUPS = 10, 3
 def render_form(
     pending: PendingRatifications, words: Words, entered: Mapping[str, str] | None = None, extra: Sequence[Block] = ()
 ) -> Block:
-    """Render the form. Each decision whose answer in `entered` is a vote also gets the fields for that vote."""
+    """Render the form. A decision's answer in `entered` adds its fields for a vote and for free proxies."""
     entered, meeting = entered or {}, pending.meeting
     blocks = [context(join_facts(own(pending.body, MAX_NAME), words.deadline(meeting.held_at, meeting.zone)))]
     if not pending.was_run:
@@ -38,6 +38,8 @@ def render_form(
         blocks.append(_render_outcome(pending, item, answer, words))
         if answer == Answer.VOTES:
             blocks += _render_votes(pending, item, entered, words)
+        if answer in {Answer.VOTES, Answer.CONSENSUS}:
+            blocks += _render_free_proxies(pending, item, entered, words)
     return form.sheet(CALLBACK, "record-outcome", [*blocks, *extra], words, about=meeting.id)
 
 
@@ -90,12 +92,20 @@ def _render_votes(
     for side in ("against", "abstained") if voters else ():
         field = question(name_field(side, decision), f"outcome-{side}", words, optional=True)
         blocks.append(form.several(field, voters, entered=entered.get(field.name, "").split(",")))
+    return blocks
+
+
+def _render_free_proxies(
+    pending: PendingRatifications, item: Pending, entered: Mapping[str, str], words: Words
+) -> list[Block]:
+    """Ask how each free proxy was cast. A holder who agrees can still vote against for the absent member."""
+    asked, decision, blocks = item.asked, item.decision.id, []
     present = set(asked.vote.present if asked.noted else read_present(entered))
     choices = [(choice.value, words.say(f"choice-{choice}")) for choice in Choice]
     for proxy in asked.vote.proxies:
         if proxy.instruction is None and proxy.grantor not in present and proxy.holder in present:
             (_, member), (_, holder) = _list_members(pending, (proxy.grantor, proxy.holder), words)
-            label = plainly(words.say("outcome-proxy", member=member, who=holder))
+            label = plainly(words.say("ratify-free-proxy", member=member, holder=holder))
             field = Field(name=name_field(f"proxy.{proxy.grantor}", decision), label=label)
             blocks.append(form.chosen(field, choices, entered=entered.get(field.name, "")))
     return blocks
