@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import asyncio
 from copy import deepcopy
+from dataclasses import replace
 from datetime import date, timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 from sqlalchemy import select
@@ -12,7 +14,7 @@ from sqlalchemy import select
 from bot.jobs import sweep
 from bot.rules.days.ladder import RungKind
 from bot.services.reminders.digests import DigestQuery, digest
-from bot.services.reminders.reminders import LEAD
+from bot.services.reminders.reminders import LEAD, Call, _is_needless_repeat, into_digest
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage import tables as t
 from storage.database.connection import Prepared
@@ -20,7 +22,8 @@ from storage.store import open_store
 from tests.databases import postgres_url, sqlite_url
 from tests.services.conflicts.test_conflicts import declare
 from tests.services.deciding import adopt
-from tests.services.reminded import A_SECOND, day, digests, done, entered, give, goes_to, jumps_to, london, told
+from tests.services.duties.owing import owed
+from tests.services.reminded import A_SECOND, acted, day, digests, done, entered, give, goes_to, jumps_to, london, told
 from tests.services.world import DEADLINE, FILL, PEOPLE, SECRETARY, World, terms_data
 
 GP, LEADING = PEOPLE["gp"], PEOPLE["lead"]
@@ -58,6 +61,33 @@ async def test_an_officer_gets_this_weeks_tasks_on_monday_and_each_again_the_day
         (await world.ask(digest, DigestQuery, SECRETARY, day=on, first=on)).is_weekly for on in (day(14), day(16))
     ]
     assert weekly == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("person", "days_overdue", "listed_days_ago", "is_needless"),
+    [
+        (LEADING, 29, 7, True),
+        (LEADING, 29, 14, False),
+        (LEADING, 30, 14, False),
+        (LEADING, 31, 14, True),
+        (LEADING, 31, 21, False),
+        (LEADING, 10, 7, False),  # That list came on the day of the last escalation.
+        (LEADING, 11, 7, True),
+        (LEADING, 29, 6, False),  # A Tuesday's digest is not a weekly list.
+        (GP, 31, 7, False),  # Only officers get weekly lists.
+    ],
+)
+async def test_an_overdue_task_is_not_repeated_soon_after_a_weekly_list(
+    world, person, days_overdue, listed_days_ago, is_needless
+):
+    """The cluster escalates after 3 days and repeats every 14. After 30 days, an officer's repeat is every 28."""
+    monday = date(2027, 2, 1)
+    due, listed = monday - timedelta(days=days_overdue), monday - timedelta(days=listed_days_ago)
+    key = await give(world, GP, due=due)
+    task = (await owed(world, until=london(2, 2, year=2027)))[key]
+    call = Call(owed=task, kind=RungKind.CHAIR, rung_on=monday, person=person, zone=ZoneInfo("UTC"), day=monday)
+    await acted(world, lambda tx: into_digest(tx, replace(call, rung_on=listed, day=listed), world.now))
+    assert await world.look(lambda tx: _is_needless_repeat(tx, call)) is is_needless
 
 
 async def test_what_is_done_is_told_to_nobody_any_more(either):
