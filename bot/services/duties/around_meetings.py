@@ -60,7 +60,7 @@ def _begin(here: BodyThatDay, house: MeetingFacts, held_on: date) -> Iterator[Du
     """Beginning it on its day; once that is over, saying whether it was held. Until then nothing else is owed of it."""
     meeting, over = house.meeting, held_on < here.today
     key = f"begin:{meeting.id}"
-    if key in here.done:
+    if key in here.done or house.there:  # Record outcome stored its attendance, so it went ahead.
         return
     kind = here.terms.meetings.kinds.get(meeting.kind)
     run: DutyFields = {

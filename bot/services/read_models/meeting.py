@@ -29,7 +29,7 @@ from bot.services.read_models.readers import MeetingReader, reader_of
 from bot.services.read_models.withheld import actions_shown, drop_revealing_budgets, items_shown, redact_around
 from bot.services.record.budgets import budgets_now, budgets_of
 from bot.services.record.roll import take_roll
-from storage.facts import ItemKind, SittingState
+from storage.facts import ItemKind, PresenceState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -97,6 +97,12 @@ class MeetingBrief:
         zone = ZoneInfo(self.terms.time_zone)
         over = self.meeting.held_at.astimezone(zone).date() < self.now.astimezone(zone).date()
         return over and self.sitting.state is SittingState.CALLED
+
+    @property
+    def was_reported(self) -> bool:
+        """Whether it was not run in Quorate, but its attendance was recorded afterwards."""
+        has_attendance = any(presence.state is PresenceState.PRESENT for presence in self.presences)
+        return has_attendance and self.sitting.state is SittingState.CALLED
 
     @property
     def begins_at(self) -> datetime | None:

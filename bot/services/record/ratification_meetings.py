@@ -175,7 +175,7 @@ def answer_at(tx: Transaction, meeting: str, facts: DecisionFacts) -> Ratificati
 
 def has_answered(tx: Transaction, terms: Terms, meeting: Meeting) -> Finding | None:
     """Why a meeting is neither moved nor stood down: it is on record that it was held, and what it answered."""
-    if not tx.answered_by(meeting.id):
+    if not tx.answered_by(meeting.id) and not tx.present_seats(meeting.id):
         return None
     return not_met(terms, "meeting-has-answered", "ratification", held_at=meeting.held_at.isoformat())
 

@@ -107,6 +107,8 @@ def sent_until(brief: MeetingBrief, words: Words) -> list[str]:
 
 def state_of(brief: MeetingBrief, words: Words) -> str:
     """Whether it is ahead, being held or over; or that nobody here knows."""
+    if brief.was_reported:
+        return words.say("meeting-state-closed")
     return words.say("meeting-state-missed" if brief.missed else f"meeting-state-{brief.sitting.state}")
 
 

@@ -109,10 +109,10 @@ def _not_held(brief: MeetingBrief, words: Words) -> list[Block]:
         blocks += [rich(paragraph(said)), actions("ahead", agenda)]
     elif brief.sitting.state == "called":
         row = [button("meeting.begin", words.say("button-begin"), brief.meeting.id)]
-        if brief.missed:
+        if brief.missed and not brief.was_reported:
             blocks.append(rich(paragraph(words.say("meeting-missed-how"))))
-        if brief.missed and brief.reader is not None and brief.reader.stands_down:
-            row.append(button("meeting.stand-down", words.say("button-stand-down"), brief.meeting.id))
+            if brief.reader is not None and brief.reader.stands_down:
+                row.append(button("meeting.stand-down", words.say("button-stand-down"), brief.meeting.id))
         blocks.append(actions("begin", *row))
     else:
         row = [button("minutes.show", words.say("button-minutes"), brief.meeting.id)]

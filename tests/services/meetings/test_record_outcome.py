@@ -16,9 +16,14 @@ from bot.services.meetings.ratification_outcomes import (
     find_pending,
     record_outcomes,
 )
+from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
+from bot.views.meetings.meeting import state_of
 from bot.views.votes.outcome_form import describe_errors, render_form
 from tests.services.decisions.test_following_up import A_SECOND, LEAD, goes_to, london, show
+from tests.services.duties.owing import named, owed
 from tests.services.meetings.test_following import carried, prompted, state
 from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
 from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY
@@ -104,6 +109,38 @@ async def test_consensus_stands_if_the_proxy_is_in_favour_or_its_member_came(wor
     agreed = ItemOutcome(decision=decision, answer=Answer.CONSENSUS)
     recorded = await record(world, agreed, present=(*SEATS[:9], *also_present))
     assert [outcome for _, outcome in recorded.outcomes] == ["ratified"]
+
+
+@pytest.mark.parametrize("cast", list(Choice))
+async def test_consensus_asks_how_a_free_proxy_was_cast_and_records_that_answer(world, cast):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, None)
+    world.now = AFTER
+    pending = await world.ask(find_pending, PendingQuery, LEAD, about=decision)
+    entered = {"present": ",".join(SEATS[:9]), f"outcome.{decision}": "consensus"}
+    question = render_form(pending, words(), entered)["blocks"][-1]
+    assert (question["block_id"], question.get("optional", False)) == (f"proxy.{SEATS[-1]}.{decision}", False)
+    assert "initial_option" not in question["element"]
+    agreed = ItemOutcome(decision=decision, answer=Answer.CONSENSUS, proxy_votes=((SEATS[-1], cast),))
+    result = await record(world, agreed, present=SEATS[:9])
+    stored = await world.look(lambda tx: tx.ratification(decision))
+    if cast is Choice.AGAINST:
+        assert (result.errors[f"outcome.{decision}"].code, stored) == ("proxy-against", None)
+    else:
+        assert [proxy.instruction for proxy in stored.vote.proxies] == [cast]
+
+
+@pytest.mark.parametrize("answer", [Answer.CONSENSUS, Answer.NOT_REACHED])
+async def test_once_an_outcome_is_recorded_no_one_is_asked_whether_the_meeting_went_ahead(world, answer):
+    decision = await carried(world)
+    world.now = AFTER
+    (task,) = named(await owed(world), "begin")
+    await record(world, ItemOutcome(decision=decision, answer=answer))
+    assert named(await owed(world), "begin") == []
+    brief = await world.ask(meeting_brief, MeetingQuery, LEAD, meeting=task.subject, reader=LEAD)
+    assert state_of(brief, words()) == "The meeting is over."
+    refusal = await world.do(stand_down, StandDown, LEAD, meeting=task.subject, reason="The hall was flooded.")
+    assert refusal.finding.code == "meeting-has-answered"
 
 
 async def test_nothing_is_recorded_if_one_outcome_breaks_the_rules(world):

@@ -35,7 +35,7 @@ def test_who_is_here_is_one_list_by_name_in_the_order_of_the_terms_with_those_no
 
 
 def test_of_a_meeting_whose_day_has_passed_nobody_says_that_it_has_not_begun_yet():
-    later = dataclasses.replace(called(), now=HELD + timedelta(days=7))
+    later = dataclasses.replace(called(), presences=(), now=HELD + timedelta(days=7))
     for shown in (meeting_pages.run(later, SAY)["blocks"], meeting_pages.meetings((later,), SAY).blocks):
         said = " ".join(read(shown))
         assert "Did the meeting go ahead?" in said
@@ -45,7 +45,7 @@ def test_of_a_meeting_whose_day_has_passed_nobody_says_that_it_has_not_begun_yet
         "meeting.begin",
         "meeting.stand-down",
     ]
-    same_day = dataclasses.replace(called(), now=HELD + timedelta(hours=3))
+    same_day = dataclasses.replace(later, now=HELD + timedelta(hours=3))
     assert SAY.say("meeting-state-called") in read(meeting_pages.run(same_day, SAY)["blocks"])
 
 
