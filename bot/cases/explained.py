@@ -251,7 +251,7 @@ def _act(terms: Terms, case: ActCase[Any], said: Words) -> Found:
 
 
 def _actor(terms: Terms, by: str, said: Words) -> str:
-    return said.say("the-secretariat") if by == "role:secretariat" else title_of(terms, by.removeprefix("role:"))
+    return said.say("actor-secretariat") if by == "role:secretariat" else title_of(terms, by.removeprefix("role:"))
 
 
 def _spaced(name: str) -> str:

@@ -25,7 +25,7 @@ def write_workbooks(bodies: Iterable[BodyEntry], beside: Path, out: TextIO, err:
     for body in named:
         path = beside / str(body.earlier)
         if path.exists():
-            print(words().say("adopt-workbook-there", file=str(path)), file=out)
+            print(words().say("adopt-there", key=str(path)), file=out)
             continue
         languages = [words(one) for one in LANGUAGES.get(body.language, ("en",))]
         path.write_bytes(write(empty_workbook(body.name, languages, Clock().now())))

@@ -171,7 +171,7 @@ def _listed(titles: tuple[str, ...], words: Tongue) -> str:
 
 def _name(fact: str, value: str, terms: Terms | None, words: Tongue, zone: str) -> str:
     if value == SECRETARIAT:
-        return words.say("the-secretariat")
+        return words.say("actor-secretariat")
     if fact == "share" and "/" in value:
         return words.share(value)
     if fact in CHOICES and value:

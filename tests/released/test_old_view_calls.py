@@ -34,7 +34,7 @@ def test_the_parts_of_a_card():
     by_when, how = read([view("card:deadline", brief)])
     assert "Vote by" in by_when
     assert "change your vote" in how
-    assert read([view("card:deadline", briefs.opened(closes_at=None))]) == [WORDS.say("card-no-deadline")]
+    assert read([view("card:deadline", briefs.opened(closes_at=None))]) == [WORDS.say("task-vote-now")]
     standing = view("describe:standing", brief)
     assert "5 of 12" in standing
     assert "quor" in standing  # "quorum" in the first release, "quorate" now

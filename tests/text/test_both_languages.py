@@ -11,8 +11,6 @@ from tests.text.test_welsh import PLURALS
 
 SAME = {
     "button-agenda",
-    "button-home-agenda",
-    "agenda-label",
     "title-agenda",
     "appoint-person",
     "paper-agenda",

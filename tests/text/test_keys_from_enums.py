@@ -44,7 +44,7 @@ NOT_FROM_AN_ENUM = {
     *("decided-{}", "next-if-{}", "outcome-is-{}"),
     *("go-{}", "interest-{}-done", "title-page-{}"),
     *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
-    *("button-{}-long", "card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
+    *("card-{}", "column-{}", "consensus-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
 }
 """Patterns that are filled from literals or from the terms, and share some words with an enum by chance."""

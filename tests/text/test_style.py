@@ -64,6 +64,6 @@ def test_labels_leave_room_for_welsh():
         f"{key}: {text}"
         for key, text in list_sentences()
         for prefix, limit in MAX_LABELS.items()
-        if key.startswith(prefix) and "." not in key and not key.endswith("-long") and len(text) > limit
+        if key.startswith(prefix) and "." not in key and len(text) > limit
     ]
     assert too_long == []

@@ -38,7 +38,7 @@ async def decline(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def confirm(desk: HandlerContext, tap: Interaction) -> Answer:
     command = ConfirmResult(act=tap.act, decision=tap.value, note=tap.entered("note"))
-    return await respond_to_form(desk, tap, await desk.run(confirm_result, command), "result-confirmed-done")
+    return await respond_to_form(desk, tap, await desk.run(confirm_result, command), "confirmation-settled")
 
 
 def _if_asked(kind: StepKind, handler: Handler) -> Handler:

@@ -45,7 +45,7 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
         return {"response_action": "errors", "errors": decision_forms.field_errors(result.errors, tap.view, said)}
     if isinstance(result, Refusal):
         return {"response_action": "update", "view": pages.refusal(result.finding, None, said)}
-    return await desk.confirm(tap, note([said.say("duty-recorded" if needed else "duty-recorded-dropped")]))
+    return await desk.confirm(tap, note([said.say("action-finished-done" if needed else "duty-recorded-dropped")]))
 
 
 async def undo(desk: HandlerContext, tap: Interaction) -> Answer:

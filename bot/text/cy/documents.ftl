@@ -82,7 +82,6 @@ paper-money-what = Penderfyniad
 paper-money-sum = Swm
 paper-money-how = Canlyniad
 paper-money-unnamed = heb ei nodi
-paper-money-alone = Penderfyniad brys y cadeirydd
 paper-money-added = Ychwanegwyd pan ddaeth y cyfarfod i ben:
 paper-next-none = I’w gadarnhau.
 paper-approved-on = Cymeradwywyd y cofnodion hyn { MEDDAL($day) }.
@@ -146,7 +145,6 @@ draft-changed-under = Wedi’i gywiro o dan { $items }: “{ $words }”
 
 ## Notice of decision
 
-decision-notice-title = Hysbysiad o benderfyniad
 decision-notice-foot = { $body }, hysbysiad o benderfyniad { $ref }
 decision-notice-reference = Cyfeirnod:
 decision-notice-kind = Math:
@@ -191,7 +189,6 @@ report-paper-attention = Materion sydd angen sylw
 report-paper-no-attention = Ni chodwyd dim.
 report-paper-decided = Penderfyniadau ers yr adroddiad diwethaf
     .about = Penderfyniadau ers yr adroddiad diwethaf, yn eu trefn
-report-paper-no-decisions = Ni phenderfynwyd dim.
 report-paper-result = { $result }. { $status }
 report-paper-money = Cyllid a phryderon
     .about = Cyllidebau, gyda’r symiau a benderfynwyd a’r symiau sy’n weddill
@@ -335,8 +332,6 @@ attendance-said = Cyfarfodydd a phleidleisiau rhwng cyfarfodydd ers penodi pob a
 acting-said = Y diweddaraf yn gyntaf. { $days }.
 acts-as-alternate = { CAP($alternate) }
 acts-as-proxy = Procsi
-acts-at-meeting = Cyfarfod { $day }
-acts-between = { $first } – { $last }
 acts-until = Tan { $last }
 acts-always = Nes y clywir yn wahanol
 offer-offered = Yn aros am ateb

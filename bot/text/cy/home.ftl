@@ -13,7 +13,6 @@ home-none-intro = Mae Quorate yn trefnu pleidleisiau, cyfarfodydd a chofnodion p
 
 ## Open votes and meetings
 
-home-closes = Yn cau: { $deadline }
 home-voted = Wedi pleidleisio: { $voted } o { $total }
 home-voted-with-you = Wedi pleidleisio: { $voted } o { $total }, gan eich cynnwys chi
 home-responded = Wedi ymateb: { $voted } o { $total }
@@ -24,23 +23,15 @@ home-present = Rydych wedi’ch nodi’n bresennol
 
 ## Roles
 
-home-chair = { CAP($chair) }
 home-member = aelod
-home-a-member = aelod
 home-secretary = Ysgrifennydd: { $committees }
-home-deputy = { CAP($alternate) } ar ran { $who }
 home-deputy-until = { CAP($alternate) } ar ran { $who } tan { $day }
 
 ## Buttons
 
 button-home-show-all = Dangos pob un ({ $count })
-button-home-agenda = Agenda
 button-home-edit-agenda = Golygu’r agenda
-button-home-here = Rydw i yma
-button-home-call = Galw cyfarfod
-button-home-download = Lawrlwytho
 button-home-admin = Gweinyddu
-button-home-setup = Sefydlu pwyllgor
 button-home-open = Agor
 
 ## Places to go. Each key ends with the command that opens the same page.

@@ -83,10 +83,6 @@ item-ruling-asked = { $kind ->
    *[indirect] Mae { $who } wedi datgan buddiant anuniongyrchol:
  }
 item-ruling-effect = Caiff { $who } bleidleisio nes i chi ddyfarnu. Bydd eich dyfarniad hefyd yn berthnasol os daw’r eitem yn ôl.
-item-meeting = Cyfarfod: { $moment }
-item-rule-take-part = Caiff bleidleisio
-item-rule-speak = Siarad yn unig
-item-rule-withdraw = Rhaid ymneilltuo
 item-rule-send-alternate = Caiff { $alternate } bleidleisio
 item-ruling-done-take-part = Rydych wedi dyfarnu y caiff { $who } bleidleisio.
 item-ruling-done-speak = Rydych wedi dyfarnu y caiff { $who } siarad ond nid pleidleisio.

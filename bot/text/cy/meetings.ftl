@@ -10,11 +10,9 @@ cut-agenda = Nid oes lle i’r gweddill yma.
 
 ## List of meetings
 
-meetings-label = Cyfarfodydd
 meetings-none = Nid oes cyfarfod wedi’i alw. I alw un, teipiwch /quorate new.
 which-meeting = Pa gyfarfod?
 button-choose-meeting = Dewis
-button-petition-ask = Gofyn am gyfarfod
 
 ## Notice
 
@@ -22,13 +20,10 @@ notice-headline = { CAP($kind) }: { $moment }
 meeting-moved-from = Dyddiad blaenorol: { $was }
 notice-place = Lleoliad: { $place }
 notice-lasts = Hyd: { $length }
-sent-until = Enwch unrhyw { $alternate } erbyn { $moment }.
-sent-too-late = Y dyddiad cau ar gyfer enwi { $alternate } oedd { $moment }.
 notice-invites-items = Mae croeso i chi awgrymu eitemau ar gyfer yr agenda.
 notice-matters = I’w drafod
 notice-by = Galwyd gan { $who }
 you-said-expected = Byddwch yn bresennol.
-you-said-apologies = Rydych wedi anfon eich ymddiheuriadau.
 button-will-come = Byddaf yno
 button-apologies = Anfon ymddiheuriadau
 noted-expected = Rydych wedi dweud y byddwch yn bresennol.
@@ -40,7 +35,6 @@ view-shared-done = Mae eich barn wedi’i hanfon. Bydd cadeirydd y cyfarfod yn e
 
 ## Call a meeting
 
-call-body = Pwyllgor
 call-kind = Math o gyfarfod
 call-date = Dyddiad
 call-time = Amser
@@ -75,14 +69,12 @@ dates-late = Yn hwyrach nag y mae eich rheolau’n ei ganiatáu: rhaid cynnal y 
 
 ## Move or cancel a meeting
 
-button-move-meeting = Aildrefnu
 move-meeting-place = Newidiwch hwn dim ond os yw’r lleoliad wedi newid.
 meeting-moved-done = Mae’r cyfarfod wedi’i symud. Mae’r dyddiad newydd ar ei ffordd i’r sianel, at yr aelodau ac at unrhyw westeion.
 headline-moved = Cyfarfod wedi’i symud
 meeting-moved-by = Dyddiad blaenorol: { $was }. { $who } sydd wedi’i newid.
 meeting-moved-kept = Mae’r agenda, yr ymddiheuriadau, y gwesteion a’r datganiadau yn aros yr un fath.
 meeting-moved-again = Mae’r cyfarfod wedi symud eto ers hynny, i’r dyddiad uchod.
-button-stand-down = Canslo’r cyfarfod
 stand-down-intro = I ganslo, mae angen cytundeb y rhain: { $seats }.
 stand-down-reason = Rheswm
     .hint = Bydd pob aelod yn gweld hwn.
@@ -95,7 +87,6 @@ headline-not-cancelled = Cyfarfod heb ei ganslo
 ## Agenda
 
 title-agenda = Agenda
-agenda-label = Agenda
 agenda-waits = Agenda ddrafft, yn aros am gytundeb y rhain: { $seats }
 agenda-not-set = Agenda ddrafft
 agenda-complete = Agenda wedi’i chytuno
@@ -126,7 +117,6 @@ headline-late-settled = Materion hwyr wedi’u setlo
 item-suggested-by = Awgrymwyd gan { $who }
 late-waiting = Hwyr, yn aros am gytundeb ({ $people }): { $items }
 late-now = Hwyr, heb fod ar yr agenda eto: { $items }
-button-agree-late = Ychwanegu at yr agenda
 button-leave-out = Gadael allan
 item-left-out-done = Mae’r eitem wedi’i gadael allan. Mae’r sawl a’i hawgrymodd wedi cael gwybod.
 headline-left-out = Nid yw eich eitem ar yr agenda
@@ -161,14 +151,12 @@ item-state-referred = cyfeiriwyd
 item-state-not-taken = heb ei chynnwys ar yr agenda
 item-left-off-by = heb ei chynnwys ar yr agenda; penderfyniad: { $who }
 item-on-agenda = Mae’r eitem hon ar yr agenda.
-item-now = Yr eitem hon: { $state }.
 item-became-not-taken = Heb ei thrafod yn y cyfarfod hwn.
 
 ## Confidential items
 
 button-confidential = Nodi’n gyfrinachol
 confidential-intro = Dim ond aelodau all weld eitem gyfrinachol, oni bai bod rhaid iddynt ymneilltuo ohoni.
-confidential-item = Eitem
 confidential-marked = { $title } (cyfrinachol)
 confidential-reason = Rheswm
     .hint = Gall pawb weld y rheswm. Gadewch yn wag os nad yw’r eitem yn gyfrinachol mwyach.
@@ -177,7 +165,6 @@ confidential-ended = Nid yw’r eitem yn gyfrinachol. Gall pawb sy’n gweld yr 
 
 ## Papers
 
-button-add-paper = Ychwanegu papur
 paper-item = Eitem
 paper-title = Teitl y papur
 paper-link = Dolen
@@ -195,7 +182,6 @@ papers-out-done = Mae’r agenda a’r papurau wedi’u hanfon.
 ## Risks, issues and reports
 
 recalled-label = Yn dal ar agor
-button-matters = Risgiau a materion
 matter-risk = Risg: { $title }
 matter-attention = Angen sylw: { $title }
 matter-for = { $matter } (at sylw { $whom })
@@ -241,7 +227,6 @@ button-here = Rwyf yma
 button-leave = Rwy’n gadael
 button-everybody = Mae pawb yma
 everybody-done = Mae pawb wedi’u nodi yn bresennol, heblaw’r rhai y gwyddom eu bod i ffwrdd. Defnyddiwch Presenoldeb i newid hyn.
-button-attendance = Presenoldeb
 attendance-intro = Ychwanegwch bobl wrth iddynt gyrraedd. Tynnwch unrhyw un sy’n gadael.
 attendance-here = Yn bresennol
 attendance-takes-over = Os ychwanegwch aelod y mae rhywun arall ({ $alternate }) yma yn lle’r aelod hwnnw, mae’r aelod yn cymryd drosodd.
@@ -305,7 +290,6 @@ preside-seat = Yn y gadair
 preside-nobody = Nid oes neb a all gadeirio wedi’i nodi yn bresennol. Cofnodwch bresenoldeb yn gyntaf.
 preside-done = Cadwyd. Mae’r sianel yn gweld pwy sy’n cadeirio.
 hand-over-needed = Mae’r sawl sydd yn y gadair wedi’i eithrio o’r eitem hon. Trosglwyddwch y gadair cyn penderfynu arni.
-button-hand-over = Trosglwyddo’r gadair
 headline-chair-handed = Y gadair wedi’i throsglwyddo
 chair-handed-on = { $who } sydd yn y gadair nawr.
 chair-handed-on-item = { $who } sydd yn y gadair ar gyfer un eitem.
@@ -360,7 +344,6 @@ put-decided-done = Penderfynwyd drwy gonsensws. Mae’r canlyniad ar ei ffordd i
 
 vote-too-few = Angen { $needed } o blaid, ond dim ond { $votes } sy’n bresennol a all bleidleisio.
 whose-vote-to-close = Cadeirydd y cyfarfod sy’n cau’r bleidlais.
-button-close-vote = Cau’r bleidlais
 close-vote-title = Cau’r bleidlais hon?
 close-vote-sure = { $voted ->
     [one] 1 bleidlais hyd yma.
@@ -389,7 +372,6 @@ settled-done = Wedi’i gadw ar gyfer y cofnodion.
 
 ## Actions
 
-button-action = Ychwanegu cam gweithredu
 action-words = Cam gweithredu
     .hint = Un frawddeg, ar gyfer y cofnodion.
 action-owner = Pwy fydd yn ei wneud?
@@ -401,7 +383,6 @@ action-finished-done = Wedi’i nodi fel un sydd wedi’i wneud.
 headline-action = Cam gweithredu newydd i chi
 headline-action-due = Cam gweithredu erbyn { $day }
 headline-action-done = Cam gweithredu wedi’i wneud
-actions-label = Camau gweithredu
 actions-none = Nid oes cam gweithredu ar agor.
 actions-more = { $count ->
     [one] Mae un cam gweithredu arall ar agor.
@@ -415,14 +396,12 @@ action-late = ⚠️ Yn hwyr:
 
 ## Close meeting
 
-button-close-meeting = Cau’r cyfarfod
 closing-intro = Bydd Quorate yn drafftio’r cofnodion.
 closing-ties = Os byddwch yn cau’r cyfarfod nawr, daw’r bleidlais fwrw i ben ac ni chaiff y cynigion hyn eu derbyn:
 closing-left = Yn symud i’r cyfarfod nesaf:
 closing-taken = Canlyniad yr eitem dan sylw: { $item }
 closing-taken-done = Wedi’i thrafod
 closing-taken-later = Heb ei gorffen: symud i’r cyfarfod nesaf
-closing-log = Cofnod ariannol
 money-line = { $decision } Swm: { $amount }.
 money-line-unsaid = { $decision } Swm: heb ei nodi.
 money-line-budget = Cyllideb: { $budget }.
@@ -477,7 +456,6 @@ minutes-released-on = Rhyddhawyd i’r aelodau { MEDDAL($day) }.
 
 ## Corrections
 
-button-correct = Gofyn am gywiriad
 correct-words = Cywiriad
     .hint = Dywedwch beth ddylai’r cofnodion ei ddweud. Bydd eich geiriau ar ddiwedd y cofnodion.
 correction-done = Mae’r cywiriad wedi’i anfon at yr ysgrifennydd.

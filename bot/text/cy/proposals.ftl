@@ -117,7 +117,6 @@ same-matter-conflict = Mae { $who } â gwrthdaro buddiannau mewn mater tebyg: { 
 
 ## Budgets
 
-open-budget = Cyllideb
 open-budget-none = Dim un o’r rhain
 budget-choice = { $budget } ({ $left } ar ôl)
 budget-left = { $budget }: { $left } ar ôl.
@@ -194,7 +193,6 @@ petition-so-far = { $needed ->
  }
 petition-enough = Mae digon o aelodau’n cefnogi hyn.
 petition-supporters = Yn cefnogi: { $people }.
-duty-people-more = { $count } arall
 button-petition-join = Cefnogi’r cais
 button-petition-second = Eilio’r cynnig
 petition-stopped = Mae’r bleidlais wedi’i hatal, ac nid oes yr un bleidlais yn cyfrif.
@@ -215,18 +213,6 @@ petition-over = Mae’r cais hwn wedi cael sylw eisoes.
 title-receipt = Wedi’i gofnodi
 title-refusal = Heb ei gofnodi
 title-not-found = Heb ei ganfod
-title-name-alternate = Enwi { $alternate }
-submit-name-alternate = Anfon cais
-title-proxy-for-a-time = Rhoi procsi
-submit-proxy-for-a-time = Gofyn i’r procsi
-title-alternate = Anfon { $alternate }
-submit-alternate = Anfon cais
-title-proxy = Rhoi procsi
-submit-proxy = Gofyn i’r procsi
-title-share-view = Anfon eich barn
-submit-share-view = Anfon barn
-title-views = Anfon eich barn
-submit-views = Anfon barn
 title-concern = Codi pryder
 submit-concern = Anfon
 title-against = Pleidlais yn erbyn
@@ -276,8 +262,6 @@ title-invite = Gwahodd gwestai
 submit-invite = Gwahodd
 title-item = Ychwanegu eitem
 submit-item = Ychwanegu eitem
-item-papers-field = Dolenni i bapurau
-    .hint = Un ar bob llinell.
 title-paper = Ychwanegu papur
 submit-paper = Ychwanegu papur
 title-attendance = Presenoldeb

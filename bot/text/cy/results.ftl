@@ -165,11 +165,9 @@ decided-abstain = { $member }: gofynnodd { $who } i’r aelod ymatal.
 decided-abstain-lifted = { $member }: gofynnodd { $who } i’r aelod ymatal, ond cafodd bleidleisio wedyn.
 decided-ratification = Cadarnhau
 ratified-seats = Yn bresennol: { $seats }
-decided-recorded-by = Cofnodwr: { $who }
 decided-timeline = Llinell amser
 decided-signatory-reason = Rheswm y llofnodwr: “{ $reason }”
 decided-code = Cod gwirio: { $check }
-whole-text = Cynnig
 result-declared = Buddiannau
 result-uncounted = Heb eu cyfrif
 result-silent = Heb bleidleisio
@@ -206,7 +204,6 @@ uncounted-other = nid yw’r rheolau’n cyfrif y bleidlais hon
 ## Documents and the command line
 
 result-why = Rhesymau
-result-votes = Pleidleisiau
 result-next = Camau nesaf
 result-budgets = Cyllideb
 explained-clauses = Cymalau a ddefnyddiwyd
@@ -266,7 +263,6 @@ meeting-deadline = pan fydd y bleidlais yn cau yn y cyfarfod
 
 ## The decision log
 
-register-title = Log penderfyniadau
 register-empty = Nid oes penderfyniadau eto.
 register-found = Penderfyniadau sy’n cyfateb i “{ $sought }”
 register-none-found = Nid oes penderfyniad yn cyfateb. Rhowch gynnig ar lai o eiriau, neu ddechrau gair.
@@ -281,11 +277,9 @@ register-more = { $count } arall yn y ffeil i’w lawrlwytho.
 status-before = Cofnodwyd cyn Quorate
 register-before-line = “{ $title }”: { $result }. { $day }
 register-before-plain = “{ $title }”. { $day }
-button-budgets = Cyllidebau
 
 ## Add to agenda
 
-button-call = Galw cyfarfod
 to-meeting-done = Wedi’i ychwanegu at yr agenda ar gyfer { $date }.
 to-meeting-done-before = Mae hyn eisoes ar yr agenda ar gyfer { $date }.
 to-meeting-waits = Mae cais wedi’i wneud am eitem hwyr ar gyfer { $date }. Y rhai sy’n cytuno ar yr agenda fydd yn penderfynu.
@@ -309,7 +303,6 @@ ruling-effect-quorum = Os na chaiff { $name } bleidleisio, ni fydd cworwm{ $cove
     [yes] { " " }oni bai bod { $alternate } yn pleidleisio yn lle’r aelod
    *[no] { "" }
  }.
-ruling-closes = Y bleidlais yn cau { MEDDAL($moment) }
 ruling-after-close = Mae’r bleidlais wedi cau, ac mae’r canlyniad yn dibynnu ar eich dyfarniad.
 ruling-for-ratification = Mae’r cadarnhau ({ $date }) yn dibynnu ar eich dyfarniad.
 button-take-part = Caiff bleidleisio
@@ -369,7 +362,6 @@ earlier-ruling-member = Mae gan { $member } fuddiant ac ni chaiff bleidleisio. {
 earlier-ruling-successor = Dyfarnwyd na châi { $member } bleidleisio ar hyn ({ $date }). { CAP($successor) } sydd yn y rôl honno nawr, a chaiff bleidleisio.
     .heading = Caiff olynydd bleidleisio
 earlier-ruling-alternate = Caiff { $alternate } sydd heb y buddiant bleidleisio yn lle’r aelod.
-button-change-ruling = Newid y dyfarniad
 change-ruling-intro = Y dyfarniad presennol ({ $member }): { $ruling }.
 change-ruling-which = Dyfarniad newydd
 change-ruling-reason = Pam mae wedi newid?
@@ -387,7 +379,6 @@ abstain-seat = Pwy ddylai ymatal?
 abstain-reason = Rheswm
     .hint = Bydd yr aelod yn gweld hyn, a bydd yn aros ar gofnod.
 abstain-asked = Mae { $who } wedi gofyn i chi ymatal.
-abstain-effect = Cewch siarad ond nid pleidleisio.
 abstain-noted = Mae { $member } wedi cael eich cais i ymatal.
 abstain-over = Cewch bleidleisio wedi’r cyfan.
 abstain-over-noted = Mae { $member } yn cael pleidleisio wedi’r cyfan.
@@ -431,8 +422,6 @@ signature-rejected-before = Mae’r aelodau wedi gwrthod yr un cynnig ({ $ref })
 signature-said = Mae { $who } yn dweud bod gwariant yma: “{ $reason }”
 signature-unknown = Os oes angen y gost arnoch yn gyntaf, gwrthodwch a dywedwch hynny.
 button-sign = Llofnodi
-button-decline-signature = Gwrthod llofnodi
-button-veto = Rhoi feto
 sign-title = Llofnodi’r penderfyniad hwn?
 sign-title-amount = Llofnodi ar gyfer { $amount }?
 sign-sure = Bydd eich enw a’r amser yn cael eu cofnodi.
@@ -472,7 +461,6 @@ casting-recorded = Pleidlais fwrw wedi’i chofnodi.
 confirmation-asked = Cadarnhewch y canlyniad
 confirmation-how = Cadarnhewch fod y bleidlais yn unol â’r rheolau. Os oes rhywbeth o’i le, rhowch wybod i’r ysgrifennydd yn gyntaf.
 confirmation-settled = Mae’r canlyniad wedi’i gadarnhau.
-result-confirmed-done = Canlyniad wedi’i gadarnhau.
 
 ## Ratification
 
@@ -493,7 +481,6 @@ ratification-waiting = { $count ->
    *[other] Penderfyniadau heb eu cadarnhau eto: { $count }, gan gynnwys:
  }
 ratification-short = Ar ôl y dyfarniad, nid yw’r canlyniad a gofnodwyd yn cyfrif. { $why }
-button-record-outcome = Cofnodi’r canlyniad
 button-not-go-ahead = Ni chafodd ei gynnal
 ratification-waits = Canlyniad wedi’i gofnodi. Mae’n dibynnu ar ddyfarniad ar fuddiant ({ $seats }).
 ratification-moved = Mae’r cadarnhau wedi symud i gyfarfod diweddarach.
@@ -546,7 +533,6 @@ committed-why-amount = Ni chafodd hyn ei gadarnhau. Mae’r { $amount } cyfan yn
 committed-not-needed = Nid oes angen i chi gofnodi swm mwyach.
 committed-amount = Faint a ymrwymwyd eisoes, mewn punnoedd?
     .hint = Rhowch 0 os nad ymrwymwyd dim. Cofiwch gynnwys unrhyw swm a ymrwymwyd o dan fersiwn gynharach o’r cynnig hwn.
-button-record-committed = Cofnodi’r swm
 button-change-committed = Newid y swm
 
 ## Votes, proxies and deputies that no longer count
@@ -602,8 +588,6 @@ count-denied-absent = Mae { $who } yn dweud bod y cofnod yn anghywir: roedd yr a
 count-denied-agreeing = Mae { $who } yn dweud bod y cofnod yn anghywir: nid oedd yr aelod yn cytuno.
 count-denied-nothing = Mae { $who } bellach yn dweud bod y cofnod yn gywir.
 button-were-you-there = Cadarnhau presenoldeb
-button-not-so = Mae hyn yn anghywir
-button-not-so-again = Newid yr ateb
 not-so-said = Beth ddigwyddodd?
     .hint = Os byddwch yn cywiro’r cofnod, bydd y sianel yn gweld eich enw a’ch ateb.
 not-so-absent = Roeddwn yn absennol
@@ -635,7 +619,6 @@ vote-called-by = Mae { $who } wedi galw pleidlais ar y cynnig hwn o’r cynllun 
 vote-called-why = Mae angen pleidlais nawr ar y cynnig hwn o’r cynllun y cytunwyd arno.
 money-told-rule = Y math nawr: { $class }.
 money-back-rule = Y math unwaith eto: { $class }. Gall aelod arall ddweud o hyd fod gwariant.
-money-told-votes = Mae pleidleisiau cynharach yn dal i gyfrif.
 money-told-over = Mae hyn wedi newid ers hynny. Gweler y neges ddiweddarach.
 money-told-moved = Bydd y bleidlais yn cau’n hwyrach: { $moment }.
 statement-receipt-lacks-authority = Rydych wedi dweud bod angen awdurdod arnoch yn gyntaf.
@@ -656,8 +639,6 @@ statement-over = Mae hyn wedi’i dynnu’n ôl neu ei ddisodli.
 
 ## Deputies and proxies
 
-button-proxy-accept = Derbyn
-button-proxy-decline = Gwrthod
 alternate-noted = Mae { $by } wedi cofnodi bod { $who } yn y cyfarfod ar eich rhan ({ $moment }).
 alternate-confirmed = Mae { $by } wedi cadarnhau anfon { $who } i’r cyfarfod ({ $moment }).
 return-asked = Mae { $back } yn ôl yn y cyfarfod, ac am ailgymryd lle { $who }. Ydych chi’n cytuno?

@@ -95,7 +95,6 @@ task-overdue = { $count ->
     [one] Yn hwyr ers { $day }
    *[other] { $count } yn hwyr ers { $day }
   }
-task-was-due = Erbyn { $day }
 task-was-due-on = { $title }, erbyn { $day }
 task-signature-of = { $who }: llofnod
 task-people-more = { $count } arall
@@ -122,26 +121,19 @@ button-task-rule = Dyfarnu
 button-task-declare = Datgan
 button-task-sign = Llofnodi
 button-task-appoint = Penodi
-button-task-cover = Trefnu rhywun
-button-task-run = Cynnal y cyfarfod
 button-task-remind = Atgoffa
 button-home-alternate = Enwi { $alternate }
 button-done = Nodi fel wedi’i wneud
-button-accept-for-a-time = Derbyn
 button-alternate-sent = Fy nirprwy i
 button-alternate-attends = Dirprwy heb bleidlais
 button-alternate-not-sent = Nid fy nirprwy i
-button-nothing-to-declare = Dim i’w ddatgan
 button-copy-minutes = Anfon copïau
 button-release-minutes = Rhyddhau i’r aelodau
 button-report = Anfon adroddiad
 button-dates = Awgrymu dyddiadau
 button-held = Cofnodi’r cyfarfod
-button-not-held = Ni chafodd ei gynnal
 button-confirm-membership = Rhoi ateb arall
-button-add-item = Ychwanegu eitem
 button-agree-stand-down = Cytuno i ganslo
-button-minutes = Cofnodion
 button-send-minutes = Anfon y drafft
 button-approve-minutes = Cymeradwyo’r cofnodion
 button-handover-agree = Cytuno
@@ -179,7 +171,6 @@ duty-became-done = Wedi’i wneud
 duty-became-not-needed = Dim angen mwyach
 duty-note = Nodyn neu ddolen
     .hint = Gall swyddogion y pwyllgor ddarllen hwn, a gall fynd at yr aelodau. Os nad oes angen y dasg, dywedwch pam.
-duty-recorded = Wedi nodi bod y dasg wedi’i gwneud.
 duty-recorded-dropped = Wedi nodi nad oes angen y dasg mwyach.
 duty-marked = Mae { $who } wedi nodi bod hyn wedi’i wneud
 duty-dropped = Mae { $who } wedi nodi nad oes angen hyn mwyach
@@ -189,7 +180,6 @@ duty-undone = Mae’r dasg wedi’i hailagor. Mae angen ei gwneud o hyd.
 
 ## Calendar
 
-calendar-title = I ddod
 calendar-empty = Does dim byd wedi’i drefnu eto.
 calendar-nobody = Nid ydych ar bwyllgor eto, felly does gennych ddim calendr.
 calendar-line = { $when }: { $said }

@@ -2,14 +2,11 @@
 
 ## The card
 
-card-vote-by-text = Pleidleisiwch erbyn { $moment }
 card-answer-by-text = Ymatebwch erbyn { $moment }
-card-no-deadline = Pleidleisiwch nawr
 card-respond-now = Ymatebwch nawr
 card-members-present = Ar agor i’r aelodau sy’n bresennol
 card-call-vote-by = Gall unrhyw aelod alw pleidlais cyn { $moment }
 discussion-until = Pleidleisio’n agor: { $moment }
-card-closed-on = Wedi cau: { $date }
 card-cut = … Testun llawn yn Manylion
 card-confidential-title = Pleidlais gyfrinachol
 card-confidential = Cyfrinachol: { $reason }. I’r aelodau yn unig.
@@ -107,9 +104,6 @@ spoken-vote = { $choice ->
     [against] Pleidleisio Yn erbyn: { $title }
    *[abstain] Ymatal: { $title }
  }
-button-respond-agree = Cytuno
-button-respond-concern = Codi pryder
-button-respond-block = Rhwystro
 button-change-vote = Newid pleidlais
 button-change-response = Newid ymateb
 option-check-vote = Gwirio fy mhleidlais
@@ -123,11 +117,6 @@ button-move-on = Symud i bleidlais
 move-on-title = Symud i bleidlais?
 move-on-sure = { $decision }. Bydd pob aelod yn cael cais i bleidleisio. Ni allwch ddadwneud hyn.
 button-remind-now = Anfon nodyn atgoffa
-button-withdraw-decision = Tynnu’r cynnig yn ôl
-button-record-vote = Cofnodi pleidlais
-button-correct-mistake = Cywiro camgymeriad
-button-amend = Diwygio’r cynnig
-button-ask-to-abstain = Gofyn am ymatal
 button-disclose = Gorffen cyfrinachedd
 button-authority-given = Cadarnhau awdurdod
 button-position = Rhoi safbwynt ysgrifenedig
@@ -137,7 +126,6 @@ button-need-approval = Angen cymeradwyaeth o hyd
 button-petition-stop = Gofyn am atal y bleidlais
 button-again = Dechrau pleidlais newydd
 button-next-agenda = Ychwanegu at yr agenda
-button-home-decisions = Log penderfyniadau
 button-proxy-revoke = Canslo’r procsi
 
 ## Requests to vote
@@ -158,7 +146,6 @@ request-typed-why = Dim ond y botymau sy’n cyfrif.
 request-voted = Rydych wedi pleidleisio.
 request-settled = Nid oes angen i chi wneud dim arall.
 request-discussion-over = Mae’r cyfnod trafod wedi dod i ben.
-request-closed = Mae’r bleidlais wedi cau.
 request-corrected = Mae’r cynnig hwn wedi’i gywiro. Y cynnig newydd: { $ref }.
 discussion-you = Byddwch yn cael cais i bleidleisio pan fydd y bleidlais yn agor.
 
@@ -251,7 +238,6 @@ details-quorum-count = { $count } { $stage ->
     [consensus] wedi ymateb
    *[vote] wedi pleidleisio
  }
-details-quorum-including = { $count }, gan gynnwys { $who }
 details-quorum-met = Mae cworwm: { $count }. Angen { $needed }{ $cited }
 details-quorum-not-met = Dim cworwm: { $count }. Angen { $needed }{ $cited }
 needed-lacking = Angen { $count } arall o blith y rhain: { $seats }{ $cited }
@@ -259,7 +245,6 @@ needed-lacking-instead = Neu { $count } arall o blith y rhain: { $seats }{ $cite
 details-votes = Pleidleisiau hyd yma
 details-yet-to-vote = Heb bleidleisio eto
 details-yet-to-respond = Heb ymateb eto
-details-interests = Buddiannau
 needed-ruling = Caiff { $who } bleidleisio nes bydd dyfarniad.
 ruling-sum = Os na chaiff yr aelod bleidleisio, bydd angen { $needed } o { $base } o blaid, yn lle { $needed_now } o { $base_now }.
 ruling-ends-it = Ni allai fod cworwm wedyn.
@@ -300,7 +285,6 @@ card-falls-under = Daw o dan: { $plan }
 card-reason = Pam nawr: { $reason }
 card-consulted = Ymgynghori yn ôl “{ $title }”{ $cited }: { $who }
 details-proposal = Cynnig
-details-receipt = Derbynneb { $ballot }
 vote-stands = Ni allwch newid eich pleidlais ar ôl ei bwrw.
 shown-as-cast = Mae’r pleidleisiau i’w gweld wrth eu bwrw.
 
@@ -420,7 +404,6 @@ against-intro = Mae angen rheswm dros bleidlais yn erbyn{ $cited }.
 against-reason = Pam rydych yn erbyn?
     .hint = Bydd eich rheswm i’w weld lle bynnag y mae eich pleidlais.
 position-intro = Nid yw hyn yn cyfrif fel pleidlais na thuag at y cworwm{ $cited }.
-position-organisation = Sefydliad
 position-choice = Safbwynt eich sefydliad
 position-words = Sylwadau
     .hint = Gall pob aelod ddarllen eich safbwynt a’ch sylwadau.
@@ -436,7 +419,6 @@ confirm-result-note = Nodyn
 ## Votes recorded by the secretary
 
 record-intro = Bydd y sianel yn cael gwybod, a’r aelod yn cael derbynneb i’w gwirio.
-record-seat = Aelod
 record-choice = Sut pleidleisiodd yr aelod?
 record-received = Sut daeth y bleidlais atoch?
 record-evidence = Tystiolaeth
@@ -451,7 +433,6 @@ vote-recorded-done = Pleidlais wedi’i chofnodi. Mae gan yr aelod dderbynneb, a
 vote-recorded = Mae { $who } wedi cofnodi pleidlais ar ran { $seat }, a ddaeth { $received }.
 recorded-receipt = Mae { $who } wedi cofnodi eich pleidlais: { $choice } ({ $received }).
 recorded-receipt-notified = Gwiriwch y bleidlais a gofnododd { $who } ar eich rhan
-button-object = Mae hyn yn anghywir
 object-intro = Ni fydd y bleidlais a gofnodwyd ar eich rhan yn cyfrif bellach.
 object-intro-late = Mae’r bleidlais wedi cau. Bydd eich gwrthwynebiad yn mynd at yr ysgrifennydd a’r sianel.
 object-words = Beth sy’n anghywir?
@@ -550,7 +531,6 @@ agreed-on-word = Mae { $who } wedi cofnodi bod pawb yn cytuno. { $noted ->
 
 ## Your votes
 
-votes-title = Eich pleidleisiau
 votes-empty = Nid ydych wedi pleidleisio ar ddim eto.
 votes-as-deputy = { $choice }, ar ran { $seat }
 votes-by-proxy = { $choice }, drwy brocsi ({ $who })
@@ -587,11 +567,6 @@ practice-took-part = { $count ->
    *[other] Cymerodd y rhain ran ({ $count }): { $names }.
  }
 practice-real = Mewn pleidlais go iawn: { $result }
-practice-votes = { $for } o blaid, { $against } yn erbyn{ $abstain ->
-    [0] {""}
-   *[other] , { $abstain } yn ymatal
- }
-practice-needed = { $votes } (angen { $needed })
 practice-next = I ddechrau pleidlais go iawn, teipiwch /quorate new.
 
 ## The demo
@@ -617,6 +592,4 @@ proposal-declined-yours = Mae { $by } wedi gwrthod eich cynnig: { $title }. Rhes
 ## Names and lists
 
 named-money = “{ $title }” ({ $amount })
-the-chair = { Y($chair) }
-lines-and-more = a { $count } arall
 names-and-more = { $names } a { $count } arall

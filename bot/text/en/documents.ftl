@@ -85,7 +85,6 @@ paper-money-what = Decision
 paper-money-sum = Amount
 paper-money-how = Result
 paper-money-unnamed = not stated
-paper-money-alone = Chair’s action
 paper-money-added = Added when the meeting closed:
 paper-next-none = To be confirmed.
 paper-approved-on = These minutes were approved on { $day }.
@@ -146,7 +145,6 @@ draft-changed-under = Corrected under { $items }: “{ $words }”
 
 ## Notice of decision
 
-decision-notice-title = Notice of decision
 decision-notice-foot = { $body }, notice of decision { $ref }
 decision-notice-reference = Reference:
 decision-notice-kind = Type:
@@ -191,7 +189,6 @@ report-paper-attention = Matters for attention
 report-paper-no-attention = Nothing was raised.
 report-paper-decided = Decisions since the last report
     .about = Decisions since the last report, in date order
-report-paper-no-decisions = No decisions were made.
 report-paper-result = { $result }. { $status }
 report-paper-money = Finance and concerns
     .about = Budgets, with the amounts decided and remaining
@@ -335,8 +332,6 @@ attendance-said = Meetings and votes between meetings since each member was appo
 acting-said = Newest first. { $days }.
 acts-as-alternate = { CAP($alternate) }
 acts-as-proxy = Proxy
-acts-at-meeting = Meeting on { $day }
-acts-between = { $first } to { $last }
 acts-until = Until { $last }
 acts-always = Until further notice
 offer-offered = Awaiting reply

@@ -13,7 +13,6 @@ home-none-intro = Quorate runs committee votes, meetings and minutes. To join a 
 
 ## Open votes and meetings
 
-home-closes = Closes { $deadline }
 home-voted = { $voted } of { $total } { $voted ->
     [one] has
    *[other] have
@@ -39,23 +38,15 @@ home-present = You’re marked as present
 
 ## Roles
 
-home-chair = { CAP($chair) }
 home-member = member
-home-a-member = a member
 home-secretary = Secretary: { $committees }
-home-deputy = { CAP($alternate) } for { $who }
 home-deputy-until = { CAP($alternate) } for { $who } until { $day }
 
 ## Buttons
 
 button-home-show-all = Show all { $count }
-button-home-agenda = Agenda
 button-home-edit-agenda = Edit agenda
-button-home-here = I’m here
-button-home-call = Call a meeting
-button-home-download = Download
 button-home-admin = Admin
-button-home-setup = Set up a committee
 button-home-open = Open
 
 ## Places to go. Each key ends with the command that opens the same page.

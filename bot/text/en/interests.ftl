@@ -77,10 +77,6 @@ item-ruling-asked = { $kind ->
    *[indirect] { $who } has declared an indirect interest:
  }
 item-ruling-effect = { $who } can vote until you rule. Your ruling also applies if the item comes back.
-item-meeting = Meeting on { $moment }
-item-rule-take-part = Can vote
-item-rule-speak = Can speak only
-item-rule-withdraw = Must withdraw
 item-rule-send-alternate = Let { A($alternate) } vote instead
 item-ruling-done-take-part = You ruled that { $who } can vote.
 item-ruling-done-speak = You ruled that { $who } can speak but not vote.

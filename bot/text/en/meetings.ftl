@@ -10,11 +10,9 @@ cut-agenda = The rest doesn’t fit here.
 
 ## List of meetings
 
-meetings-label = Meetings
 meetings-none = No meetings have been called. To call one, type /quorate new.
 which-meeting = Which meeting?
 button-choose-meeting = Choose
-button-petition-ask = Request a meeting
 
 ## Notice
 
@@ -22,13 +20,10 @@ notice-headline = { CAP($kind) } on { $moment }
 meeting-moved-from = Moved from { $was }
 notice-place = Venue: { $place }
 notice-lasts = Length: { $length }
-sent-until = Name any { $alternate } by { $moment }.
-sent-too-late = The deadline for naming { A($alternate) } was { $moment }.
 notice-invites-items = You’re invited to suggest agenda items.
 notice-matters = For discussion
 notice-by = Called by { $who }
 you-said-expected = You’re attending.
-you-said-apologies = You’ve sent your apologies.
 button-will-come = I’ll be there
 button-apologies = Send apologies
 noted-expected = You’re marked as attending.
@@ -40,7 +35,6 @@ view-shared-done = Views sent. The person in the chair will see them again at th
 
 ## Call a meeting
 
-call-body = Committee
 call-kind = Type of meeting
 call-date = Date
 call-time = Time
@@ -74,14 +68,12 @@ dates-late = Later than your rules allow: this meeting is due by { $day }.
 
 ## Move or cancel a meeting
 
-button-move-meeting = Reschedule
 move-meeting-place = Change this only if the venue has changed.
 meeting-moved-done = Meeting rescheduled. The new date is going to the channel, the members and any guests.
 headline-moved = Meeting rescheduled
 meeting-moved-by = Previously { $was }. Changed by { $who }.
 meeting-moved-kept = The agenda, apologies, guests and declarations carry over.
 meeting-moved-again = The meeting has since moved again, to the date above.
-button-stand-down = Cancel meeting
 stand-down-intro = Cancelling needs agreement from { $seats }.
 stand-down-reason = Reason
     .hint = All members will see this.
@@ -94,7 +86,6 @@ headline-not-cancelled = Meeting not cancelled
 ## Agenda
 
 title-agenda = Agenda
-agenda-label = Agenda
 agenda-waits = Draft agenda, awaiting agreement from { $seats }
 agenda-not-set = Draft agenda
 agenda-complete = Agenda agreed
@@ -125,7 +116,6 @@ headline-late-settled = Late business dealt with
 item-suggested-by = Suggested by { $who }
 late-waiting = Late, awaiting agreement from { $people }: { $items }
 late-now = Late, not on the agenda yet: { $items }
-button-agree-late = Add to agenda
 button-leave-out = Leave out
 item-left-out-done = Item left out. The person who suggested it has been told.
 headline-left-out = Your item is not on the agenda
@@ -160,14 +150,12 @@ item-state-referred = referred
 item-state-not-taken = left off the agenda
 item-left-off-by = left off the agenda by { $who }
 item-on-agenda = This item is on the agenda.
-item-now = This item was { $state }.
 item-became-not-taken = Not reached at this meeting.
 
 ## Confidential items
 
 button-confidential = Mark confidential
 confidential-intro = Only members can see a confidential item, unless they must withdraw from it.
-confidential-item = Item
 confidential-marked = { $title } (confidential)
 confidential-reason = Reason
     .hint = Everyone can see the reason. Leave it empty if the item is no longer confidential.
@@ -176,7 +164,6 @@ confidential-ended = The item is not confidential. Anyone who can see the agenda
 
 ## Papers
 
-button-add-paper = Add paper
 paper-item = Item
 paper-title = Title of the paper
 paper-link = Link
@@ -193,7 +180,6 @@ papers-out-done = Agenda and papers sent.
 ## Risks, issues and reports
 
 recalled-label = Still open
-button-matters = Risks and issues
 matter-risk = Risk: { $title }
 matter-attention = For attention: { $title }
 matter-for = { $matter } (for { $whom })
@@ -239,7 +225,6 @@ button-here = I’m here
 button-leave = I’m leaving
 button-everybody = Everyone is here
 everybody-done = Everyone is marked present, except those known to be away. Use Attendance to change this.
-button-attendance = Attendance
 attendance-intro = Add people as they arrive. Remove anyone who leaves.
 attendance-here = Present
 attendance-takes-over = A member who arrives takes over from their { $alternate }.
@@ -300,7 +285,6 @@ preside-seat = In the chair
 preside-nobody = No one who can take the chair is marked present. Record attendance first.
 preside-done = Saved. The channel shows who is in the chair.
 hand-over-needed = The person in the chair is ruled out of this item. Hand over the chair before it is decided.
-button-hand-over = Hand over the chair
 headline-chair-handed = Chair handed over
 chair-handed-on = { $who } is now in the chair.
 chair-handed-on-item = { $who } is in the chair for one item.
@@ -355,7 +339,6 @@ put-decided-done = Decided by consensus. The result is going to the channel.
 
 vote-too-few = Needs { $needed } in favour, but only { $votes } present can vote.
 whose-vote-to-close = The person in the chair closes the vote.
-button-close-vote = Close vote
 close-vote-title = Close this vote?
 close-vote-sure = { $voted ->
     [one] 1 vote so far.
@@ -384,7 +367,6 @@ settled-done = Saved for the minutes.
 
 ## Actions
 
-button-action = Add action
 action-words = Action
     .hint = One sentence, for the minutes.
 action-owner = Who will do it?
@@ -396,7 +378,6 @@ action-finished-done = Marked as done.
 headline-action = New action for you
 headline-action-due = Action due { $day }
 headline-action-done = Action done
-actions-label = Actions
 actions-none = There are no open actions.
 actions-more = { $count ->
     [one] 1 more action is open.
@@ -410,14 +391,12 @@ action-late = ⚠️ Overdue:
 
 ## Close meeting
 
-button-close-meeting = Close meeting
 closing-intro = Quorate will draft the minutes.
 closing-ties = If you close the meeting now, the casting vote lapses and these motions are not carried:
 closing-left = Moving to the next meeting:
 closing-taken = Outcome of the current item: { $item }
 closing-taken-done = Completed
 closing-taken-later = Not completed: move to the next meeting
-closing-log = Financial log
 money-line = { $decision } Amount: { $amount }.
 money-line-unsaid = { $decision } Amount: not stated.
 money-line-budget = Budget: { $budget }.
@@ -478,7 +457,6 @@ minutes-released-on = Released to the members on { $day }.
 
 ## Corrections
 
-button-correct = Request correction
 correct-words = Correction
     .hint = Say what the minutes should say. Your words will appear at the end of the minutes.
 correction-done = Correction sent to the secretary.

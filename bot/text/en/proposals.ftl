@@ -118,7 +118,6 @@ same-matter-conflict = { $who } has a conflict in a similar matter: { $earlier }
 
 ## Budgets
 
-open-budget = Budget
 open-budget-none = None of these
 budget-choice = { $budget } ({ $left } left)
 budget-left = { $budget }: { $left } left.
@@ -193,7 +192,6 @@ petition-so-far = { $needed ->
  }
 petition-enough = Enough members support this.
 petition-supporters = Supported by { $people }.
-duty-people-more = { $count } more
 button-petition-join = Support request
 button-petition-second = Second proposal
 petition-stopped = The vote has stopped, and no votes count.
@@ -214,18 +212,6 @@ petition-over = This request has already been dealt with.
 title-receipt = Done
 title-refusal = Not recorded
 title-not-found = Not found
-title-name-alternate = Name { A($alternate) }
-submit-name-alternate = Send request
-title-proxy-for-a-time = Give a proxy
-submit-proxy-for-a-time = Ask proxy
-title-alternate = Send { A($alternate) }
-submit-alternate = Send request
-title-proxy = Give a proxy
-submit-proxy = Ask proxy
-title-share-view = Send your views
-submit-share-view = Send views
-title-views = Send your views
-submit-views = Send views
 title-concern = Raise a concern
 submit-concern = Send
 title-against = Vote against
@@ -275,8 +261,6 @@ title-invite = Invite a guest
 submit-invite = Invite
 title-item = Add an agenda item
 submit-item = Add item
-item-papers-field = Links to papers
-    .hint = One per line.
 title-paper = Add a paper
 submit-paper = Add paper
 title-attendance = Attendance

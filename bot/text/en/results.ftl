@@ -178,11 +178,9 @@ decided-abstain = { $member }: asked to abstain by { $who }.
 decided-abstain-lifted = { $member }: asked to abstain by { $who }, then allowed to vote.
 decided-ratification = Ratification
 ratified-seats = Present: { $seats }
-decided-recorded-by = Recorded by { $who }
 decided-timeline = Timeline
 decided-signatory-reason = Signatory’s reason: “{ $reason }”
 decided-code = Verification code: { $check }
-whole-text = Proposal
 result-declared = Interests
 result-uncounted = Not counted
 result-silent = Did not vote
@@ -219,7 +217,6 @@ uncounted-other = the rules do not count this vote
 ## Documents and the command line
 
 result-why = Reasons
-result-votes = Votes
 result-next = Next steps
 result-budgets = Budget
 explained-clauses = Clauses applied
@@ -294,7 +291,6 @@ meeting-deadline = the close of the vote at the meeting
 
 ## The decision log
 
-register-title = Decision log
 register-empty = There are no decisions yet.
 register-found = Decisions matching “{ $sought }”
 register-none-found = No decisions match. Try fewer words, or the start of a word.
@@ -309,11 +305,9 @@ register-more = { $count } more in the download.
 status-before = Recorded before Quorate
 register-before-line = “{ $title }”: { $result }. { $day }
 register-before-plain = “{ $title }”. { $day }
-button-budgets = Budgets
 
 ## Add to agenda
 
-button-call = Call a meeting
 to-meeting-done = Added to the agenda for { $date }.
 to-meeting-done-before = This is already on the agenda for { $date }.
 to-meeting-waits = Requested as a late item for { $date }. Those who agree the agenda will decide.
@@ -337,7 +331,6 @@ ruling-effect-quorum = If { $name } can’t vote, the vote can’t be quorate{ $
     [yes] { " " }unless { A($alternate) } votes instead
    *[no] { "" }
  }.
-ruling-closes = Voting closes { $moment }
 ruling-after-close = Voting has closed, and the result depends on your ruling.
 ruling-for-ratification = The ratification on { $date } depends on your ruling.
 button-take-part = Can vote
@@ -397,7 +390,6 @@ earlier-ruling-member = { CAP($member) } has an interest and can’t vote. { CAP
 earlier-ruling-successor = { CAP($member) } was ruled out of this on { $date }. { CAP($successor) } now has that role and can vote.
     .heading = A successor can vote
 earlier-ruling-alternate = { CAP(A($alternate)) } without the interest can vote instead.
-button-change-ruling = Change ruling
 change-ruling-intro = Current ruling on { $member }: { $ruling }.
 change-ruling-which = New ruling
 change-ruling-reason = Why has it changed?
@@ -415,7 +407,6 @@ abstain-seat = Who should abstain?
 abstain-reason = Reason
     .hint = The member sees this, and it stays on record.
 abstain-asked = { CAP($who) } has asked you to abstain.
-abstain-effect = You can speak but not vote.
 abstain-noted = You asked { $member } to abstain.
 abstain-over = You can vote after all.
 abstain-over-noted = { CAP($member) } can vote after all.
@@ -459,8 +450,6 @@ signature-rejected-before = Members rejected the same proposal in { $ref }.
 signature-said = { $who } says this involves spending: “{ $reason }”
 signature-unknown = If you need the cost first, decline and say so.
 button-sign = Sign
-button-decline-signature = Decline to sign
-button-veto = Veto
 sign-title = Sign this decision?
 sign-title-amount = Sign for { $amount }?
 sign-sure = Your name and the time will be recorded.
@@ -500,7 +489,6 @@ casting-recorded = Casting vote recorded.
 confirmation-asked = Confirm the result
 confirmation-how = Confirm that the vote was in order. If anything is wrong, tell the secretary first.
 confirmation-settled = The result is confirmed.
-result-confirmed-done = Result confirmed.
 
 ## Ratification
 
@@ -521,7 +509,6 @@ ratification-waiting = { $count ->
    *[other] { $count } decisions are still waiting for ratification, including:
  }
 ratification-short = After the ruling, the recorded outcome does not count. { $why }
-button-record-outcome = Record outcome
 button-not-go-ahead = It didn’t go ahead
 ratification-waits = Outcome recorded. It depends on a ruling on the interest of { $seats }.
 ratification-moved = Ratification has moved to a later meeting.
@@ -574,7 +561,6 @@ committed-why-amount = This was not ratified. All { $amount } counts as spent un
 committed-not-needed = You no longer need to record an amount.
 committed-amount = How much was already committed, in pounds?
     .hint = Enter 0 if nothing was. Include anything committed under an earlier version of this proposal.
-button-record-committed = Record amount
 button-change-committed = Change amount
 
 ## Votes, proxies and deputies that no longer count
@@ -630,8 +616,6 @@ count-denied-absent = { $who } says the record is incorrect: they were absent.
 count-denied-agreeing = { $who } says the record is incorrect: they did not agree.
 count-denied-nothing = { $who } now says the record is correct.
 button-were-you-there = Confirm attendance
-button-not-so = This is incorrect
-button-not-so-again = Change answer
 not-so-said = What happened?
     .hint = If you correct the record, the channel sees your name and answer.
 not-so-absent = I was absent
@@ -663,7 +647,6 @@ vote-called-by = { $who } has called a vote on this proposal from the agreed pla
 vote-called-why = This proposal from the agreed plan now needs a vote.
 money-told-rule = New type: { $class }.
 money-back-rule = Its type is { $class } again. Another member can still say it involves spending.
-money-told-votes = Votes already cast still count.
 money-told-over = This has since changed. See the newer message.
 money-told-moved = Voting now closes later, on { $moment }.
 statement-receipt-lacks-authority = You said you need authority first.
@@ -684,8 +667,6 @@ statement-over = This was withdrawn or replaced.
 
 ## Deputies and proxies
 
-button-proxy-accept = Accept
-button-proxy-decline = Decline
 alternate-noted = { $by } recorded { $who } as attending for you on { $moment }.
 alternate-confirmed = { $by } has confirmed sending { $who } to the meeting on { $moment }.
 return-asked = { $back } is back at the meeting, and asks to take over from { $who }. Do you agree?

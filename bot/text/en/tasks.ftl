@@ -95,7 +95,6 @@ task-overdue = { $count ->
     [one] Overdue since { $day }
    *[other] { $count } overdue since { $day }
   }
-task-was-due = Due { $day }
 task-was-due-on = { $title }, due { $day }
 task-signature-of = { $who }: signature
 task-people-more = { $count } more
@@ -122,26 +121,19 @@ button-task-rule = Give ruling
 button-task-declare = Declare
 button-task-sign = Sign
 button-task-appoint = Appoint
-button-task-cover = Arrange cover
-button-task-run = Run meeting
 button-task-remind = Remind
 button-home-alternate = Name { A($alternate) }
 button-done = Mark as done
-button-accept-for-a-time = Accept
 button-alternate-sent = Sent as my deputy
 button-alternate-attends = Sent, but not to vote
 button-alternate-not-sent = Not sent by me
-button-nothing-to-declare = Nothing to declare
 button-copy-minutes = Send copies
 button-release-minutes = Release to members
 button-report = Send report
 button-dates = Suggest dates
 button-held = Record meeting
-button-not-held = It didn’t go ahead
 button-confirm-membership = Give another answer
-button-add-item = Add item
 button-agree-stand-down = Agree to cancel
-button-minutes = Minutes
 button-send-minutes = Send draft to members
 button-approve-minutes = Approve minutes
 button-handover-agree = Agree
@@ -182,7 +174,6 @@ duty-became-done = Done
 duty-became-not-needed = No longer needed
 duty-note = Note or link
     .hint = The committee’s officers can read this, and members may be sent it. If the task isn’t needed, say why.
-duty-recorded = Marked as done.
 duty-recorded-dropped = Marked as no longer needed.
 duty-marked = Marked as done by { $who }
 duty-dropped = Marked as no longer needed by { $who }
@@ -192,7 +183,6 @@ duty-undone = Task reopened. It’s still to do.
 
 ## Calendar
 
-calendar-title = Coming up
 calendar-empty = Nothing is planned yet.
 calendar-nobody = You’re not on a committee yet, so you have no calendar.
 calendar-line = { $when }: { $said }

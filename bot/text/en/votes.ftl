@@ -2,14 +2,11 @@
 
 ## The card
 
-card-vote-by-text = Vote by { $moment }
 card-answer-by-text = Respond by { $moment }
-card-no-deadline = Vote now
 card-respond-now = Respond now
 card-members-present = Open to members present
 card-call-vote-by = Any member can call a vote until { $moment }
 discussion-until = Voting opens { $moment }
-card-closed-on = Closed { $date }
 card-cut = … Full text in Details
 card-confidential-title = Confidential vote
 card-confidential = Confidential: { $reason }. For members only.
@@ -128,9 +125,6 @@ spoken-vote = { $choice ->
     [against] Vote Against: { $title }
    *[abstain] Abstain: { $title }
  }
-button-respond-agree = Agree
-button-respond-concern = Raise a concern
-button-respond-block = Block
 button-change-vote = Change vote
 button-change-response = Change response
 option-check-vote = Check my vote
@@ -144,11 +138,6 @@ button-move-on = Move to a vote
 move-on-title = Move to a vote?
 move-on-sure = { $decision }. All members will be asked to vote. This can’t be undone.
 button-remind-now = Send reminder
-button-withdraw-decision = Withdraw proposal
-button-record-vote = Record a vote
-button-correct-mistake = Correct a mistake
-button-amend = Amend proposal
-button-ask-to-abstain = Ask to abstain
 button-disclose = End confidentiality
 button-authority-given = Confirm authority
 button-position = Give written position
@@ -158,7 +147,6 @@ button-need-approval = Approval still needed
 button-petition-stop = Ask to stop this vote
 button-again = Start a new vote
 button-next-agenda = Add to agenda
-button-home-decisions = Decision log
 button-proxy-revoke = Cancel proxy
 
 ## Requests to vote
@@ -179,7 +167,6 @@ request-typed-why = Only the buttons count.
 request-voted = You’ve voted.
 request-settled = Nothing more is needed from you.
 request-discussion-over = The discussion period has ended.
-request-closed = Voting has closed.
 request-corrected = This proposal was corrected and replaced by { $ref }.
 discussion-you = You’ll be asked to vote when voting opens.
 
@@ -282,7 +269,6 @@ details-quorum-count = { $count } { $stage ->
        *[other] have voted
      }
  }
-details-quorum-including = { $count }, including { $who }
 details-quorum-met = Met: { $count }. { $needed } needed{ $cited }
 details-quorum-not-met = Not met: { $count }. { $needed } needed{ $cited }
 needed-lacking = Needs { $count } more from: { $seats }{ $cited }
@@ -290,7 +276,6 @@ needed-lacking-instead = Or { $count } more from: { $seats }{ $cited }
 details-votes = Votes so far
 details-yet-to-vote = Yet to vote
 details-yet-to-respond = Yet to respond
-details-interests = Interests
 needed-ruling = { $who } can vote until there is a ruling.
 ruling-sum = If the member can’t vote, the proposal needs { $needed } of { $base } in favour instead of { $needed_now } of { $base_now }.
 ruling-ends-it = The vote could then not be quorate.
@@ -331,7 +316,6 @@ card-falls-under = Falls under: { $plan }
 card-reason = Why now: { $reason }
 card-consulted = Consulted under “{ $title }”{ $cited }: { $who }
 details-proposal = Proposal
-details-receipt = Receipt { $ballot }
 vote-stands = You can’t change your vote once it is cast.
 shown-as-cast = Votes are shown as they are cast.
 
@@ -451,7 +435,6 @@ against-intro = A vote against needs a reason{ $cited }.
 against-reason = Why are you against it?
     .hint = Your reason is shown wherever your vote is.
 position-intro = This does not count as a vote or towards the quorum{ $cited }.
-position-organisation = Organisation
 position-choice = Your organisation’s position
 position-words = Comments
     .hint = All members can read your position and comments.
@@ -467,7 +450,6 @@ confirm-result-note = Note
 ## Votes recorded by the secretary
 
 record-intro = The channel is told, and the member gets a receipt to check.
-record-seat = Member
 record-choice = How did they vote?
 record-received = How did it reach you?
 record-evidence = Evidence
@@ -482,7 +464,6 @@ vote-recorded-done = Vote recorded. The member has a receipt, and the channel ha
 vote-recorded = { $who } recorded a vote from { $seat }, received { $received }.
 recorded-receipt = { $who } recorded your vote as { $choice } ({ $received }).
 recorded-receipt-notified = Check the vote { $who } recorded for you
-button-object = This is incorrect
 object-intro = The vote recorded for you will no longer count.
 object-intro-late = Voting has closed. Your objection goes to the secretary and the channel.
 object-words = What is incorrect?
@@ -585,7 +566,6 @@ agreed-on-word = { $who } recorded that everyone agreed. { $noted ->
 
 ## Your votes
 
-votes-title = Your votes
 votes-empty = You haven’t voted on anything yet.
 votes-as-deputy = { $choice }, on behalf of { $seat }
 votes-by-proxy = { $choice }, by proxy through { $who }
@@ -623,12 +603,6 @@ practice-took-part = { $count ->
    *[other] { $count } took part: { $names }.
  }
 practice-real = In a real vote: { $result }
-practice-votes = { $for } for, { $against } against{ $abstain ->
-    [0] {""}
-    [one] , 1 abstention
-   *[other] , { $abstain } abstentions
- }
-practice-needed = { $votes } ({ $needed } needed)
 practice-next = To start a real vote, type /quorate new.
 
 ## The demo
@@ -654,6 +628,4 @@ proposal-declined-yours = { $by } has declined your proposal: { $title }. Reason
 ## Names and lists
 
 named-money = “{ $title }” ({ $amount })
-the-chair = the { $chair }
-lines-and-more = and { $count } more
 names-and-more = { $names } and { $count } others

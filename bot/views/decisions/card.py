@@ -44,7 +44,7 @@ def card(brief: DecisionBrief, words: Words) -> Message:
         return _render_ended(brief, words, withdrawn(brief, words), "")
     if brief.outcome is None:
         return _render_open(brief, words)
-    closed = words.say("card-closed-on", date=words.past(brief.closed_at or brief.opened_at, brief.zone))
+    closed = words.say("event-closed", date=words.past(brief.closed_at or brief.opened_at, brief.zone))
     return _render_ended(brief, words, closed, get_headline(brief, brief.outcome, words).text)
 
 

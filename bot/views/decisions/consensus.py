@@ -54,7 +54,7 @@ def render_choices(brief: DecisionBrief, words: Words) -> list[Block]:
 
 def consenting(decision: str, ref: str, words: Words, *, block: bool = False) -> list[Block]:
     """Return the buttons of the consensus stage. `ref` is what a screen reader calls the decision."""
-    keys = {"agree": "button-respond-agree", "concern": "button-respond-concern", "block": "button-respond-block"}
+    keys = {"agree": "button-agree", "concern": "button-concern", "block": "button-block"}
     labels = {answer: words.say(key) for answer, key in keys.items()}
     return [
         button(f"consensus.{answer}", label, decision, words.say("colon", label=label, said=ref))

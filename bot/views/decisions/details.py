@@ -80,8 +80,8 @@ def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
     if brief.periods.discussed_until:
         return discussed(brief, words)
     if brief.closes_at is None:
-        return words.say("card-respond-now" if brief.consenting else "card-no-deadline")
-    return words.say("card-answer-by-text" if brief.consenting else "card-vote-by-text", moment=moment)
+        return words.say("card-respond-now" if brief.consenting else "task-vote-now")
+    return words.say("card-answer-by-text" if brief.consenting else "told-appointed-vote", moment=moment)
 
 
 def closing_time(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:

@@ -71,7 +71,7 @@ def asked(budgets: Sequence[BudgetBrief], words: Words, typed: Mapping[str, str]
     if len(budgets) < 2:  # noqa: PLR2004 - of one there is nothing to choose
         return [context(line) for line in left_of(budgets, words)]
     choices = [(one.budget.id, words.say("budget-choice", **facts_of(one, words))) for one in budgets]
-    field = Field(name="budget", label=words.say("open-budget"), optional=optional)
+    field = Field(name="budget", label=words.say("budget-which"), optional=optional)
     choices.append((NO_BUDGET, words.say("open-budget-none")))
     return [form.chosen(field, choices, entered=typed.get("budget", ""))]
 
@@ -81,7 +81,7 @@ def ask_budget(budgets: Sequence[Budget], words: Words) -> list[Block]:
     if len(budgets) <= 1:
         return []
     choices = [*((budget.id, own(budget.name, NAME)) for budget in budgets), (NO_BUDGET, words.say("open-budget-none"))]
-    return [form.chosen(Field(name="budget", label=words.say("open-budget")), choices, entered=budgets[0].id)]
+    return [form.chosen(Field(name="budget", label=words.say("budget-which")), choices, entered=budgets[0].id)]
 
 
 def describe_status(status: SpendingStatus | None, words: Words) -> str:

@@ -38,7 +38,7 @@ def _open(brief: DecisionBrief, words: Words) -> list[str]:
         f"{words.say('card-carries-label')} {carries(brief, words)}",
         quorum_so_far(brief, words),
         *filter(None, [money_line(brief, words), declared_line(brief, words)]),
-        words.say("card-call-vote-by" if brief.needs_no_vote else "card-vote-by-text", moment=deadline),
+        words.say("card-call-vote-by" if brief.needs_no_vote else "told-appointed-vote", moment=deadline),
     ]
 
 
@@ -51,7 +51,7 @@ def _closed(explanation: Explanation, words: Words) -> list[str]:
         ("result-why", [*filter(None, [tally(brief, outcome, words)]), *reasons(brief, outcome, words)]),
         ("result-money", [*filter(None, [money_said(brief, words)])]),
         ("result-budgets", [*filter(None, [left_after(brief, words)])]),
-        ("result-votes", choices(brief, words)),
+        ("decided-votes", choices(brief, words)),
         ("result-declared", declared(brief, words)),
         ("result-uncounted", uncounted(brief, outcome, words)),
         ("result-silent", did_not_answer(brief, words)),

@@ -46,7 +46,7 @@ def register(
 
     `sought`: the words by which they were found. `earlier`: from before the body had Quorate.
     """
-    title = words.say("register-found", sought=own(sought, 60)) if sought else words.say("register-title")
+    title = words.say("register-found", sought=own(sought, 60)) if sought else words.say("title-page-decisions")
     if not lines and not earlier:
         nothing = words.say("register-none-found" if sought else "register-empty")
         return message([title, nothing], [header(title), section(nothing)])
@@ -73,7 +73,7 @@ def _render_closing(
         blocks += [section(strong(label), *before)]
     if left := left_of(budgets, words):
         said += left
-        read = button("budgets.show", words.say("button-budgets"), "all")
+        read = button("budgets.show", words.say("title-page-budgets"), "all")
         blocks += [section(strong(words.say("result-budgets")), *left, accessory=read)]
     bodies = {line.body.id for line in lines}
     blocks.append(as_a_file("decisions", next(iter(bodies)) if len(bodies) == 1 else "", words))

@@ -38,7 +38,7 @@ def listed(lines: Sequence[str], words: Words) -> Sequence[str]:
     """Lines of a list that must fit on a page; of a great many the first, and how many more there are."""
     if len(lines) <= MAX_LINES:
         return lines
-    return [*lines[:MAX_LINES], words.say("lines-and-more", count=len(lines) - MAX_LINES)]
+    return [*lines[:MAX_LINES], words.say("change-more", count=len(lines) - MAX_LINES)]
 
 
 def by_names(brief: DecisionBrief, people: Iterable[str], words: Words, *, of_choices: bool = False) -> str:
@@ -57,4 +57,4 @@ def presiding(brief: DecisionBrief, words: Words) -> str:
     """Whoever presides over it, by name; else by the body's own word for its chair."""
     if brief.presiding:
         return by_names(brief, [brief.presiding], words)
-    return words.say("the-chair", **body_words(brief.terms))
+    return words.say("actor-chair", **body_words(brief.terms))

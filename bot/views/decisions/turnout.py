@@ -63,7 +63,7 @@ def _find_office_state(brief: DecisionBrief, office: str) -> str:
 def name_office(brief: DecisionBrief, office: str, words: Words) -> str:
     """Name the chair by the committee's word for it, and any other officer by name."""
     if office == "chair":
-        return words.say("the-chair", **body_words(brief.terms))
+        return words.say("actor-chair", **body_words(brief.terms))
     names = (holder_of(brief.terms, seat, words) for seat in _list_office_seats(brief, office))
     return words.listing(names, of_choices=True)
 

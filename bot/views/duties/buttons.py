@@ -27,32 +27,32 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "rule-on-item": ITEM_RULINGS,
     "same-matter": (("matter.same", "button-same-matter"), ("matter.different", "button-different-matter")),
     "answer-nomination": (
-        ("alternate.accept", "button-accept-for-a-time"),
+        ("alternate.accept", "button-cover-accept"),
         ("alternate.decline", "button-mandate-decline"),
     ),
-    "answer-proxy": (("proxy.accept", "button-proxy-accept"), ("proxy.decline", "button-proxy-decline")),
-    "answer-mandate": (("mandate.accept", "button-accept-for-a-time"), ("mandate.decline", "button-mandate-decline")),
+    "answer-proxy": (("proxy.accept", "button-cover-accept"), ("proxy.decline", "button-mandate-decline")),
+    "answer-mandate": (("mandate.accept", "button-cover-accept"), ("mandate.decline", "button-mandate-decline")),
     "answer-mandate-proxy": (
-        ("mandate.accept", "button-accept-for-a-time"),
+        ("mandate.accept", "button-cover-accept"),
         ("mandate.decline", "button-mandate-decline"),
     ),
-    "ratify": (("ratification.record", "button-record-outcome"),),
+    "ratify": (("ratification.record", "title-record-outcome"),),
     "ratify-later": (("decision.explain", "button-how-decided"),),
     "settle-signature": (("decision.explain", "button-how-decided"),),
-    "record-committed": (("money.committed", "button-record-committed"),),
+    "record-committed": (("money.committed", "submit-committed"),),
     "declare-first": (
         ("interest.declare", "button-declare-interest"),
-        ("interest.nothing", "button-nothing-to-declare"),
+        ("interest.nothing", "button-nothing"),
     ),
-    "confirm": (("result.confirm", "button-confirm-result"),),
+    "confirm": (("result.confirm", "title-confirm-result"),),
     "were-you-there": (("vote.object", "button-were-you-there"),),
     "confirm-membership": (("confirm.member", "button-go-on"), ("confirm.open", "button-confirm-membership")),
     "confirm-declarations": (("confirm.open", "button-task-declare"),),
-    "agenda-item": (("agenda.add", "button-add-item"),),
+    "agenda-item": (("agenda.add", "submit-item"),),
     "meeting-agenda": (("agenda.show", "button-task-review"),),
     "meeting-stand-down": (("meeting.agree-stand-down", "button-agree-stand-down"),),
     "meeting-declare": (
-        ("meeting.nothing-to-declare", "button-nothing-to-declare"),
+        ("meeting.nothing-to-declare", "button-nothing"),
         ("item.conflict", "button-declare-interest"),
     ),
     "meeting-alternate": (
@@ -64,13 +64,13 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
         ("alternate.attends", "button-alternate-attends"),
         ("alternate.not-sent", "button-alternate-not-sent"),
     ),
-    "meeting-cover": (("away.open", "button-task-cover"),),
-    "meeting-begin": (("meeting.run", "button-task-run"),),
-    "meeting-held": (("meeting.run", "button-held"), ("meeting.stand-down", "button-not-held")),
-    "meeting-run": (("meeting.run", "button-task-run"),),
-    "meeting-minutes": (("minutes.show", "button-minutes"), ("minutes.send", "button-send-minutes")),
-    "minutes-approval": (("minutes.show", "button-minutes"), ("minutes.approve", "button-approve-minutes")),
-    "minutes-approval-later": (("minutes.show", "button-minutes"),),
+    "meeting-cover": (("away.open", "button-arrange-cover"),),
+    "meeting-begin": (("meeting.run", "button-run"),),
+    "meeting-held": (("meeting.run", "button-held"), ("meeting.stand-down", "button-not-go-ahead")),
+    "meeting-run": (("meeting.run", "button-run"),),
+    "meeting-minutes": (("minutes.show", "title-minutes"), ("minutes.send", "button-send-minutes")),
+    "minutes-approval": (("minutes.show", "title-minutes"), ("minutes.approve", "button-approve-minutes")),
+    "minutes-approval-later": (("minutes.show", "title-minutes"),),
     "minutes-copies": (("minutes.copy", "button-copy-minutes"),),
     "minutes-release": (("minutes.release", "button-release-minutes"),),
     "sub-group": (("group.change", "button-group-change"), ("group.end", "button-group-end")),
@@ -128,7 +128,7 @@ def duty_buttons(one: Duty, words: Words) -> list[Block]:
         case "activate" | "go-on-setting-up" | "go-on-changing":
             return waiting(one.act, one.subject, words)
         case "sign":
-            return [_sign(one, words), _about(one, "signature.decline", "button-decline-signature", words)]
+            return [_sign(one, words), _about(one, "signature.decline", "title-decline", words)]
         case "call-meeting":
             return [button("dates.show", words.say("button-dates"), one.body)]
         case "rule-on-conflict" | "rule-after-close" if one.to_rule is not None:
@@ -139,7 +139,7 @@ def duty_buttons(one: Duty, words: Words) -> list[Block]:
             sure = (words.say("move-on-title"), words.say("move-on-sure", decision=_named(one, words)))
             return [_asked(one, words, "consensus.vote", "button-move-on", sure)]
         case _:
-            read = (("minutes.show", "button-minutes"),) if one.name == TO_CHECK else ()
+            read = (("minutes.show", "title-minutes"),) if one.name == TO_CHECK else ()
             read = (("report.up", "button-report"),) if one.asks else read
             return [final(_about(one, action, key, words), words) for action, key in (*read, *BUTTONS.get(one.act, ()))]
 

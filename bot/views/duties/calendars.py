@@ -41,7 +41,7 @@ ALL = "all"
 def calendar(brief: CalendarBrief, words: Words, *, site: str, first: str = "") -> Message:
     """What comes next, and the address. `site`: where Quorate is reached, if it is; `first`: what was just done."""
     shown = brief.entries[:MAX_ENTRIES]
-    title = words.say("calendar-title") if brief.here is None else own(brief.here.name, 100)
+    title = words.say("home-coming") if brief.here is None else own(brief.here.name, 100)
     lines = [first, *(_line(entry, brief, words) for entry in shown)]
     blocks = [*([rich(paragraph(first))] if first else []), header(title)]
     if shown:

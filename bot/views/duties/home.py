@@ -67,7 +67,7 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
 
 def _render_without_committee(brief: HomeBrief, words: Words) -> list[Block]:
     """Someone who is on no committee can still have tasks, such as answering a request to deputise."""
-    set_up = button("setup.new", words.say("button-home-setup"), ANY)
+    set_up = button("setup.new", words.say("button-setup-new"), ANY)
     settings = button(GO, words.say("go-settings"), "settings")
     if brief.duties:
         return [*_render_to_do(brief, words, several=True), divider(), actions("start", set_up, settings)]
@@ -111,7 +111,9 @@ def _render_show_all(block_id: str, count: int, words: Words) -> Block:
 
 
 def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
-    closes = words.say("home-closes", deadline=words.live_deadline(vote.closes_at, vote.zone)) if vote.closes_at else ""
+    closes = (
+        words.say("details-closes", moment=words.live_deadline(vote.closes_at, vote.zone)) if vote.closes_at else ""
+    )
     voted, total = count_turnout(vote)
     has_voted = vote.reader is not None and vote.reader.my_ballot is not None and not vote.consenting
     key = "home-responded" if vote.consenting else "home-voted-with-you" if has_voted else "home-voted"
@@ -123,7 +125,7 @@ def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
 
 def _render_meeting(entry: HomeMeeting, words: Words) -> Block:
     when, committee = _format_start(entry, words), own(entry.role.body.name, MAX_COMMITTEE_LENGTH)
-    detail, key = words.say("home-meeting", committee=committee), "button-home-agenda"
+    detail, key = words.say("home-meeting", committee=committee), "button-agenda"
     if entry.role.is_secretary:
         apologies = words.say("home-apologies", count=entry.apologies) if entry.apologies else ""
         to_ratify = words.say("home-to-ratify", count=entry.to_ratify) if entry.to_ratify else ""
@@ -134,11 +136,11 @@ def _render_meeting(entry: HomeMeeting, words: Words) -> Block:
 def _render_meeting_now(entry: HomeMeeting, words: Words) -> Block:
     name = words.say("home-meeting", committee=own(entry.role.body.name, MAX_COMMITTEE_LENGTH))
     if entry.can_run:
-        action, key = "meeting.run", "button-task-run"
+        action, key = "meeting.run", "button-run"
     elif entry.has_started and not entry.is_present:
-        action, key = "meeting.here", "button-home-here"
+        action, key = "meeting.here", "button-here"
     else:
-        action, key = "agenda.show", "button-home-agenda"
+        action, key = "agenda.show", "button-agenda"
     detail = join_facts(_format_start(entry, words), words.say("home-present") if entry.is_present else "")
     return render_row([name, detail], _render_button(action, key, entry.meeting.id, name, words))
 
@@ -160,9 +162,9 @@ def render_footer(brief: HomeBrief, words: Words, visit: str = "") -> list[Block
     if any(role.is_officer or (brief.opens_in and role.seats) for role in members):
         tools.append(button("decision.new", words.say("button-new-decision"), ANY))
     elif is_secretary:
-        tools.append(button("meeting.call", words.say("button-home-call"), ANY))
+        tools.append(button("meeting.call", words.say("title-call"), ANY))
     if is_secretary and not members:
-        tools.append(button(GO, words.say("button-home-download"), "file"))
+        tools.append(button(GO, words.say("button-file"), "file"))
     if any(role.is_officer for role in brief.roles):
         tools.append(button("home.admin", words.say("button-home-admin"), ANY))
     personal = []
@@ -185,9 +187,14 @@ def render_roles(roles: Sequence[HomeRole], names: Mapping[str, str], words: Wor
             facts.append(words.say("colon", label=committee, said=", ".join(titles)))
         for cover in role.deputises:
             until = words.past(cover.ends_at - cover.ends_at.resolution, role.terms.time_zone) if cover.ends_at else ""
-            who = own(names.get(cover.member, ""), MAX_NAME_LENGTH) or words.say("home-a-member")
+            who = own(names.get(cover.member, ""), MAX_NAME_LENGTH) or words.say("actor-member")
             facts.append(
-                words.say("home-deputy-until" if until else "home-deputy", who=who, day=until, **body_words(role.terms))
+                words.say(
+                    "home-deputy-until" if until else "acting-held-alternate",
+                    who=who,
+                    day=until,
+                    **body_words(role.terms),
+                )
             )
     facts += [words.say("home-secretary", committees=", ".join(secretary_of))] if secretary_of else []
     return [context(join_facts(*facts))] if facts else []
@@ -197,7 +204,7 @@ def _list_titles(role: HomeRole, words: Words, *, is_brief: bool) -> list[str]:
     """With `is_brief`, as for someone on several committees, a member's role is just Chair or member."""
     titles = [role.terms.seat(seat).title for seat in role.seats if seat in role.terms.seat_by_id]
     if role.terms.chair in role.seats:
-        titles = [words.say("home-chair", **body_words(role.terms))]
+        titles = [words.say("members-chair", **body_words(role.terms))]
     elif titles and is_brief:
         titles = [words.say("home-member")]
     titles += [attendee.title for attendee in role.terms.attendees if attendee.id == role.attends_as]

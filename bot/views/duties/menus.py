@@ -29,7 +29,7 @@ def render_admin(words: Words, *, is_officer: bool) -> Block:
     blocks = [_render_admin_row(row, pages, words) for row, pages in _ADMIN.items()]
     if not is_officer:
         blocks = [section(words.say("home-admin-officers-only"))]
-    blocks.append(actions("start", button("setup.new", words.say("button-home-setup"), ANY)))
+    blocks.append(actions("start", button("setup.new", words.say("button-setup-new"), ANY)))
     return modal("page.admin", words.say("button-home-admin"), blocks, close=words.say("close-page"))
 
 

@@ -90,7 +90,7 @@ def _name_recorded(data: Data, due_on: date, words: Words) -> tuple[str, str]:
     held_on, count = text_of(data, "held_on"), data.get("count", 1)
     day = date.fromisoformat(held_on) if held_on else None
     task, subject = name_task(text_of(data, "name"), text_of(data, "title"), day, read_vocabulary(data), words)
-    due = "" if due_on == date.max else words.say("task-was-due", day=words.past(due_on))
+    due = "" if due_on == date.max else words.say("task-due", deadline=words.past(due_on))
     return task, join_facts(subject, due if count == 1 else words.say("duty-said-count", count=count))
 
 

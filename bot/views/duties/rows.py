@@ -41,7 +41,7 @@ def describe_task(
         was_due = words.past((*line.earlier, duty)[0].on)
         title = words.called(own(duty.title, CALLED)) if subject and duty.title else ""
         detail = (
-            words.say("task-was-due-on", title=title, day=was_due) if title else words.say("task-was-due", day=was_due)
+            words.say("task-was-due-on", title=title, day=was_due) if title else words.say("task-due", deadline=was_due)
         )
         return [lead, join_facts(detail, committee if several else "")]
     if duty.name in VOTES:

@@ -18,7 +18,7 @@ def brought(answer: Brought, calls: str, words: Words) -> tuple[str, list[Block]
     `calls`: the body in which the reader may call a meeting, or "".
     """
     if not answer.held_at:
-        row = [actions("call", button("meeting.call", words.say("button-call"), calls))] if calls else []
+        row = [actions("call", button("meeting.call", words.say("title-call"), calls))] if calls else []
         return words.say("to-meeting-none" if calls else "to-meeting-none-yet"), row
     key = "to-meeting-waits" if answer.waits else "to-meeting-done-before" if answer.before else "to-meeting-done"
     return words.say(key, date=words.due(datetime.fromisoformat(answer.held_at), answer.zone)), []

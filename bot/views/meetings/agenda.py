@@ -39,7 +39,7 @@ _DECLARING = ("item.conflict", "meeting.nothing-to-declare")
 
 def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the agreed agenda with its papers. A member who has not yet replied is asked about interests."""
-    headline = words.say("agenda-complete" if brief.sitting.agenda_agreed_at else "agenda-label")
+    headline = words.say("agenda-complete" if brief.sitting.agenda_agreed_at else "title-agenda")
     lead = render_message(brief, words, headline, papers_lines(brief, words))
     items = [
         agenda_line(item, brief, words) for item in brief.items if item.item.state not in ("proposed", "not-taken")

@@ -36,9 +36,9 @@ def room(brief: MeetingBrief, words: Words) -> list[Block]:
         actions(
             "room",
             *_everybody(brief, words),
-            button("meeting.attendance", words.say("button-attendance"), brief.meeting.id),
+            button("meeting.attendance", words.say("title-attendance"), brief.meeting.id),
             button("meeting.acting", words.say("button-acting", **body_words(brief.terms)), brief.meeting.id),
-            button("meeting.preside", words.say("button-hand-over"), brief.meeting.id),
+            button("meeting.preside", words.say("title-preside"), brief.meeting.id),
             *invite(brief, words),
             button("meeting.run", words.say("button-look-again"), brief.meeting.id),
         ),

@@ -52,7 +52,7 @@ def _lapses_at_close(put: PutBrief) -> bool:
 
 def _log(brief: MeetingBrief, words: Words) -> list[Block]:
     """The log as the record has it, whether it is complete, and what is to be added."""
-    label = words.say("closing-log")
+    label = words.say("document-log")
     more = question("log", "closing-more", words, optional=True)
     confirmed = Field(name="confirmed", label=words.say("closing-confirm"))
     return [

@@ -32,7 +32,7 @@ def dates(brief: DatesBrief, words: Words) -> Message:
         lines.append(words.say("dates-none"))
         blocks += [
             section(lines[-1]),
-            actions("dates", button("meeting.call", words.say("button-call"), brief.body.id)),
+            actions("dates", button("meeting.call", words.say("title-call"), brief.body.id)),
         ]
     return message(lines, blocks, rest=words.say("cut-agenda"))
 

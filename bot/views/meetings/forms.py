@@ -38,7 +38,7 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
         return pages.refusal(brief.refusal, brief.terms, words)
     blocks: list[Block] = []
     if len(brief.bodies) > 1:
-        field = Field(name="body", label=words.say("call-body"), action="call.body")
+        field = Field(name="body", label=words.say("open-body"), action="call.body")
         bodies = [(body.id, own(body.name, 75)) for body in brief.bodies]
         blocks.append(form.chosen(field, bodies, entered=brief.body.id, at_once=True))
     else:
@@ -106,7 +106,7 @@ def add_item(brief: MeetingBrief, words: Words) -> Block:
     fields = [
         form.typed(question("title", "item-title", words), most=TITLE),
         form.typed(question("words", "item-words", words, optional=True), lines=True, most=WORDS),
-        form.typed(question("papers", "item-papers-field", words, optional=True), lines=True, most=PAPERS_LIMIT),
+        form.typed(question("papers", "open-papers", words, optional=True), lines=True, most=PAPERS_LIMIT),
         form.typed(question("confidential", "open-confidential", words, optional=True), most=500),
     ]
     return _form(brief, "agenda.add", "item", "", fields, words)
@@ -123,7 +123,7 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
         form.typed(question("title", "open-title", words), entered=one.item.title, most=TITLE),
         form.typed(question("text", "put-text", words), entered=_proposed(one), lines=True, most=TEXT),
         form.typed(
-            question("papers", "item-papers-field", words, optional=True),
+            question("papers", "open-papers", words, optional=True),
             entered=one.item.papers,
             lines=True,
             most=PAPERS_LIMIT,

@@ -24,9 +24,9 @@ Data = Mapping[str, object]
 KINDS = ("financial", "professional", "personal", "indirect")
 NATURE, TITLE = 500, 100
 RULINGS = (
-    ("item.rule.take-part", "item-rule-take-part"),
-    ("item.rule.speak", "item-rule-speak"),
-    ("item.rule.withdraw", "item-rule-withdraw"),
+    ("item.rule.take-part", "button-take-part"),
+    ("item.rule.speak", "button-speak"),
+    ("item.rule.withdraw", "button-withdraw-member"),
 )
 SEND_ALTERNATE = ("item.rule.send-alternate", "item-rule-send-alternate")
 
@@ -65,7 +65,7 @@ def ruled(_brief: object, data: Data, words: Words) -> Message | None:
 
 def _name_meeting(data: Data, words: Words) -> str:
     held, zone = text_of(data, "held_at"), text_of(data, "zone") or HOME_ZONE
-    return words.say("item-meeting", moment=words.deadline(datetime.fromisoformat(held), zone)) if held else ""
+    return words.say("span-meeting", moment=words.deadline(datetime.fromisoformat(held), zone)) if held else ""
 
 
 def _own_words(data: Data) -> dict[str, object]:

@@ -103,7 +103,7 @@ def item_now(item: AgendaItem, brief: MeetingBrief, words: Words) -> str:
     """What has become of an item, to somebody who was asked about it."""
     if item.state == "accepted":
         return words.say("item-on-agenda")
-    return words.say("item-now", state=state_of_item(item, brief, words))
+    return words.say("item-was", state=state_of_item(item, brief, words))
 
 
 def name_non_members(conflicts: Iterable[Conflict | ItemConflict], brief: MeetingBrief) -> dict[str, str]:

@@ -100,7 +100,7 @@ def sent_until(brief: MeetingBrief, words: Words) -> list[str]:
     """By when members say who comes in their place, or that it is too late; nothing where the terms set no deadline."""
     if brief.named_until is None or brief.sitting.state != "called":
         return []
-    key = "sent-until" if brief.now <= brief.named_until else "sent-too-late"
+    key = "absent-deputy-by" if brief.now <= brief.named_until else "absent-deputy-too-late"
     until = words.deadline(brief.named_until, brief.meeting.zone)
     return [words.say(key, moment=until, **body_words(brief.terms))]
 
@@ -147,13 +147,13 @@ def list_preparations(brief: MeetingBrief, words: Words) -> tuple[str, list[Bloc
     """Return a status line and what the reader can do before the meeting, most important first."""
     meeting, state = brief.meeting.id, brief.sitting.state
     if state in ("closed", "stood-down"):
-        minutes = [button("minutes.show", words.say("button-minutes"), meeting)] if state == "closed" else []
+        minutes = [button("minutes.show", words.say("title-minutes"), meeting)] if state == "closed" else []
         return words.say(f"meeting-state-{state}"), minutes
     status, replies = coming(brief, words)
     declarations = declaring(brief, words) if _is_for_members(brief) else []
     agenda = [button("agenda.show", words.say("button-agenda"), meeting)]
     if brief.reader is None or brief.reader.adds:
-        agenda.insert(0 if _invites_items(brief) else 1, button("agenda.add", words.say("button-add-item"), meeting))
+        agenda.insert(0 if _invites_items(brief) else 1, button("agenda.add", words.say("submit-item"), meeting))
     groups = (replies, declarations, agenda)
     return status, [*(group[0] for group in groups if group), *(rest for group in groups[::-1] for rest in group[1:])]
 
@@ -175,7 +175,7 @@ def coming(brief: MeetingBrief, words: Words) -> tuple[str, list[Block]]:
     reader = brief.reader.person if brief.reader is not None else ""
     match next((presence.state.value for presence in brief.presences if reader and presence.person == reader), ""):
         case "apologies":
-            return words.say("you-said-apologies"), [button("meeting.come", words.say("button-will-come"), meeting)]
+            return words.say("absent-sent"), [button("meeting.come", words.say("button-will-come"), meeting)]
         case "expected":
             return words.say("you-said-expected"), [away]
         case _:
@@ -198,7 +198,7 @@ def declaring(brief: MeetingBrief, words: Words) -> list[Block]:
 
 def nothing_to_declare(brief: MeetingBrief, words: Words) -> Block:
     """One tap for a member who has nothing to declare for this meeting."""
-    return button("meeting.nothing-to-declare", words.say("button-nothing-to-declare"), brief.meeting.id)
+    return button("meeting.nothing-to-declare", words.say("button-nothing"), brief.meeting.id)
 
 
 def panel(brief: MeetingBrief, _data: Data, words: Words) -> Message:
@@ -215,11 +215,11 @@ def panel(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     blocks = [
         header(heading(brief, words)),
         rich(*(paragraph(line) for line in spaced(now))),
-        row or actions("meeting", button("minutes.show", words.say("button-minutes"), brief.meeting.id)),
+        row or actions("meeting", button("minutes.show", words.say("title-minutes"), brief.meeting.id)),
         rich(*(paragraph(line) for line in spaced(there))),
     ]
     if agenda:
-        blocks.append(rich(paragraph(words.say("agenda-label"), bold=True), bullets(agenda, numbered=True)))
+        blocks.append(rich(paragraph(words.say("title-agenda"), bold=True), bullets(agenda, numbered=True)))
     shown = fitted(blocks, BLOCKS_IN_MESSAGE, TEXT_IN_MESSAGE, words.say("cut-agenda"))
     return Message(top_text([heading(brief, words), *now, *there, *agenda]), shown)
 
@@ -244,6 +244,6 @@ def _during(brief: MeetingBrief, words: Words) -> Block:
         *declaring(brief, words),
         button("meeting.leave", words.say("button-leave"), meeting),
         away_button(brief, words),
-        button("agenda.add", words.say("button-add-item"), meeting),
+        button("agenda.add", words.say("submit-item"), meeting),
     ]
     return render_buttons("meeting", buttons)

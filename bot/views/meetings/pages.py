@@ -76,7 +76,7 @@ def run(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     if not brief.quorum.met:
         blocks += room(brief, words)
     for at, put in enumerate(brief.open_votes):
-        label = words.say("button-close-vote")
+        label = words.say("title-close-vote")
         close = button(
             "meeting.close-vote", label, put.decision.id, words.say("button-about", label=label, ref=put.decision.ref)
         )
@@ -112,10 +112,10 @@ def _not_held(brief: MeetingBrief, words: Words) -> list[Block]:
         if brief.missed and not brief.was_reported:
             blocks.append(rich(paragraph(words.say("meeting-missed-how"))))
             if brief.reader is not None and brief.reader.stands_down:
-                row.append(button("meeting.stand-down", words.say("button-stand-down"), brief.meeting.id))
+                row.append(button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id))
         blocks.append(actions("begin", *row))
     else:
-        row = [button("minutes.show", words.say("button-minutes"), brief.meeting.id)]
+        row = [button("minutes.show", words.say("title-minutes"), brief.meeting.id)]
         unsent = brief.sitting.state == "closed" and brief.sitting.minutes == "none"
         if unsent and brief.reader is not None and brief.reader.may_run:
             row += [minutes_button(name, brief.meeting.id, words) for name in ("notes", "send")]
@@ -136,7 +136,7 @@ def _rest(brief: MeetingBrief, words: Words) -> list[Block]:
     shown = [item_line(one, brief, words) for one in brief.items if one.item.state != "proposed"]
     blocks: list[Block] = []
     if shown:
-        blocks.append(rich(paragraph(words.say("agenda-label"), bold=True), bullets(shown, numbered=True)))
+        blocks.append(rich(paragraph(words.say("title-agenda"), bold=True), bullets(shown, numbered=True)))
     blocks += recalled(brief, words)
     left = [one for one in brief.items if one.item.state == "accepted" and one.item.id != brief.sitting.item]
     row: list[Block] = []
@@ -146,11 +146,11 @@ def _rest(brief: MeetingBrief, words: Words) -> list[Block]:
         row.append(
             {"type": "static_select", "action_id": "meeting.take", "placeholder": placeholder, "options": options}
         )
-    row.append(button("agenda.add", words.say("button-add-item"), brief.meeting.id))
+    row.append(button("agenda.add", words.say("submit-item"), brief.meeting.id))
     if brief.current is None:
-        row.append(button("meeting.action", words.say("button-action"), brief.meeting.id))
+        row.append(button("meeting.action", words.say("title-action"), brief.meeting.id))
     row += mark(brief, words)
-    row.append(button("meeting.close", words.say("button-close-meeting"), brief.meeting.id))
+    row.append(button("meeting.close", words.say("title-closing"), brief.meeting.id))
     return [*blocks, actions(f"rest.{brief.sitting.item}", *row)]
 
 
@@ -181,7 +181,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     blocks += recalled(brief, words)
     reader = brief.reader
     adds = reader is None or reader.adds
-    row = [button("agenda.add", words.say("button-add-item"), brief.meeting.id)] if adds else []
+    row = [button("agenda.add", words.say("submit-item"), brief.meeting.id)] if adds else []
     row += [*invite(brief, words), *mark(brief, words)]
     row += papers_buttons(brief, words)
     unset = not brief.agenda_waits and brief.sitting.agenda_agreed_at is None
@@ -190,11 +190,11 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     if brief.around.mine:
         row.append(nothing_to_declare(brief, words))
     if brief.around.may_move:
-        row.append(button("meeting.move", words.say("button-move-meeting"), brief.meeting.id))
+        row.append(button("meeting.move", words.say("submit-move-meeting"), brief.meeting.id))
     if reader is not None and reader.seats and brief.sitting.state == "called":
         row.append(away_button(brief, words))
     if reader is not None and reader.stands_down and brief.sitting.state == "called":
-        row.append(button("meeting.stand-down", words.say("button-stand-down"), brief.meeting.id))
+        row.append(button("meeting.stand-down", words.say("title-stand-down"), brief.meeting.id))
     if reader is not None and reader.may_run and _can_run(brief):
         row.append(button("meeting.run", words.say("button-run"), brief.meeting.id))
     row.append(file_button("agenda", brief.meeting.id, words))
@@ -209,7 +209,7 @@ def meetings(briefs: tuple[MeetingBrief, ...], words: Words, calls: str = "", *,
     `calls` is the body in which the reader may call a meeting, and `asks` the one in which they may request one.
     """
     text = [] if briefs else [words.say("meetings-none")]
-    blocks = [header(words.say("meetings-label")), *map(section, text)]
+    blocks = [header(words.say("title-page-meetings")), *map(section, text)]
     for index, brief in enumerate(briefs[:MAX_MEETINGS]):
         title = heading(brief, words)
         is_ahead = brief.sitting.state == "called" and not brief.missed
@@ -218,9 +218,9 @@ def meetings(briefs: tuple[MeetingBrief, ...], words: Words, calls: str = "", *,
         buttons = each_about(_list_meeting_buttons(brief, words, is_ahead=is_ahead), title, words)
         blocks += [section(strong(title), *facts), render_buttons(f"meeting.{index}", buttons)]
     if calls:
-        blocks.append(actions("call", button("meeting.call", words.say("button-call"), calls)))
+        blocks.append(actions("call", button("meeting.call", words.say("title-call"), calls)))
     elif asks:
-        blocks.append(actions("ask", button("petition.ask", words.say("button-petition-ask"), asks)))
+        blocks.append(actions("ask", button("petition.ask", words.say("title-petition-ask"), asks)))
     return Message(top_text(text), blocks)
 
 
@@ -228,11 +228,11 @@ def _list_meeting_buttons(brief: MeetingBrief, words: Words, *, is_ahead: bool) 
     meeting = brief.meeting.id
     buttons = [button("agenda.show", words.say("button-agenda"), meeting)]
     if brief.sitting.state == "closed":
-        buttons.append(button("minutes.show", words.say("button-minutes"), meeting))
+        buttons.append(button("minutes.show", words.say("title-minutes"), meeting))
     elif brief.reader is not None and brief.reader.may_run and _can_run(brief):
         buttons.append(button("meeting.run", words.say("button-run"), meeting))
     if brief.around.may_move:
-        buttons.append(button("meeting.move", words.say("button-move-meeting"), meeting))
+        buttons.append(button("meeting.move", words.say("submit-move-meeting"), meeting))
     return [*buttons, *(coming(brief, words)[1] if is_ahead else [])]
 
 
@@ -261,7 +261,7 @@ def current_item(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Bloc
         value = f"{brief.body.id}:{due}:{one.in_dispute.decision.id}"
         row.append(button("duty.done", words.say(f"button-{due}"), value))
     elif one.needs_hand_over:
-        row.append(button("meeting.preside", words.say("button-hand-over"), brief.meeting.id))
+        row.append(button("meeting.preside", words.say("title-preside"), brief.meeting.id))
     elif kind == "matter" and one.item.state == "accepted" and one.unnamed is None and not has_handed_over:
         row.append(button("meeting.put", words.say("button-put"), one.item.id))
     if kind == "noting" and one.about is not None:
@@ -279,9 +279,9 @@ def current_item(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Bloc
         row.append(button("meeting.nobody-declares", words.say(f"button-{nobody}"), brief.meeting.id))
     rules = brief.reader is not None and brief.reader.presides and not brief.terms.conflicts.members_decide
     if kind in ("matter", "ratification") and one.item.state == "accepted" and rules:
-        row.append(button("abstain.ask", words.say("button-ask-to-abstain"), one.item.id))
+        row.append(button("abstain.ask", words.say("title-abstain"), one.item.id))
     row.append(button("meeting.settle", words.say("button-settle"), one.item.id))
-    row.append(button("meeting.action", words.say("button-action"), brief.meeting.id))
+    row.append(button("meeting.action", words.say("title-action"), brief.meeting.id))
     about = bullets(details(one, brief, words))
     said = (
         _unnamed(one, brief.terms, words),
@@ -306,7 +306,7 @@ def _has_handed_over(item: ItemBrief, brief: MeetingBrief) -> bool:
 
 def _minutes(one: ItemBrief, meeting: str, words: Words) -> list[Block]:
     """To read the last minutes, and to approve them once the members have them."""
-    read = button("minutes.show", words.say("button-minutes"), meeting)
+    read = button("minutes.show", words.say("title-minutes"), meeting)
     then = "approve" if one.minutes_sent else "send"
     return [read, minutes_button(then, meeting, words, open_ones=one.open_corrections)]
 
@@ -323,7 +323,7 @@ def waiting(brief: MeetingBrief, words: Words) -> list[Block]:
     reader = brief.reader
     if reader is None or not (reader.sets_agenda or (not seats and reader.may_run)):
         return blocks
-    agree = button("agenda.agree", words.say("button-agree-late"), brief.meeting.id)
+    agree = button("agenda.agree", words.say("button-next-agenda"), brief.meeting.id)
     leave_out = [button("agenda.leave-out", words.say("button-leave-out"), one.item.id) for one in late[:1]]
     return [*blocks, actions("late", agree, *(leave_out if len(late) == 1 else []))]
 

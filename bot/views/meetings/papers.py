@@ -43,7 +43,7 @@ def papers_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
     """To add a paper, and to say that they are out."""
     papers, row = brief.around.papers, []
     if papers.mine:
-        row.append(button("agenda.paper", words.say("button-add-paper"), brief.meeting.id))
+        row.append(button("agenda.paper", words.say("submit-paper"), brief.meeting.id))
     if papers.sends:
         label = words.say("button-papers-out")
         made = button("agenda.papers-out", label, brief.meeting.id)

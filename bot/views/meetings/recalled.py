@@ -27,7 +27,7 @@ def recalled(brief: MeetingBrief, words: Words) -> list[Block]:
     lines = [mark_line(one, brief.meeting.zone, words, whom=who(brief, one.person)) for one in marks[:EACH]]
     return [
         rich(paragraph(words.say("recalled-label"), bold=True), bullets(lines)),
-        actions("recalled", button("matters.show", words.say("button-matters"), brief.body.id)),
+        actions("recalled", button("matters.show", words.say("title-matters"), brief.body.id)),
     ]
 
 

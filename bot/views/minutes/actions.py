@@ -64,7 +64,7 @@ def action_list(lines: tuple[ActionLine, ...], words: Words) -> Message:
     """The answer to /quorate actions: what is to be done, the late ones first."""
     if not lines:
         return note([words.say("actions-none")])
-    blocks: list[Block] = [header(words.say("actions-label"))]
+    blocks: list[Block] = [header(words.say("paper-actions"))]
     said: list[str] = []
     for at, line in enumerate(lines[:MAX_ACTIONS]):
         told = point(line.action, words)

@@ -99,5 +99,5 @@ def _plainly(one: Recipient, about: NamedMeeting) -> str:
 
 def released(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Tell the channel that all members can read the approved minutes."""
-    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     return render_message(brief, words, words.say("headline-minutes-released"), (), [show])

@@ -35,7 +35,7 @@ def correction(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         return None
     answer = answer_to(brief, request.id)
     lines = [words.say("correction-said", who=person(request.person)), became(answer, words) if answer else ""]
-    buttons = [button("minutes.show", words.say("button-minutes"), brief.meeting.id)]
+    buttons = [button("minutes.show", words.say("title-minutes"), brief.meeting.id)]
     if answer is None and brief.sitting.minutes != "approved" and (brief.reader is None or brief.reader.may_run):
         value = f"{brief.meeting.id} {request.id}"
         buttons.insert(0, primary(button("correction.answer", words.say("button-answer-correction"), value)))
@@ -54,7 +54,7 @@ def answered(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
         words.say("correction-yours", words=own(request.words, 300)),
         words.say("correction-answered", who=person(answer.person)),
     ]
-    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     return render_message(brief, words, headline, lines, [show], quoted=own_lines(answer.words, NOTE))
 
 
@@ -64,7 +64,7 @@ def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     if found is None or brief.sitting.minutes != "draft":
         return None
     number, changed = found
-    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     buttons = [show, file_button("minutes", brief.meeting.id, words)]
     return render_message(brief, words, words.say("draft-again", number=number), [changed], buttons)
 

@@ -59,7 +59,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
             row.append(minutes_button("send", brief.meeting.id, words))
             blocks += [context(one) for one in untranslated(brief, words)]
         if reader.belongs:
-            row.append(button("minutes.correct", words.say("button-correct"), brief.meeting.id))
+            row.append(button("minutes.correct", words.say("title-correct"), brief.meeting.id))
     if closed:
         row.append(file_button("minutes", brief.meeting.id, words))
     if reader is not None and reader.may_run and state == "approved" and brief.sitting.released_at is None:
@@ -90,7 +90,7 @@ def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     meeting, state = brief.meeting.id, brief.sitting.minutes.value
     if brief.reader is not None and not brief.reader.may_run:
         return render_message(brief, words, words.say("title-minutes"), [words.say("minutes-others")])
-    lines, buttons = [], [button("minutes.show", words.say("button-minutes"), meeting)]
+    lines, buttons = [], [button("minutes.show", words.say("title-minutes"), meeting)]
     if state == "none":
         lines += untranslated(brief, words)
         buttons += [minutes_button("notes", meeting, words), primary(minutes_button("send", meeting, words))]
@@ -109,8 +109,8 @@ def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:
     if brief.sitting.minutes == "approved":
         return approved(brief, data, words)
     buttons = [
-        primary(button("minutes.show", words.say("button-minutes"), brief.meeting.id)),
-        button("minutes.correct", words.say("button-correct"), brief.meeting.id),
+        primary(button("minutes.show", words.say("title-minutes"), brief.meeting.id)),
+        button("minutes.correct", words.say("title-correct"), brief.meeting.id),
         file_button("minutes", brief.meeting.id, words),
     ]
     return render_message(brief, words, words.say("headline-check-minutes"), [words.say("minutes-please")], buttons)
@@ -118,7 +118,7 @@ def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:
 
 def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Announce that the minutes are approved."""
-    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     buttons = [show, file_button("minutes", brief.meeting.id, words)]
     return render_message(brief, words, words.say("headline-minutes-approved"), (), buttons)
 
@@ -126,7 +126,7 @@ def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 def over(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Give the channel a summary of the meeting, with the note of decisions to download."""
     headline, summary = words.say("headline-summary"), in_short(brief, words)
-    show = button("minutes.show", words.say("button-minutes"), brief.meeting.id)
+    show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     row = actions("minutes", file_button("note", brief.meeting.id, words), show)
     text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary)]
     return Message(top_text(text), [*render_message(brief, words, headline).blocks, block_of(summary), row])

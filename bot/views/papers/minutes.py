@@ -404,7 +404,7 @@ def _about_money(brief: MeetingBrief, words: Words) -> Iterator[tuple[Decision, 
 def _taken_before(one: ItemBrief, words: Words) -> str:
     """What the log says of a decision from before the meeting; nothing where the meeting has not dealt with it."""
     if one.item.kind == "noting":
-        return words.say("paper-money-alone") if one.item.state in ("accepted", "done") else ""
+        return words.say("how-alone") if one.item.state in ("accepted", "done") else ""
     if one.answer is None:
         return ""
     return words.say("paper-ratified" if one.answer.ratified else "paper-not-ratified")

@@ -38,7 +38,7 @@ def notice(found: NoticeBrief, words: Words) -> Paper:
     """In the order in which people ask: what, whether it holds, why, who voted how, and what comes next."""
     brief = found.decision
     words = words.naming(brief.held)
-    body, title = own(brief.body.name, NAME), words.say("decision-notice-title")
+    body, title = own(brief.body.name, NAME), words.say("document-notice")
     parts: list[Part] = [Para(runs=also_here(words), look="lead"), *_first(brief, words), *_facts(brief, words)]
     if brief.text.strip():
         parts += _section("decision", [Para(runs=typed(brief.text, words), look="note")], words)

@@ -257,11 +257,11 @@ def _for_what(one: ActingLine, words: Words) -> str:
     if one.ref:
         return one.ref
     if one.meeting is not None:
-        return words.say("acts-at-meeting", day=words.plain_day(one.meeting))
+        return words.say("ruling-at-meeting", day=words.plain_day(one.meeting))
     if one.last is not None:
         first = words.plain_day(one.first) if one.first is not None else ""
         last = words.plain_day(one.last)
-        return words.say("acts-between", first=first, last=last) if first else words.say("acts-until", last=last)
+        return words.say("book-days", first=first, last=last) if first else words.say("acts-until", last=last)
     return words.say("acts-always")
 
 

@@ -73,7 +73,7 @@ def _own(said: str | None, name: str, words: Words) -> Para:
 
 def _decided(found: ReportBrief, words: Words) -> list[Part]:
     if not found.decided:
-        return [Para(runs=runs(words.say("report-paper-no-decisions"), words))]
+        return [Para(runs=runs(words.say("paper-short-none"), words))]
     heads = tuple(words.say(f"column-{name}") for name in ("reference", "decision", "amount", "result"))
     rows = tuple(_line(one, words) for one in found.decided)
     about = words.say("report-paper-decided.about")

@@ -45,7 +45,7 @@ def asked(_brief: object, data: Data, words: Words) -> Message | None:
     if data.get("over") is True:
         return compose(words.say("abstain-over-noted" if is_chair else "abstain-over", **facts), title)
     if not is_chair:
-        return compose(words.say("abstain-asked", **facts), title, reason, words.say("abstain-effect"))
+        return compose(words.say("abstain-asked", **facts), title, reason, words.say("ruled-speak"))
     action = "item.rule.take-part" if data.get("on_item") is True else "conflict.rule.take-part"
     withdraw = button(action, words.say("button-abstain-no-more"), conflict)
     return compose(words.say("abstain-noted", **facts), title, reason, actions("abstain", withdraw))

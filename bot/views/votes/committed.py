@@ -28,7 +28,7 @@ def render_request(brief: DecisionBrief, _data: Mapping[str, object], words: Wor
     if not brief.withheld and (status is None or not status.refused):
         return compose_about(brief, words, words.say("committed-not-needed"))
     is_known = status is not None and status.committed is not None
-    label = words.say("button-change-committed" if is_known else "button-record-committed")
+    label = words.say("button-change-committed" if is_known else "submit-committed")
     row = actions("committed", buttons.about(brief, "money.committed", label, words))
     if is_known:
         return compose_about(brief, words, describe_status(status, words), row)

@@ -207,7 +207,7 @@ def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:
     if answer is None:
         return []
     present = [holder_of(brief.terms, seat, words) for seat in answer.vote.counted] if answer.vote else []
-    recorded = words.say("decided-recorded-by", who=by_names(brief, [answer.recorded_by], words))
+    recorded = words.say("chair-handed-by", who=by_names(brief, [answer.recorded_by], words))
     note = words.say("quoted", text=own(answer.note, MAX_WORDS))
     return [
         ratified_how(answer, brief.terms, words),
@@ -227,7 +227,7 @@ def render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
     text = own_lines(brief.text, MAX_TEXT)
     proposer = words.say("card-proposed", who=by_names(brief, [brief.opened_by], words))
     return [
-        section(strong(words.say("whole-text"))),
+        section(strong(words.say("details-proposal"))),
         *(rich(quote(text[start : start + PIECE])) for start in range(0, len(text), PIECE)),
         rich(*map(paragraph, spaced([kind(brief, words), proposer, *list_background(brief, words)]))),
     ]

@@ -63,7 +63,7 @@ def ratify(
     intro = [words.say(f"ratify-intro-{key}", decision=in_short(brief, words))]
     questions = [] if asked is None else _meeting(brief, words, asked, ratified=ratified)
     if asked is not None and asked.noted:
-        intro.append(words.say("ratify-noted", **heads(asked.vote, asked.terms)))
+        intro.append(words.say("refused-vote", **heads(asked.vote, asked.terms)))
     if asked is not None and asked.vote.recused:
         seats = words.listing(holder_of(asked.terms, seat, words) for seat in asked.vote.recused)
         intro.append(words.say("ratify-recused", seats=seats))
@@ -117,7 +117,7 @@ def _ask_free_proxies(asked: MeetingAsked, words: Words) -> list[Block]:
 def withdraw(brief: DecisionBrief, words: Words) -> Block:
     """Why the decision is withdrawn; the channel will read it."""
     intro = words.say("withdraw-intro", decision=in_short(brief, words))
-    fields = [form.typed(question("reason", "withdraw-reason", words), lines=True, most=REASON)]
+    fields = [form.typed(question("reason", "stand-down-reason", words), lines=True, most=REASON)]
     return about_decision(brief, words, ("decision.withdraw", "withdraw"), intro, fields)
 
 

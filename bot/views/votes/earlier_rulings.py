@@ -49,7 +49,7 @@ def render_notice(_brief: object, data: Data, words: Words) -> Message | None:
 
 
 def change_button(conflict: str, words: Words) -> Block:
-    return actions("change-ruling", button("ruling.change", words.say("button-change-ruling"), conflict))
+    return actions("change-ruling", button("ruling.change", words.say("title-change-ruling"), conflict))
 
 
 def render_form(current: RulingToChange | None, words: Words) -> Block:

@@ -46,6 +46,6 @@ def too_late(finding: Finding, about: DecisionBrief | None, words: Words) -> Blo
     """Explain why a decision cannot be corrected, and offer to withdraw it if votes are the only obstacle."""
     page = pages.refusal(finding, about.terms if about else None, words)
     if about is not None and finding.code == "answers-are-in":
-        row = buttons.about(about, "decision.withdraw", words.say("button-withdraw-decision"), words)
+        row = buttons.about(about, "decision.withdraw", words.say("title-withdraw"), words)
         page["blocks"].append(actions("acts", row))
     return page

@@ -37,15 +37,15 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     if has_begun and brief.consenting and presides:
         main.append(move_on(brief, words))  # It stays a button, because a menu option cannot ask for confirmation.
     if reader.is_chair or reader.person.id == brief.opened_by:
-        main.append(_about(brief, "decision.withdraw", "button-withdraw-decision", words))
+        main.append(_about(brief, "decision.withdraw", "title-withdraw", words))
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:
-        options.append(_about(brief, "vote.record", "button-record-vote", words))
+        options.append(_about(brief, "vote.record", "title-record", words))
     if reader.corrects:
         amends = brief.terms.channels[brief.channel].amended is not None
-        options.append(_about(brief, "decision.correct", "button-amend" if amends else "button-correct-mistake", words))
+        options.append(_about(brief, "decision.correct", "title-amend" if amends else "title-mistake", words))
     if presides and not brief.consenting and not brief.terms.conflicts.members_decide:
-        options.append(_about(brief, "abstain.ask", "button-ask-to-abstain", words))
+        options.append(_about(brief, "abstain.ask", "title-abstain", words))
     options += _disclosing(brief, reader, words)
     if reader.seats or reader.acting_for:
         options += [buttons.declare(brief, words), *([] if brief.needs_no_vote else [buttons.away(brief, words)])]
@@ -67,7 +67,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
         found += [casting(brief, choice, words) for choice in CASTING_ANSWERS]
     is_confirmed = any(step.kind == "confirmed" for step in brief.steps)
     if brief.presiding == reader.person.id and awaits_confirmation(brief) and not is_confirmed:
-        found.append(_about(brief, "result.confirm", "button-confirm-result", words))
+        found.append(_about(brief, "result.confirm", "title-confirm-result", words))
     if brief.outcome is not None and brief.outcome.result is Result.CARRIED and brief.channel == "meeting":
         seats = {*reader.seats, *reader.acting_for}
         found += [_about(brief, action, key, words) for action, key in may_need_approval(brief, seats)]
@@ -138,7 +138,7 @@ def which(why: Finding, verb: str, several: tuple[Decision, ...], words: Words) 
     """
     said = words.say("pair", first=words.finding(why, None), second=words.bare(why, None, "next"))
     if not several:
-        return note([said], actions("register", button("home.decisions", words.say("button-home-decisions"), "all")))
+        return note([said], actions("register", button("home.decisions", words.say("title-page-decisions"), "all")))
     rows = [actions(f"which.{one.id}", _chosen(why, verb, one, words)) for one in several[:MAX_DECISIONS]]
     return note([said], *rows)
 

@@ -17,7 +17,7 @@ MAX_VOTES = 20
 
 def my_votes(votes: Sequence[MyVote], words: Words) -> Message:
     """List the reader's votes, latest first. The notification reveals none of them."""
-    title = words.say("votes-title")
+    title = words.say("title-page-votes")
     rows = [_render_vote(vote, words) for vote in votes[:MAX_VOTES]] or [section(words.say("votes-empty"))]
     more = words.say("votes-more")
     return message([title], [header(title), *rows], rest=more, footer=more if len(votes) > MAX_VOTES else "")
@@ -30,7 +30,7 @@ def _render_vote(vote: MyVote, words: Words) -> Block:
     elif vote.acting:
         choice = words.say("votes-as-deputy", choice=choice, seat=vote.seat_title)
     ended = f"votes-ended-{vote.ended}"
-    receipt = words.say("details-receipt", ballot=vote.ballot)
+    receipt = words.say("proxy-vote-receipt", receipt=vote.ballot)
     return section(
         strong(words.called(own(vote.title, 150))),
         join_facts(choice, words.past(vote.cast_at, vote.zone), receipt, vote.ref),

@@ -113,7 +113,7 @@ def _people(data: Data, words: Words) -> str:
     found = data.get("people")
     names = [person(str(one), words.say("somebody")) for one in found] if isinstance(found, list | tuple) else []
     more = _number(data, "more")
-    return words.listing([*names, *([words.say("duty-people-more", count=more)] if more else [])])
+    return words.listing([*names, *([words.say("task-people-more", count=more)] if more else [])])
 
 
 def _number(data: Data, name: str) -> int:

@@ -76,7 +76,7 @@ def _describe_result(data: Data, words: Words) -> list[str]:
     heading = words.say("practice-real", result=words.heading(outcome))
     if not any(data["votes"]):
         return [heading]
-    votes = words.say("practice-votes", **dict(zip(CHOICES, data["votes"], strict=True)))
+    votes = words.say("figures-votes", **dict(zip(CHOICES, data["votes"], strict=True)))
     needed, _ = data["needed"]
     is_informative = (needed or 0) > 1  # "1 needed" says nothing that the figures do not.
-    return [heading, words.say("practice-needed", votes=votes, needed=needed) if is_informative else votes]
+    return [heading, words.say("figures-needed", figures=votes, needed=needed) if is_informative else votes]

@@ -38,7 +38,7 @@ def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
     lead = words.say("counted-by", who=by_name(brief, text_of(data, "by")), date=words.past(held_at, brief.zone))
     denial = next((denial for denial in _denials(brief) if (denial.meeting, denial.person) == (meeting, reader)), None)
     is_decisive = how == "proxied" and brief.outcome is not None and "member" in brief.outcome.waiting_for
-    label = words.say("button-not-so-again" if denial else "button-were-you-there" if is_decisive else "button-not-so")
+    label = words.say("button-confirm-again" if denial else "button-were-you-there" if is_decisive else "title-object")
     advice = {"proxied": "counted-how-proxied" if is_decisive else "counted-how-settled", "gone": "counted-how-gone"}
     return compose_about(
         brief,

@@ -47,7 +47,7 @@ def ratification_prompt(brief: DecisionBrief, data: Data, words: Words) -> Messa
         lead = words.say("ratification-starting", body=own(brief.body.name, MAX_NAME))
         run = primary(button("meeting.run", words.say("button-run"), meeting))
         return _render_prompt(brief, words, lead, words.say("ratification-due", count=count), run)
-    record = primary(buttons.about(brief, "ratification.record", words.say("button-record-outcome"), words))
+    record = primary(buttons.about(brief, "ratification.record", words.say("title-record-outcome"), words))
     if (answered := brief.answered) is not None and answered.meeting.id == meeting:
         why = words.say("ratification-short", why=words.finding(answered.finding, brief.terms, marked=True))
         return _render_prompt(brief, words, words.say("ratification-asked-outcome", date=day), why, record)

@@ -72,7 +72,7 @@ def render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool = Fals
 
 def _list_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
     if not running(brief):
-        return [words.say("withdrawn" if brief.state == "withdrawn" else "request-closed")]
+        return [words.say("withdrawn" if brief.state == "withdrawn" else "cover-closed")]
     if brief.needs_no_vote:
         return [words.say("receipt-no-vote")]
     if not brief.terms.ballots.may_change:

@@ -51,7 +51,7 @@ def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing
     )
     ended = since_cast(brief, vote.ballot, words) if vote.ballot not in brief.taken_down else ""
     can_change = running(brief) and not ended
-    incorrect = buttons.about(brief, "vote.object", words.say("button-object"), words)
+    incorrect = buttons.about(brief, "vote.object", words.say("title-object"), words)
     blocks = [rich(quote(own(vote.evidence, MAX_EVIDENCE_LENGTH)))] if vote.evidence else []
     if can_change and changing:
         blocks.append(buttons.voting(brief, words))

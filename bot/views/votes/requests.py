@@ -91,7 +91,7 @@ def spent(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     if brief.corrected_as:
         return render_notice(brief, words, [words.say("request-corrected", ref=brief.corrected_as)])
     if not running(brief):
-        key = "withdrawn" if brief.state == "withdrawn" else "request-closed"
+        key = "withdrawn" if brief.state == "withdrawn" else "cover-closed"
         return render_notice(brief, words, [words.say(key)], buttons.explain(brief, words))
     if reader is not None and reader.my_ballot is not None:
         return _render_settled(brief, words, "request-voted")

@@ -34,7 +34,7 @@ def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message |
     is_asked = conflict.ruling is None and (running(brief) or conflict.asked is not None)
     lead: str | Heading = Heading(words.say("ruling-needed")) if is_asked else _describe_answer(brief, conflict, words)
     parts = _ask(brief, conflict, words) if is_asked else _follow_up(brief, conflict, words)
-    closes = words.say("ruling-closes", moment=until(brief, words)) if running(brief) and brief.closes_at else ""
+    closes = words.say("cover-closes", moment=until(brief, words)) if running(brief) and brief.closes_at else ""
     declared = words.say("ruling-declared", who=member, kind=kind)
     shown = compose_about(
         brief, words, lead, Quote(own_lines(conflict.nature, NATURE)), *parts, facts=[declared], footer=[closes]
@@ -128,5 +128,5 @@ def _follow_up(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> l
         warning,
         words.say("ruling-few-left") if warning else "",
         no_way(brief, words) if ruling.recuses else "",
-        actions("ruling", select_menu(words.say("button-change-ruling"), *others.values())),
+        actions("ruling", select_menu(words.say("title-change-ruling"), *others.values())),
     ]

@@ -43,7 +43,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         return _render_answer(brief, signature, words)
     if not is_awaited or (brief.reader is not None and not brief.reader.is_signatory):
         return compose_about(brief, words, words.say("signature-not-now"), facts=facts)
-    decline = words.say("button-veto" if is_veto(brief) else "button-decline-signature")
+    decline = words.say("submit-veto" if is_veto(brief) else "title-decline")
     money = "yes" if involves_spending(brief) else "no"
     return compose_about(
         brief,

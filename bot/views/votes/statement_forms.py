@@ -64,7 +64,7 @@ def position(brief: DecisionBrief, words: Words) -> Block:
         form.typed(question("words", "position-words", words, optional=True), lines=True, most=LONG),
     ]
     if len(choices) > 1:
-        fields.insert(0, form.chosen(Field(name="organisation", label=words.say("position-organisation")), choices))
+        fields.insert(0, form.chosen(Field(name="organisation", label=words.say("column-organisation")), choices))
     return _render_form(brief, words, ("position.state", "position"), words.say("position-intro", **facts), fields)
 
 
@@ -114,7 +114,7 @@ def record(brief: DecisionBrief, words: Words) -> Block:
     if not seats:
         return pages.page(words, "nobody-to-record", [words.say("record-nobody")])
     fields = [
-        form.chosen(Field(name="seat", label=words.say("record-seat")), seats),
+        form.chosen(Field(name="seat", label=words.say("column-member")), seats),
         form.picked(
             Field(name="choice", label=words.say("record-choice")),
             [(choice, words.say(f"choice-{choice}"), "") for choice in CHOICES],

@@ -128,7 +128,7 @@ def _money(
     if step is not brief.money.word:
         return compose_about(brief, words, lead, Quote(step.words), words.say("money-told-over"))
     parts: list[Part] = [Quote(step.words), *_what_changed(brief, data, words)]
-    public = compose_about(brief, words, lead, *parts, words.say("money-told-votes"), *rows)
+    public = compose_about(brief, words, lead, *parts, words.say("mandate-votes-count"), *rows)
     # The reader's own vote stays out of the notification.
     return Message(public.text, compose_about(brief, words, lead, *parts, *mine, *rows).blocks) if mine else public
 
@@ -245,7 +245,7 @@ def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Mes
     facts = [get_headline(brief, brief.outcome, words).text, describe_figures(brief, brief.outcome, words)]
     if any(step.kind == "confirmed" for step in brief.steps):
         return compose_about(brief, words, words.say("confirmation-settled"), facts=facts)
-    confirm = primary(buttons.about(brief, "result.confirm", words.say("button-confirm-result"), words))
+    confirm = primary(buttons.about(brief, "result.confirm", words.say("title-confirm-result"), words))
     parts = (
         disputed(brief, words),
         words.say("confirmation-how"),

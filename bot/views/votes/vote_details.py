@@ -47,7 +47,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         "details-quorum": _describe_quorum(brief, words),
         "details-votes": list_public_votes(brief, words),
         "details-yet-to-respond" if brief.consenting else "details-yet-to-vote": _list_waiting(brief, words),
-        "details-interests": _list_interests(brief, words),
+        "result-declared": _list_interests(brief, words),
         "details-cover": _list_cover(brief, words),
         "details-if-carried": _describe_next_steps(brief, words),
         "details-voting": _list_unusual_rules(brief, words),
@@ -62,7 +62,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         *(block for label, text in rows(brief, words) for block in _render_long(label, text.split("\n"))),
         *_render_long(words.say("details-background"), list_background(brief, words)),
         *_render_proposal(brief, words),
-        context(join_facts(words.say("details-receipt", ballot=ballot[1]) if ballot else "", brief.ref)),
+        context(join_facts(words.say("proxy-vote-receipt", receipt=ballot[1]) if ballot else "", brief.ref)),
     ]
     return modal(CALLBACK_ID, title, blocks, close=close, about=brief.id)
 
@@ -105,7 +105,7 @@ def _describe_quorum(brief: DecisionBrief, words: Words) -> list[str]:
         count = words.say("details-quorum-count", count=outlook.present, stage=stage)
         deciding = [finding for finding in findings if finding.facts.get("needed") == outlook.quorum]
         facts = {
-            "count": words.say("details-quorum-including", count=count, who=names) if offices else count,
+            "count": words.say("rule-including", rule=count, who=names) if offices else count,
             "needed": outlook.quorum,
             "cited": words.cited(next((finding.clause for finding in reversed(deciding)), "")),
         }

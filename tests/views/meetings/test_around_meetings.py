@@ -192,7 +192,7 @@ def test_who_took_apologies_back_is_expected_and_who_has_not_can_after_a_move():
     )
     moved = AT_MEETINGS["meeting-moved"](away, DATA, SAY)
     assert [one["action_id"] for one in buttons(moved.blocks)][:3] == ["meeting.come", "item.conflict", "agenda.add"]
-    assert "You’ve sent your apologies." in read(moved.blocks)
+    assert "You’ve sent apologies." in read(moved.blocks)
 
 
 def test_where_nobody_is_named_for_the_chair_the_chair_and_the_others_read_it():
