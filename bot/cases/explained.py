@@ -99,7 +99,7 @@ def _lines(picked: Picked, verdict: Verdict, said: Words) -> Iterator[str]:
         yield from _grounds(terms, outcome.findings, said)
     else:
         facts, findings = findings_of(terms, case, said)
-        yield from _part("case-found", (line for line, _ in findings), said)
+        yield from _part("result-why", (line for line, _ in findings), said)
         yield from _part("case-facts", facts, said)
         yield from _grounds(terms, [finding for _, finding in findings], said)
     yield _verdict(verdict, said)

@@ -160,5 +160,5 @@ def to_rule_on(wait: Waits, asked: ToRule, words: Words) -> str:
     key = "wait-rule-after-close" if asked.final else "wait-rule-on-conflict"
     sentences = [words.say(key, ref=stress(wait.ref), title=own(wait.title, MAX_TITLE_LENGTH), who=who)]
     if wait.closes_at is not None:
-        sentences.append(words.say("wait-until", moment=words.moment(wait.closes_at, HOME_ZONE)))
+        sentences.append(words.say("interest-until", date=words.moment(wait.closes_at, HOME_ZONE)))
     return " ".join([*sentences, words.say("quoted", text=own(asked.conflict.nature, MAX_NATURE_LENGTH))])

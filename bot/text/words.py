@@ -178,7 +178,8 @@ class Words(Tongue):
             return self.say("result-tied-ended", why=why)
         if not waits:
             return self.say(_ended(outcome))
-        return self.say(f"result-{outcome.result}-waiting", waits=self.listing(waits))
+        key = f"result-{outcome.result}"
+        return self.say(f"{key}-waiting" if self.has(f"{key}-waiting") else key, waits=self.listing(waits))
 
     def heading(self, outcome: Outcome) -> str:
         """How it ended, in the few words of a heading."""

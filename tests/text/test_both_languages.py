@@ -13,7 +13,6 @@ SAME = {
     "button-agenda",
     "title-agenda",
     "appoint-person",
-    "paper-agenda",
     "paper-items",
     "document-agenda",
     "form-word",

@@ -5,7 +5,6 @@
 case-heading = { $name } (achos { $number })
 case-of = { $body }: { $source }
 case-facts = Ffeithiau
-case-found = Rhesymau
 case-result = Canlyniad: { $result }.
 case-agrees = Dyma’r canlyniad disgwyliedig.
 case-differs = Nid dyma’r canlyniad disgwyliedig: { $told }.

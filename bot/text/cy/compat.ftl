@@ -9,6 +9,5 @@ finding-no-apologies-sent = Nid ydych wedi anfon ymddiheuriadau ar gyfer y cyfar
 meeting-absent = Yn absennol: { $names }.
 wait-rule-after-close = { $ref }, “{ $title }”: datganodd { $who } wrthdaro. Mae’r bleidlais wedi cau, ac mae’r canlyniad yn dibynnu ar eich dyfarniad.
 wait-rule-on-conflict = { $ref }, “{ $title }”: mae { $who } wedi datgan gwrthdaro. Dyfarnwch arno, os gwelwch yn dda. Os na chaiff yr aelod bleidleisio, ni fydd pleidlais a roddwyd eisoes yn cyfrif mwyach.
-wait-until = Tan { MEDDAL($moment) }.
 button-alternate = Anfon { $alternate }
 button-proxy = Rhoi procsi

@@ -83,7 +83,6 @@ item-ruling-asked = { $kind ->
    *[indirect] Mae { $who } wedi datgan buddiant anuniongyrchol:
  }
 item-ruling-effect = Caiff { $who } bleidleisio nes i chi ddyfarnu. Bydd eich dyfarniad hefyd yn berthnasol os daw’r eitem yn ôl.
-item-rule-send-alternate = Caiff { $alternate } bleidleisio
 item-ruling-done-take-part = Rydych wedi dyfarnu y caiff { $who } bleidleisio.
 item-ruling-done-speak = Rydych wedi dyfarnu y caiff { $who } siarad ond nid pleidleisio.
 item-ruling-done-withdraw = Rydych wedi dyfarnu y bydd { $who } yn ymneilltuo.
@@ -133,7 +132,6 @@ button-interest-end = Wedi dod i ben
 interest-change-which = Newid: { $which }
 interest-end-which = Wedi dod i ben: { $which }
 title-interest-change = Newid buddiant
-submit-interest-change = Cadw
 interest-change-intro = Bydd eich datganiad cynharach yn aros ar gofnod.
 interest-changed_on = Dyddiad y newid
 title-interest-end = Buddiant wedi dod i ben

@@ -165,7 +165,6 @@ confidential-ended = Nid yw’r eitem yn gyfrinachol. Gall pawb sy’n gweld yr 
 
 ## Papers
 
-paper-item = Eitem
 paper-title = Teitl y papur
 paper-link = Dolen
 paper-added-done = Mae’r papur wedi’i ychwanegu.
@@ -228,10 +227,8 @@ button-leave = Rwy’n gadael
 button-everybody = Mae pawb yma
 everybody-done = Mae pawb wedi’u nodi yn bresennol, heblaw’r rhai y gwyddom eu bod i ffwrdd. Defnyddiwch Presenoldeb i newid hyn.
 attendance-intro = Ychwanegwch bobl wrth iddynt gyrraedd. Tynnwch unrhyw un sy’n gadael.
-attendance-here = Yn bresennol
 attendance-takes-over = Os ychwanegwch aelod y mae rhywun arall ({ $alternate }) yma yn lle’r aelod hwnnw, mae’r aelod yn cymryd drosodd.
 attendance-deputy = { $name } ({ $alternate }), { $seat }
-attendance-apologies = Ymddiheuriadau
 attendance-both = Dewiswch naill ai Yn bresennol neu Ymddiheuriadau ar gyfer { $names }.
 attendance-done = Mae’r rhestr bresenoldeb wedi’i chadw.
 attendance-list-present = Yn bresennol: { $names }

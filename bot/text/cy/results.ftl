@@ -164,15 +164,11 @@ decided-interest = { $member }: { $kind }. { $ruling ->
 decided-abstain = { $member }: gofynnodd { $who } i’r aelod ymatal.
 decided-abstain-lifted = { $member }: gofynnodd { $who } i’r aelod ymatal, ond cafodd bleidleisio wedyn.
 decided-ratification = Cadarnhau
-ratified-seats = Yn bresennol: { $seats }
 decided-timeline = Llinell amser
 decided-signatory-reason = Rheswm y llofnodwr: “{ $reason }”
 decided-code = Cod gwirio: { $check }
 result-declared = Buddiannau
 result-uncounted = Heb eu cyfrif
-result-silent = Heb bleidleisio
-result-not-there = Yn absennol
-result-money = Gwariant
 needed-said = Sylwadau’r aelodau
 explained-readings = Sut y dehonglwyd y rheolau
 reading-words = { $said }{ $cited }
@@ -205,7 +201,6 @@ uncounted-other = nid yw’r rheolau’n cyfrif y bleidlais hon
 
 result-why = Rhesymau
 result-next = Camau nesaf
-result-budgets = Cyllideb
 explained-clauses = Cymalau a ddefnyddiwyd
 card-carries-label = Angen:
 result-line = { $seat }: { $choice }
@@ -257,8 +252,6 @@ quorum-short-office = { $offices } (neu { MEDDAL($alternate) })
 quorum-short-office-sent = { $alternate } yn lle { $offices }
 quorum-short-office-out = Nid oes cworwm heb yr aelod hwn, sydd wedi’i atal oherwydd buddiant: { $offices }. Gall dyfarniad newydd adael i rywun arall bleidleisio ({ $alternate }).
 vote-may-change = Gallwch newid eich pleidlais cyn hynny.
-shown-after-the-close = Bydd y pleidleisiau’n gudd nes i’r bleidlais gau.
-shown-never = Mae hon yn bleidlais gudd.
 meeting-deadline = pan fydd y bleidlais yn cau yn y cyfarfod
 
 ## The decision log
@@ -367,10 +360,6 @@ change-ruling-which = Dyfarniad newydd
 change-ruling-reason = Pam mae wedi newid?
     .hint = Bydd hyn yn mynd i’r gofrestr buddiannau.
 change-ruling-none = Ni chewch newid y dyfarniad hwn nawr. Dim ond y sawl sy’n dyfarnu ar bleidlais neu eitem agenda agored a gaiff wneud hynny.
-ruling-take-part = caiff bleidleisio
-ruling-speak = caiff siarad yn unig
-ruling-withdraw = rhaid ymneilltuo
-ruling-send-alternate = rhaid ymneilltuo, ond caiff { $alternate } bleidleisio yn lle’r aelod
 
 ## Asking a member to abstain
 
@@ -421,7 +410,6 @@ signature-urgent-why = Pam na all aros: “{ $reason }”
 signature-rejected-before = Mae’r aelodau wedi gwrthod yr un cynnig ({ $ref }).
 signature-said = Mae { $who } yn dweud bod gwariant yma: “{ $reason }”
 signature-unknown = Os oes angen y gost arnoch yn gyntaf, gwrthodwch a dywedwch hynny.
-button-sign = Llofnodi
 sign-title = Llofnodi’r penderfyniad hwn?
 sign-title-amount = Llofnodi ar gyfer { $amount }?
 sign-sure = Bydd eich enw a’r amser yn cael eu cofnodi.
@@ -474,7 +462,6 @@ ratification-due = { $count ->
     [one] 1 penderfyniad i’w gadarnhau:
    *[other] Penderfyniadau i’w cadarnhau: { $count }, gan gynnwys:
  }
-ratification-asked-meeting = A gynhaliwyd y cyfarfod ({ $date })?
 ratification-asked-outcome = Beth oedd penderfyniad y cyfarfod ({ $date })?
 ratification-waiting = { $count ->
     [one] Mae 1 penderfyniad heb ei gadarnhau eto:
@@ -499,7 +486,6 @@ not-ratified-tell = Rhowch wybod i { $who } am unrhyw beth sydd eisoes wedi’i 
 ## Record outcome
 
 title-record-outcome = Cofnodi’r canlyniad
-submit-record-outcome = Cadw
 outcome-present = Pwy oedd yn bresennol?
     .hint = Dyma’r rhestr bresenoldeb ar gyfer y cofnodion. Ticiwch aelod os daeth { $alternate } yn lle’r aelod.
 outcome-present-more = Pwy arall oedd yn bresennol?
@@ -639,21 +625,7 @@ statement-over = Mae hyn wedi’i dynnu’n ôl neu ei ddisodli.
 
 ## Deputies and proxies
 
-alternate-noted = Mae { $by } wedi cofnodi bod { $who } yn y cyfarfod ar eich rhan ({ $moment }).
-alternate-confirmed = Mae { $by } wedi cadarnhau anfon { $who } i’r cyfarfod ({ $moment }).
-return-asked = Mae { $back } yn ôl yn y cyfarfod, ac am ailgymryd lle { $who }. Ydych chi’n cytuno?
-return-noted = Mae { $by } wedi cael y cais. Tan y daw cytundeb, mae { $who } yn dal i ddirprwyo ar eich rhan.
-proxy-ballot = Mae procsi { $who } gennych: { $decision }. Sut ydych am ei fwrw?
-proxy-receipt = Rydych wedi pleidleisio fel procsi ar ran { $seat }: { $choice }. { $decision }.
-proxy-reminder = Nid ydych wedi bwrw procsi { $who } eto: { $decision }.
-
 ## Opening lines of messages about meetings
-
-declare-asked = A oes gennych fuddiannau i’w datgan ar gyfer cyfarfod { $body }, { $moment }?
-absent-asked = Rydych wedi anfon ymddiheuriadau ar gyfer cyfarfod { $body }, { $moment }.
-chair-absent = Nid oes neb wedi’i enwi i gadeirio cyfarfod { $body }, { $moment }. Ymddiheuriadau: { $seat }.
-stand-in-named = Mae { Y($chair) } wedi gofyn i chi gadeirio cyfarfod { $body }, { $moment }.
-view-given = Ni fydd { $who } yng nghyfarfod { $body }, { $moment }, ac mae wedi anfon barn ynghylch: { $item }
 
 ## Opening lines of messages about a committee
 
@@ -664,10 +636,7 @@ terms-in-force = Mae cylch gorchwyl newydd { $body } mewn grym o hyn ymlaen. Byd
 terms-offer = Mae cylch gorchwyl “{ $terms }” wedi’i ddiweddaru ers i’r pwyllgor ei fabwysiadu ({ $body }). Byddai’r rheolau hyn yn newid:
 seat-follows = { $who } sydd bellach yn arwain { $of }, ac felly’n cymryd y rôl hon o { MEDDAL($day) } ymlaen ({ $body }): { $place }.
 handover-asked = Mae { $by } yn gofyn i chi gytuno i newid ({ $body }):
-urgent-decided = Mae { $who } wedi cymryd cam gweithredu’r cadeirydd: { $decision }
-duty-said = Mae { $who } wedi nodi bod tasg wedi’i gwneud ({ $body }): { $duty } (erbyn { $day }).
 channel-back = Gall Quorate bostio yn sianel { $body } eto. Bydd y pleidleisiau agored i’w gweld yno.
-card-direct = Nid ydych wedi pleidleisio eto: { $decision }. Mae hyn yn dod yn uniongyrchol gan na all Quorate bostio yn sianel { $body }.
 person-alert = Nid oes modd cyrraedd { $who }, sydd â rôl yn y pwyllgor hwn: { $body }. Mae’r cyfrif wedi’i gau, neu nid yw’n derbyn negeseuon.
 message-alert = Ynghylch { $body }: nid yw neges wedi cyrraedd { $who }. Nid yw hyn yn effeithio ar y cofnod.
     .mend = Rhowch wybod mewn ffordd arall, os yw’n bwysig. Os gofynnwch i weinyddwr Quorate, rhowch y rhif hwn: { $number }.

@@ -251,7 +251,6 @@ ruling-ends-it = Ni allai fod cworwm wedyn.
 ruling-ends-it-unless = Ni allai fod cworwm wedyn, oni bai bod { $alternate } yn pleidleisio yn lle’r aelod.
 ruling-ended-it = Ni all fod cworwm bellach.
 ruling-ended-it-unless = Ni all fod cworwm bellach, oni bai bod { $alternate } yn cael pleidleisio yn lle’r aelod.
-details-cover = Dirprwyon a phrocsïau
 details-deputy = { $who }, { $alternate } ar ran { $seat }
 details-proxy = { $who }, procsi ar ran { $seat }
 proxy-not-in-quorum = Nid yw procsi’n cyfrif tuag at y cworwm.
@@ -263,7 +262,6 @@ details-needs = { $steps ->
    *[ratification] Angen cadarnhad
  }{ $cited }
 details-clauses = { " " }(cymalau { $clauses })
-details-voting = Pleidleisio
 card-deferral-label = Angen awdurdod
 card-deferral = { $seats }. Os na fydd wedi dod cyn i’r bleidlais gau, bydd hyn yn mynd i’r cyfarfod nesaf{ $cited }.
 card-approval-label = Angen cymeradwyaeth
@@ -286,7 +284,6 @@ card-reason = Pam nawr: { $reason }
 card-consulted = Ymgynghori yn ôl “{ $title }”{ $cited }: { $who }
 details-proposal = Cynnig
 vote-stands = Ni allwch newid eich pleidlais ar ôl ei bwrw.
-shown-as-cast = Mae’r pleidleisiau i’w gweld wrth eu bwrw.
 
 ## What a type of decision needs
 
@@ -586,8 +583,6 @@ open-text-cy = Y cynnig yn Gymraeg
     .hint = I ddarllenwyr Cymraeg. Os yw’n wag, bydd pawb yn gweld y cynnig uchod.
 open-text-en = Y cynnig yn Saesneg
     .hint = I ddarllenwyr Saesneg. Os yw’n wag, bydd pawb yn gweld y cynnig uchod.
-proposal-taken-up-yours = Mae { $by } wedi dechrau pleidlais ar eich cynnig: { $title } ({ $ref }).
-proposal-declined-yours = Mae { $by } wedi gwrthod eich cynnig: { $title }. Rheswm: { $reason }
 
 ## Names and lists
 

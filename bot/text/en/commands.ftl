@@ -5,7 +5,6 @@
 case-heading = { $name } (case { $number })
 case-of = { $body }: { $source }
 case-facts = Facts
-case-found = Reasons
 case-result = Result: { $result }.
 case-agrees = This is the expected result.
 case-differs = This is not the expected result: { $told }.

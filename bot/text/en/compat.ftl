@@ -9,6 +9,5 @@ finding-no-apologies-sent = You have sent no apologies for this meeting
 meeting-absent = Absent: { $names }.
 wait-rule-after-close = { $ref }, “{ $title }”: { $who } declared an interest. Voting has closed, and the result depends on your ruling.
 wait-rule-on-conflict = { $ref }, “{ $title }”: { $who } has declared an interest. If you rule that they can’t vote, any vote they have cast is set aside.
-wait-until = Until { $moment }.
 button-alternate = Send { A($alternate) }
 button-proxy = Give a proxy

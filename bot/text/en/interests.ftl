@@ -77,7 +77,6 @@ item-ruling-asked = { $kind ->
    *[indirect] { $who } has declared an indirect interest:
  }
 item-ruling-effect = { $who } can vote until you rule. Your ruling also applies if the item comes back.
-item-rule-send-alternate = Let { A($alternate) } vote instead
 item-ruling-done-take-part = You ruled that { $who } can vote.
 item-ruling-done-speak = You ruled that { $who } can speak but not vote.
 item-ruling-done-withdraw = You ruled that { $who } must withdraw.
@@ -121,7 +120,6 @@ button-interest-end = Mark as ended
 interest-change-which = Change: { $which }
 interest-end-which = Mark as ended: { $which }
 title-interest-change = Change an interest
-submit-interest-change = Save
 interest-change-intro = Your earlier declaration stays on record.
 interest-changed_on = Date of change
 title-interest-end = End an interest

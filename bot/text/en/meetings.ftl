@@ -164,7 +164,6 @@ confidential-ended = The item is not confidential. Anyone who can see the agenda
 
 ## Papers
 
-paper-item = Item
 paper-title = Title of the paper
 paper-link = Link
 paper-added-done = Paper added.
@@ -226,10 +225,8 @@ button-leave = I’m leaving
 button-everybody = Everyone is here
 everybody-done = Everyone is marked present, except those known to be away. Use Attendance to change this.
 attendance-intro = Add people as they arrive. Remove anyone who leaves.
-attendance-here = Present
 attendance-takes-over = A member who arrives takes over from their { $alternate }.
 attendance-deputy = { $name } ({ $alternate }), { $seat }
-attendance-apologies = Apologies
 attendance-both = Choose either Present or Apologies for { $names }.
 attendance-done = Attendance saved.
 attendance-list-present = Present: { $names }

@@ -177,15 +177,11 @@ decided-interest = { $member }: { $kind }. { $ruling ->
 decided-abstain = { $member }: asked to abstain by { $who }.
 decided-abstain-lifted = { $member }: asked to abstain by { $who }, then allowed to vote.
 decided-ratification = Ratification
-ratified-seats = Present: { $seats }
 decided-timeline = Timeline
 decided-signatory-reason = Signatory’s reason: “{ $reason }”
 decided-code = Verification code: { $check }
 result-declared = Interests
 result-uncounted = Not counted
-result-silent = Did not vote
-result-not-there = Absent
-result-money = Spending
 needed-said = Members’ comments
 explained-readings = How the rules were interpreted
 reading-words = { $said }{ $cited }
@@ -218,7 +214,6 @@ uncounted-other = the rules do not count this vote
 
 result-why = Reasons
 result-next = Next steps
-result-budgets = Budget
 explained-clauses = Clauses applied
 card-carries-label = Needed:
 result-line = { $seat }: { $choice }
@@ -285,8 +280,6 @@ quorum-short-office = { $offices } (or { A($alternate) })
 quorum-short-office-sent = { A($alternate) } for { $offices }
 quorum-short-office-out = Not quorate without { $offices }, who is barred by an interest. A new ruling can let { A($alternate) } vote instead.
 vote-may-change = You can change your vote until then.
-shown-after-the-close = Votes stay hidden until the close.
-shown-never = This is a secret ballot.
 meeting-deadline = the close of the vote at the meeting
 
 ## The decision log
@@ -395,10 +388,6 @@ change-ruling-which = New ruling
 change-ruling-reason = Why has it changed?
     .hint = This goes in the register of interests.
 change-ruling-none = You can’t change this ruling now. Only the person who rules on an open vote or agenda item can.
-ruling-take-part = can vote
-ruling-speak = can speak only
-ruling-withdraw = must withdraw
-ruling-send-alternate = must withdraw, but { A($alternate) } can vote instead
 
 ## Asking a member to abstain
 
@@ -449,7 +438,6 @@ signature-urgent-why = Why it can’t wait: “{ $reason }”
 signature-rejected-before = Members rejected the same proposal in { $ref }.
 signature-said = { $who } says this involves spending: “{ $reason }”
 signature-unknown = If you need the cost first, decline and say so.
-button-sign = Sign
 sign-title = Sign this decision?
 sign-title-amount = Sign for { $amount }?
 sign-sure = Your name and the time will be recorded.
@@ -502,7 +490,6 @@ ratification-due = { $count ->
     [one] 1 decision to ratify:
    *[other] { $count } decisions to ratify, including:
  }
-ratification-asked-meeting = Did the meeting on { $date } go ahead?
 ratification-asked-outcome = What did the meeting on { $date } decide?
 ratification-waiting = { $count ->
     [one] 1 decision is still waiting for ratification:
@@ -527,7 +514,6 @@ not-ratified-tell = Tell { $who } about anything already committed.
 ## Record outcome
 
 title-record-outcome = Record outcome
-submit-record-outcome = Save
 outcome-present = Who was present?
     .hint = This is the attendance list for the minutes. Tick a member whose { $alternate } attended.
 outcome-present-more = Who else was present?
@@ -667,21 +653,7 @@ statement-over = This was withdrawn or replaced.
 
 ## Deputies and proxies
 
-alternate-noted = { $by } recorded { $who } as attending for you on { $moment }.
-alternate-confirmed = { $by } has confirmed sending { $who } to the meeting on { $moment }.
-return-asked = { $back } is back at the meeting, and asks to take over from { $who }. Do you agree?
-return-noted = { $by } has been asked. Until they agree, { $who } is still deputising for you.
-proxy-ballot = You hold { $who }’s proxy on { $decision }. How do you cast it?
-proxy-receipt = You voted { $choice } as proxy for { $seat } on { $decision }.
-proxy-reminder = You haven’t cast { $who }’s proxy vote on { $decision }.
-
 ## Opening lines of messages about meetings
-
-declare-asked = Do you have any interests to declare for the { $body } meeting on { $moment }?
-absent-asked = You sent apologies for the { $body } meeting on { $moment }.
-chair-absent = No one is named to chair the { $body } meeting on { $moment }. Apologies: { $seat }.
-stand-in-named = The { CAP($chair) } has asked you to chair the { $body } meeting on { $moment }.
-view-given = { $who } will miss the { $body } meeting on { $moment }, and sent views on: { $item }
 
 ## Opening lines of messages about a committee
 
@@ -692,10 +664,7 @@ terms-in-force = { $body } has new terms of reference from now on. Open votes ke
 terms-offer = The “{ $terms }” terms of reference have been updated since { $body } adopted them. These rules would change:
 seat-follows = { $who } now leads { $of }, so takes this role in { $body } from { $day }: { $place }.
 handover-asked = { $by } asks you to agree a change in { $body }:
-urgent-decided = { $who } has taken chair’s action: { $decision }
-duty-said = { $who } marked a { $body } task as done: { $duty } (due { $day }).
 channel-back = Quorate can post in the { $body } channel again. Open votes are being posted there.
-card-direct = You haven’t voted on { $decision }. This comes directly because Quorate can’t post in the { $body } channel.
 person-alert = { $who } has a role in { $body } but can’t be reached. Their account is closed or doesn’t accept messages.
 message-alert = A message about { $body } did not reach { $who }. The record is not affected.
     .mend = Tell them another way if it matters. If you ask Quorate’s administrator, quote { $number }.

@@ -282,7 +282,6 @@ ruling-ends-it = The vote could then not be quorate.
 ruling-ends-it-unless = The vote could then not be quorate, unless { A($alternate) } votes instead.
 ruling-ended-it = The vote can no longer be quorate.
 ruling-ended-it-unless = The vote can no longer be quorate, unless { A($alternate) } is allowed to vote instead.
-details-cover = Deputies and proxies
 details-deputy = { $who }, { $alternate } for { $seat }
 details-proxy = { $who }, proxy for { $seat }
 proxy-not-in-quorum = A proxy does not count towards the quorum.
@@ -294,7 +293,6 @@ details-needs = { $steps ->
    *[ratification] Needs ratification
  }{ $cited }
 details-clauses = { " " }(clauses { $clauses })
-details-voting = Voting
 card-deferral-label = Authority needed
 card-deferral = { $seats }. Without it by the close of voting, this goes to the next meeting{ $cited }.
 card-approval-label = Approval needed
@@ -317,7 +315,6 @@ card-reason = Why now: { $reason }
 card-consulted = Consulted under “{ $title }”{ $cited }: { $who }
 details-proposal = Proposal
 vote-stands = You can’t change your vote once it is cast.
-shown-as-cast = Votes are shown as they are cast.
 
 ## What a type of decision needs
 
@@ -622,8 +619,6 @@ open-text-cy = Proposal in Welsh
     .hint = Shown to Welsh readers. If blank, everyone sees the proposal above.
 open-text-en = Proposal in English
     .hint = Shown to English readers. If blank, everyone sees the proposal above.
-proposal-taken-up-yours = { $by } has started a vote on your proposal: { $title } ({ $ref }).
-proposal-declined-yours = { $by } has declined your proposal: { $title }. Reason: { $reason }
 
 ## Names and lists
 

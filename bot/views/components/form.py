@@ -78,8 +78,9 @@ def modal(
 def sheet(
     callback_id: str, name: str, blocks: Sequence[Block], words: Words, *, about: str = "", **facts: str
 ) -> Block:
-    """A form to fill in and send; `title-<name>` stands above it, and `submit-<name>` on its button."""
-    title, submit = words.say(f"title-{name}", **facts), words.say(f"submit-{name}", **facts)
+    """Render a form with the title `title-<name>`. Its button says `submit-<name>` if that exists, or else Save."""
+    title = words.say(f"title-{name}", **facts)
+    submit = words.say(f"submit-{name}" if words.has(f"submit-{name}") else "submit-save", **facts)
     return modal(callback_id, title, blocks, submit=submit, close=words.say("close-form"), about=about)
 
 

@@ -39,7 +39,7 @@ def choosing(decision: str, ref: str, words: Words) -> list[Block]:
     return [
         button(
             f"vote.{choice}",
-            words.say(f"button-{choice}"),
+            words.say(f"choice-{choice}"),
             decision,
             words.say("spoken-vote", choice=choice, title=ref),
         )

@@ -27,7 +27,7 @@ from bot.views.decisions.vote_blocks import (
     summarise,
     summarise_proposal,
 )
-from bot.views.decisions.wording import withdrawn
+from bot.views.decisions.wording import secrecy, withdrawn
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -166,8 +166,8 @@ def list_voting_rules(brief: DecisionBrief, words: Words) -> list[str]:
         return []
     if brief.consenting:
         return [words.say("card-consensus-open")]
-    secrecy = words.say(f"card-shown-{brief.terms.ballots.shown}")
-    return [secrecy] if brief.terms.ballots.may_change else [secrecy, words.say("card-no-changes")]
+    shown = words.say(secrecy(brief))
+    return [shown] if brief.terms.ballots.may_change else [shown, words.say("card-no-changes")]
 
 
 def history(brief: DecisionBrief, words: Words) -> list[str]:

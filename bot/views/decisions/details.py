@@ -92,5 +92,5 @@ def closing_time(brief: DecisionBrief, words: Words, *, live: bool = False) -> s
 
 def deadline(brief: DecisionBrief, words: Words) -> list[str]:
     """Until when, whether a vote can be changed, and when choices are shown."""
-    vote = [words.say(may_change(brief)), words.say(secrecy(brief))]
+    vote = [words.say(may_change(brief)), words.say("full-stop", sentence=words.say(secrecy(brief)))]
     return [by_when(brief, words), " ".join(deadline_words(brief, words) if brief.consenting else vote)]

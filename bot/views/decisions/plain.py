@@ -49,13 +49,13 @@ def _closed(explanation: Explanation, words: Words) -> list[str]:
     said = [f"{ending(brief, outcome, words)}.", *history(brief, words), ""]
     told = (
         ("result-why", [*filter(None, [tally(brief, outcome, words)]), *reasons(brief, outcome, words)]),
-        ("result-money", [*filter(None, [money_said(brief, words)])]),
-        ("result-budgets", [*filter(None, [left_after(brief, words)])]),
+        ("rule-spending", [*filter(None, [money_said(brief, words)])]),
+        ("column-budget", [*filter(None, [left_after(brief, words)])]),
         ("decided-votes", choices(brief, words)),
         ("result-declared", declared(brief, words)),
         ("result-uncounted", uncounted(brief, outcome, words)),
-        ("result-silent", did_not_answer(brief, words)),
-        ("result-not-there", not_there(brief, words)),
+        ("column-silent", did_not_answer(brief, words)),
+        ("column-neither", not_there(brief, words)),
         ("result-next", list(following(brief, outcome, words))),
         ("explained-clauses", clauses(brief, outcome, words)),
         ("explained-readings", readings(brief, outcome, words)),

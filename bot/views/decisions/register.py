@@ -74,7 +74,7 @@ def _render_closing(
     if left := left_of(budgets, words):
         said += left
         read = button("budgets.show", words.say("title-page-budgets"), "all")
-        blocks += [section(strong(words.say("result-budgets")), *left, accessory=read)]
+        blocks += [section(strong(words.say("column-budget")), *left, accessory=read)]
     bodies = {line.body.id for line in lines}
     blocks.append(as_a_file("decisions", next(iter(bodies)) if len(bodies) == 1 else "", words))
     return said, blocks

@@ -68,7 +68,7 @@ def may_change(brief: DecisionBrief) -> str:
 
 def secrecy(brief: DecisionBrief) -> str:
     """The key of the words for when choices are shown."""
-    return f"shown-{brief.terms.ballots.shown}"
+    return f"card-shown-{brief.terms.ballots.shown}"
 
 
 def seat_title(brief: DecisionBrief, seat: str) -> str:

@@ -74,7 +74,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "minutes-copies": (("minutes.copy", "button-copy-minutes"),),
     "minutes-release": (("minutes.release", "button-release-minutes"),),
     "sub-group": (("group.change", "button-group-change"), ("group.end", "button-group-end")),
-    "name-alternate": (("acting.name", "button-home-alternate"),),
+    "name-alternate": (("acting.name", "duty-alternate"),),
     "second": (("handover.agree", "button-handover-agree"), ("handover.decline", "button-handover-decline")),
     "appoint": (("members.appoint", "button-task-appoint"),),
     "action": (("action.done", "button-done"),),
@@ -165,7 +165,7 @@ def _about(one: Duty, action: str, key: str, words: Words) -> Block:
 
 
 def _sign(one: Duty, words: Words) -> Block:
-    return _asked(one, words, "signature.sign", "button-sign", (words.say("sign-title"), _named(one, words)))
+    return _asked(one, words, "signature.sign", "button-task-sign", (words.say("sign-title"), _named(one, words)))
 
 
 def _casting(one: Duty, choice: str, words: Words) -> Block:

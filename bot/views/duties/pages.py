@@ -136,8 +136,8 @@ def _label(line: DutyLine, duty: Duty, words: Words) -> str:
 
 
 def _render_form(blocks: list[Block], about: str, words: Words, *, can_drop: bool = True) -> Block:
-    outcomes = [(outcome, words.say(f"duty-became-{outcome}"), "") for outcome in BECAME]
-    outcome = form.picked(Field(name="became", label=words.say("duty-became")), outcomes, entered=BECAME[0])
+    outcomes = [(outcome, words.say(f"digest-became-{outcome}"), "") for outcome in BECAME]
+    outcome = form.picked(Field(name="became", label=words.say("settle-outcome")), outcomes, entered=BECAME[0])
     noted = form.typed(question("note", "duty-note", words, optional=True), lines=True, most=NOTE)
     return form.sheet("duty.done", "duty-done", [*blocks, *([outcome] if can_drop else []), noted], words, about=about)
 

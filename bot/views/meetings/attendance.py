@@ -67,8 +67,8 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     sorry = {seat for seat, state in now.items() if state == "apologies"}
     members = [*_members(call, words), *_guests(call)]
     hint = words.say("attendance-takes-over", **body_words(call.brief.terms)) if acting else ""
-    here = Field(name=HERE, label=words.say("attendance-here"), hint=hint, optional=True)
-    away = Field(name=APOLOGIES, label=words.say("attendance-apologies"), optional=True)
+    here = Field(name=HERE, label=words.say("column-came"), hint=hint, optional=True)
+    away = Field(name=APOLOGIES, label=words.say("column-apologies"), optional=True)
     absent = [one for one in members if one[0] not in acting]
     lists = ((here, [*_deputies(call, words), *members], there), (away, absent, sorry))
     return form.sheet(

@@ -43,7 +43,7 @@ def marking(brief: MeetingBrief, words: Words) -> Block:
     reason = question("reason", "confidential-reason", words, optional=True)
     entered = now.confidential or "" if now else ""
     fields = [
-        form.chosen(Field(name="item", label=words.say("paper-item")), items, entered=now.id if now else ""),
+        form.chosen(Field(name="item", label=words.say("column-item")), items, entered=now.id if now else ""),
         form.typed(reason, entered=entered, lines=True, most=REASON),
     ]
     intro = rich(paragraph(words.say("confidential-intro")))

@@ -28,7 +28,7 @@ RULINGS = (
     ("item.rule.speak", "button-speak"),
     ("item.rule.withdraw", "button-withdraw-member"),
 )
-SEND_ALTERNATE = ("item.rule.send-alternate", "item-rule-send-alternate")
+SEND_ALTERNATE = ("item.rule.send-alternate", "ruling-let-alternate")
 
 
 def ruling_asked(_brief: object, data: Data, words: Words) -> Message:

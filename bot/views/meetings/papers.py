@@ -22,7 +22,7 @@ def adding(brief: MeetingBrief, words: Words) -> Block:
     """For which item, what the paper is called, and where it is read."""
     items = [(one.item.id, item_title(one, words)) for one in brief.items if one.item.id in brief.around.papers.mine]
     fields = [
-        form.chosen(Field(name="item", label=words.say("paper-item")), items),
+        form.chosen(Field(name="item", label=words.say("column-item")), items),
         form.typed(question("title", "paper-title", words), most=TITLE),
         form.typed(question("link", "paper-link", words), most=LINK_LIMIT),
     ]

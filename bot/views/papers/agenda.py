@@ -124,7 +124,7 @@ def _papers(items: list[ItemBrief], words: Words) -> Part:
             rows.append((runs(str(number), words), runs(item_title(one, words), words), (shown,)))
     if not rows:
         return _sentence("paper-papers-none", words)
-    heads = tuple(words.say(f"paper-papers-{name}") for name in ("number", "item", "title"))
+    heads = tuple(words.say(f"column-{name}") for name in ("number", "item", "paper"))
     return Table(about=words.say("paper-papers-about"), columns=heads, widths=(8, 46, 46), rows=tuple(rows))
 
 

@@ -102,7 +102,9 @@ def status(line: DecisionLine, words: Words) -> str:
     if line.outcome is not None and line.outcome.result in UNDECIDED:
         return words.say("status-undecided")
     if Waiting.SIGNATURE in line.waits and line.signature is not None and not line.signature.signed:
-        return words.say("status-declined-ratification" if Waiting.RATIFICATION in line.waits else "status-declined")
+        return words.say(
+            "status-declined-ratification" if Waiting.RATIFICATION in line.waits else "outcome-is-declined"
+        )
     waits = "-".join(sorted(one.value for one in line.waits))
     if not waits:
         return words.say("status-final")

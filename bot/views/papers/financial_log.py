@@ -75,7 +75,7 @@ def _row(one: LogLine, total: int, log: FinancialLog, words: Words) -> tuple[Val
 def _describe_status(entry: LogLine, words: Words) -> str:
     """Give a decision's status, and explain why its amount is not its full cost where that is so."""
     line, decision = entry.line, entry.line.decision
-    text = words.say("paper-not-ratified") if entry.refused else status(line, words)
+    text = words.say("ended-not-ratified") if entry.refused else status(line, words)
     if line.withheld:
         return text
     if decision.amount_pence and entry.pence != decision.amount_pence:

@@ -25,7 +25,7 @@ OTHER = {"en": "cy", "cy": "en"}
 
 def paper_of(brief: MeetingBrief, kind: str, status: str, parts: list[Part], words: Words) -> Paper:
     """A paper about a meeting; `kind`: agenda, pack, minutes or note."""
-    day, title = words.date(brief.meeting.held_at, brief.meeting.zone), words.say(f"paper-{kind}")
+    day, title = words.date(brief.meeting.held_at, brief.meeting.zone), words.say(f"document-{kind}")
     body = own(brief.body.name, NAME)
     return Paper(
         title=title,

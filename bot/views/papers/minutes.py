@@ -284,7 +284,7 @@ def ratified_parts(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
         since = words.say("minutes-since", said=disputed) if later else ""
         lines += [] if later else [disputed]
     lines.append(amount_line(about, words))
-    result = words.say("paper-ratified" if answer.ratified else "paper-not-ratified")
+    result = words.say("paper-ratified" if answer.ratified else "ended-not-ratified")
     return [*_decision(result, about, lines, words), *([Para(runs=runs(since, words))] if since else [])]
 
 
@@ -343,7 +343,7 @@ def actions(brief: MeetingBrief, words: Words) -> list[Part]:
     rows = tuple(_action(one, brief, words) for one in (*found, *brief.minuted.earlier))
     if not rows:
         return [Para(runs=runs(words.say("paper-actions-none"), words))]
-    heads = tuple(words.say(f"paper-action-{name}") for name in ("number", "what", "who", "due", "how"))
+    heads = tuple(words.say(f"column-{name}") for name in ("number", "action", "owner", "due-by", "status"))
     return [Table(about=words.say("paper-actions-about"), columns=heads, widths=(9, 41, 20, 17, 13), rows=rows)]
 
 
@@ -368,9 +368,9 @@ def _stands(one: ActionPoint, brief: MeetingBrief, words: Words) -> str:
     """As it was when the paper became what it is: drawn again later, it says the same."""
     at = as_of(brief)
     if one.done_at is not None and one.done_at <= at:
-        return words.say("paper-action-done")
+        return words.say("digest-became-done")
     late = bool(one.due) and one.due < at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
-    return words.say("paper-action-late" if late else "paper-action-open")
+    return words.say("due-late" if late else "status-open")
 
 
 def money(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -378,7 +378,7 @@ def money(brief: MeetingBrief, words: Words) -> list[Part]:
     rows = tuple(_money(about, how, words) for about, how in _about_money(brief, words))
     parts: list[Part] = []
     if rows:
-        heads = tuple(words.say(f"paper-money-{name}") for name in ("ref", "what", "sum", "how"))
+        heads = tuple(words.say(f"column-{name}") for name in ("reference", "decision", "amount", "result"))
         about = words.say("paper-money-about")
         parts.append(Table(about=about, columns=heads, widths=(20, 38, 14, 28), rows=rows, figures=(2,)))
     else:
@@ -407,7 +407,7 @@ def _taken_before(one: ItemBrief, words: Words) -> str:
         return words.say("how-alone") if one.item.state in ("accepted", "done") else ""
     if one.answer is None:
         return ""
-    return words.say("paper-ratified" if one.answer.ratified else "paper-not-ratified")
+    return words.say("paper-ratified" if one.answer.ratified else "ended-not-ratified")
 
 
 def _money(about: Decision, how: str, words: Words) -> tuple[Runs, ...]:

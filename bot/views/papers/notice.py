@@ -136,7 +136,7 @@ def _numbers(brief: DecisionBrief, outcome: Outcome, words: Words) -> Table:
     )
     return Table(
         about=words.say("decision-notice-votes.about"),
-        columns=tuple(words.say(f"decision-notice-{head}") for head in heads),
+        columns=tuple(words.say(f"column-{head}") for head in heads),
         widths=(20, 20, 20, 20, 20),
         rows=(tuple((Run(words=str(count)),) for count in counts),),
     )
@@ -154,7 +154,7 @@ def _by_name(brief: DecisionBrief, words: Words) -> list[Part]:
         said = words.say(f"decision-notice-by-{via}", choice=choice, **body_words(brief.terms)) if via else choice
         name = own(brief.names.get(one.cast_by, ""), NAME) or words.say("somebody")
         rows.append((runs(name, words), runs(words.called(one.title), words), runs(said, words)))
-    heads = tuple(words.say(f"decision-notice-{head}") for head in ("who", "seat", "vote"))
+    heads = tuple(words.say(f"column-{head}") for head in ("who", "seat", "vote"))
     about = words.say("decision-notice-votes.names")
     return [Table(about=about, columns=heads, widths=(30, 45, 25), rows=tuple(rows))]
 
@@ -172,7 +172,7 @@ def _interests(found: NoticeBrief, words: Words) -> Table:
         rows.append((name, *what, runs(_ruled(one, brief, words), words)))
     return Table(
         about=words.say("decision-notice-interests.about"),
-        columns=tuple(words.say(f"decision-notice-{head}") for head in heads),
+        columns=tuple(words.say(f"column-{head}") for head in heads),
         widths=(25, 45, 30) if whole else (50, 50),
         rows=tuple(rows),
     )

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 def who_was_there(brief: MeetingBrief, words: Words) -> list[Part]:
     """The table of members, and a line of the others."""
-    heads = tuple(words.say(f"paper-there-{name}") for name in ("member", "seat", "how"))
+    heads = tuple(words.say(f"column-{name}") for name in ("member", "seat", "attendance"))
     noted = {one.seat: one for one in brief.presences if one.seat}
     rows = tuple(_row(seat.id, noted.get(seat.id), brief, words) for seat in brief.terms.seats)
     table = Table(about=words.say("paper-there-about"), columns=heads, widths=(24, 42, 34), rows=rows)
@@ -55,13 +55,13 @@ def _how(seat: str, noted: Presence | None, brief: MeetingBrief, words: Words) -
     if noted is not None and state == "acting":
         said = words.say("paper-was-acting", who=person(noted.person), **body_words(brief.terms))
     elif state == "apologies":
-        said = words.say("paper-was-apologies")
+        said = words.say("column-apologies")
     elif state in ("present", "attending", "left"):
-        said = words.say("paper-was-chair" if seat == brief.sitting.presiding else "paper-was-present")
+        said = words.say("paper-was-chair" if seat == brief.sitting.presiding else "column-came")
         if (since := brief.minuted.came.get(seat)) is not None:
             said = words.say("paper-was-from", number=since)
     else:
-        return words.say("paper-was-absent")
+        return words.say("column-neither")
     return f"{said}. {_left(noted, brief, words)}" if noted is not None and state == "left" else said
 
 

@@ -91,11 +91,11 @@ def about(site: Site, words: Words) -> Paper:
         )
         for seat in seats
     )
-    heads = (words.say("paper-there-seat"), words.say("paper-there-member"))
+    heads = (words.say("column-seat"), words.say("column-member"))
     parts: list[Part] = [
-        _heading("site-members", words),
+        _heading("title-page-members", words),
         Table(about=words.say("site-members-about"), columns=heads, widths=(60, 40), rows=rows),
-        _heading("site-terms", words),
+        _heading("title-terms-read", words),
         Para(runs=runs(words.say("site-terms-hash", hash=site.asked.body.terms[:16]), words)),
         _heading("site-access", words),
         _sentence("site-access-said", words),

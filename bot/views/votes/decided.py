@@ -68,10 +68,10 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
     labelled = {
         "result-declared": [_describe_interest(brief, conflict, words) for conflict in brief.conflicts],
         "result-uncounted": uncounted(brief, outcome, words),
-        "result-silent": _join_names(did_not_answer(brief, words), words),
-        "result-not-there": _join_names(not_there(brief, words), words),
+        "column-silent": _join_names(did_not_answer(brief, words), words),
+        "column-neither": _join_names(not_there(brief, words), words),
         "needed-said": all_said(brief, words),
-        "result-money": [money_said(brief, words), left_after(brief, words)],
+        "rule-spending": [money_said(brief, words), left_after(brief, words)],
         "decided-ratification": _describe_ratification(brief, words),
         "decided-timeline": [*list_events(brief, words), _describe_declined_signature(brief, words)],
         "explained-readings": readings(brief, outcome, words),
@@ -211,7 +211,7 @@ def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:
     note = words.say("quoted", text=own(answer.note, MAX_WORDS))
     return [
         ratified_how(answer, brief.terms, words),
-        words.say("ratified-seats", seats=words.listing(present)) if present else "",
+        words.say("case-present", seats=words.listing(present)) if present else "",
         words.say("colon", label=recorded, said=note) if answer.note else recorded,
     ]
 

@@ -63,7 +63,7 @@ def render_form(current: RulingToChange | None, words: Words) -> Block:
         for ruling, key in _LABELS.items()
         if ruling is not current.ruling and (may_send or ruling is not Ruling.SEND_ALTERNATE)
     ]
-    ruling = words.say(f"ruling-{current.ruling}", **own_words)
+    ruling = words.say(f"declared-{current.ruling}", **own_words)
     intro = words.say("change-ruling-intro", member=person(current.person), ruling=ruling)
     nature = [quote(own_lines(current.nature, TEXT_LIMIT))] if current.nature else []
     blocks = [

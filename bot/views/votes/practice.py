@@ -41,7 +41,7 @@ def card(_brief: object, data: Data, words: Words) -> Message:
     deadline = words.say("practice-deadline", moment=ends_at)
     turnout = words.say("practice-count", count=int(data.get("count") or 0))
     practice, starter = text_of(data, "practice") or "-", own(text_of(data, "by"), NAME)
-    choices = [button(f"practice.{choice}", words.say(f"button-{choice}"), practice) for choice in CHOICES]
+    choices = [button(f"practice.{choice}", words.say(f"choice-{choice}"), practice) for choice in CHOICES]
     row = actions("practice", *choices, button("practice.end", words.say("button-practice-end"), practice))
     return message(
         [f"{title}: {deadline}. {proposal} {turnout}. {unrecorded}."],

@@ -55,7 +55,7 @@ def ratification_prompt(brief: DecisionBrief, data: Data, words: Words) -> Messa
     if data.get("held") or not meeting:
         return _render_prompt(brief, words, words.say("ratification-asked-outcome", date=day), waiting, record)
     cancel = button("meeting.stand-down", words.say("button-not-go-ahead"), meeting)
-    return _render_prompt(brief, words, words.say("ratification-asked-meeting", date=day), waiting, record, cancel)
+    return _render_prompt(brief, words, words.say("duty-held", date=day), waiting, record, cancel)
 
 
 def _render_prompt(brief: DecisionBrief, words: Words, lead: str, intro: str, *row: Block) -> Message:

@@ -104,7 +104,7 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
 
 
 def _render_sign_button(brief: DecisionBrief, words: Words) -> Block:
-    label, cost = words.say("button-sign"), get_cost(brief, words)
+    label, cost = words.say("button-task-sign"), get_cost(brief, words)
     title = words.say("sign-title-amount", amount=cost) if cost else words.say("sign-title")
     sign = buttons.about(brief, "signature.sign", label, words)
     return asking_first(sign, title, words.say("sign-sure"), label, words.say("close-form"))

@@ -112,7 +112,7 @@ def record(brief: DecisionBrief, words: Words) -> Block:
         if not seat.answered or seat.seat in replaceable
     ]
     if not seats:
-        return pages.page(words, "nobody-to-record", [words.say("record-nobody")])
+        return pages.page(words, "record", [words.say("record-nobody")])
     fields = [
         form.chosen(Field(name="seat", label=words.say("column-member")), seats),
         form.picked(

@@ -48,9 +48,9 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         "details-votes": list_public_votes(brief, words),
         "details-yet-to-respond" if brief.consenting else "details-yet-to-vote": _list_waiting(brief, words),
         "result-declared": _list_interests(brief, words),
-        "details-cover": _list_cover(brief, words),
+        "document-acting": _list_cover(brief, words),
         "details-if-carried": _describe_next_steps(brief, words),
-        "details-voting": _list_unusual_rules(brief, words),
+        "rule-voting": _list_unusual_rules(brief, words),
     }
     ballot = brief.reader.my_ballot if brief.reader else None
     blocks = [

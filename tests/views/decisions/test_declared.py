@@ -69,9 +69,7 @@ def test_an_alternates_own_interest_is_not_laid_at_the_seats_door():
 @pytest.mark.parametrize("language", ["en", "cy"])
 @pytest.mark.parametrize("ruling", Ruling)
 def test_there_are_words_for_every_ruling_wherever_one_is_told(ruling, language):
-    assert [
-        key for key in ("declared", "ruling", "ruled", "item-ruled") if not words(language).has(f"{key}-{ruling}")
-    ] == []
+    assert [key for key in ("declared", "ruled", "item-ruled") if not words(language).has(f"{key}-{ruling}")] == []
 
 
 def test_the_same_is_said_in_welsh():
