@@ -92,8 +92,9 @@ async def open_outcome_form(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the form's outcomes. If one needs fields that are not shown yet (votes, proxies), add those first."""
-    pending = await desk.read(find_pending, PendingQuery(act=tap.act, about=tap.value))
     entered, words = tap.all_entered, await desk.words(tap)
+    deputies = outcome_form.read_deputies(entered)
+    pending = await desk.read(find_pending, PendingQuery(act=tap.act, about=tap.value, deputies=deputies))
     view = await _render_outcome_form(desk, tap, pending, entered)
     fields = [block["block_id"] for block in view["blocks"] if block["type"] == "input"]
     if pending is None:
@@ -111,6 +112,7 @@ async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
         present=outcome_form.read_present(entered),
         outcomes=tuple(_read_outcome(tap, item.decision.id, fields) for item in pending.items),
         declared=tap.entered("declared"),
+        deputies=deputies if outcome_form.read_present(entered) else None,
     )
     result = await desk.run(record_outcomes, command)
     if isinstance(result, Refusal):

@@ -78,6 +78,8 @@ class Ratify:
     """How declarations of interest were invited, if that agenda item has not been dealt with."""
     proxy_votes: tuple[tuple[str, Choice], ...] = ()
     """How each free proxy was cast, by the seat that gave it. One that is not listed follows its holder's own vote."""
+    deputies: tuple[tuple[str, str], ...] | None = None
+    """Each (seat, deputy) among the seats in `present`. None keeps those that the attendance list already has."""
 
 
 @service_result
@@ -205,7 +207,9 @@ def check_answer(tx: Transaction, command: Ratify) -> Checked | Refusal | FieldE
         vote=vote,
         waits=hangs(tx, facts, vote, ratified=command.ratified),
     )
-    checked = Checked(decision=decision, asked=asked_at(tx, facts, meeting), answer=answer, reported=command.present)
+    checked = Checked(
+        decision=decision, asked=find_as_reported(tx, facts, meeting, command), answer=answer, reported=command.present
+    )
     return _check_denials(tx, decision, answer) or checked
 
 
@@ -315,6 +319,18 @@ def _chairs_item(tx: Transaction, decision: Decision, meeting: Meeting | None, p
     return hand_over is not None and tx.present_seats(hand_over.meeting).get(hand_over.seat) == person
 
 
+def find_as_reported(tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify) -> MeetingAsked:
+    """Return the meeting with its recorded attendance or, if it was not run in Quorate, with the form's."""
+    asked = asked_at(tx, facts, meeting, said.deputies)
+    if asked.noted:
+        return asked
+    seats = said.present or tuple(tx.present_seats(meeting.id))
+    if EVERYBODY not in seats and asked.deputies.keys() - set(seats):
+        asked = asked_at(tx, facts, meeting, (deputy for deputy in asked.deputies.items() if deputy[0] in seats))
+    present = {*said_present(tx, asked, seats), *asked.vote.acting}
+    return replace(asked, vote=replace(asked.vote, present=tuple(seat for seat in asked.holders if seat in present)))
+
+
 def build_meeting_vote(
     tx: Transaction, facts: DecisionFacts, meeting: Meeting, said: Ratify
 ) -> MeetingVote | FieldErrors:
@@ -322,11 +338,8 @@ def build_meeting_vote(
 
     An answer that depends on a missing ruling is accepted.
     """
-    asked = asked_at(tx, facts, meeting)
-    present = (
-        asked.vote.present if asked.noted else said_present(tx, asked, said.present or list_reported_seats(tx, asked))
-    )
-    vote = replace(asked.vote, present=present, against=said.against, abstained=said.abstained)
+    asked = find_as_reported(tx, facts, meeting, said)
+    vote = replace(asked.vote, against=said.against, abstained=said.abstained)
     unclear = {*said.against, *said.abstained}.difference(vote.counted) | {*said.against}.intersection(said.abstained)
     if unclear:
         finding = not_met(asked.terms, "vote-unclear", "ratification", seats=tuple(sorted(unclear)))

@@ -21,6 +21,7 @@ from bot.services.meetings.ratification import (
     Ratify,
     check_answer,
     check_recorder,
+    find_as_reported,
     find_pending_ratifications,
     store_answer,
 )
@@ -31,7 +32,7 @@ from bot.services.record.awaited_rulings import unanswered
 from bot.services.record.disputes import disputed
 from bot.services.record.ratification_meetings import may_be_asked, meeting_since, no_meeting
 from bot.services.record.ratification_roll import asked_at
-from bot.services.record.ratification_votes import find_ratification_item, said_present
+from bot.services.record.ratification_votes import find_ratification_item
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, ItemKind, ItemState
 from storage.queries.inbox import service_result
@@ -61,6 +62,8 @@ class PendingQuery:
 
     act: Act
     about: str
+    deputies: tuple[tuple[str, str], ...] | None = None
+    """As for `Ratify`: those ticked in the form so far."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,6 +88,10 @@ class PendingRatifications:
     present: tuple[str, ...]
     items: tuple[Pending, ...]
 
+    @property
+    def asked(self) -> MeetingAsked:
+        return self.items[0].asked
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemOutcome:
@@ -97,13 +104,14 @@ class ItemOutcome:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordOutcomes:
-    """Command to record a meeting's attendance and ratifications. `declared` is as for `Ratify`."""
+    """Command to record a meeting's attendance and ratifications. `declared` and `deputies` are as for `Ratify`."""
 
     act: Act
     meeting: str
     present: tuple[str, ...]
     outcomes: tuple[ItemOutcome, ...]
     declared: str = ""
+    deputies: tuple[tuple[str, str], ...] | None = None
 
 
 @service_result
@@ -126,33 +134,30 @@ def find_pending(tx: Transaction, query: PendingQuery) -> PendingRatifications |
         finding = check_recorder(tx, load_facts(tx, decision), meeting, _as_refusal(query.act, decision))
         if finding is not None:
             return finding
-    items = _list_pending(tx, query.act, meeting) if meeting is not None else ()
+    items = _list_pending(tx, query, meeting) if meeting is not None else ()
     held = load_meeting(tx, meeting.id, lock=False) if meeting is not None and items else None
     if held is None:
         return None
     asked = items[0].asked
-    people = {seat: held.holders[seat] for item in items for seat in item.asked.vote.recused if held.holders.get(seat)}
-    people |= {seat: person for item in items for seat, person in item.asked.people.items()}
-    known = tx.people([person for person in people.values() if person])
-    names = {seat: known[person].name if person in known else "" for seat, person in people.items()}
+    people = {**asked.holders, **(asked.people if asked.noted else {})}
     return PendingRatifications(
         meeting=held.meeting,
         body=held.body.name,
         terms=asked.terms,
         was_run=asked.noted,
-        members={seat.id: names[seat.id] for seat in asked.terms.seats if seat.id in names},
+        members={seat: asked.names.get(person, "") for seat, person in people.items()},
         present=tuple(tx.present_seats(held.meeting.id)),
         items=items,
     )
 
 
-def _list_pending(tx: Transaction, act: Act, meeting: Meeting) -> tuple[Pending, ...]:
-    items = []
+def _list_pending(tx: Transaction, query: PendingQuery, meeting: Meeting) -> tuple[Pending, ...]:
+    act, items = query.act, []
     for decision, _ in find_pending_ratifications(tx, meeting.body, tx.now()):
         facts = load_facts(tx, decision)
         if unanswered(tx, facts, tx.now()) != meeting or check_recorder(tx, facts, meeting, _as_refusal(act, decision)):
             continue
-        asked, can_ratify = asked_at(tx, facts, meeting), disputed(tx, facts, "ratification") is None
+        asked, can_ratify = asked_at(tx, facts, meeting, query.deputies), disputed(tx, facts, "ratification") is None
         items.append(Pending(decision=decision_told(tx, decision, act.person), asked=asked, can_ratify=can_ratify))
     return tuple(sorted(items, key=lambda item: item.decision.opened_at)[:MAX_DECISIONS])
 
@@ -160,6 +165,11 @@ def _list_pending(tx: Transaction, act: Act, meeting: Meeting) -> tuple[Pending,
 def _as_refusal(act: Act, decision: Decision) -> Ratify:
     """Return the command that anyone who may record this ratification is allowed to give."""
     return Ratify(act=act, decision=decision.id, ratified=False)
+
+
+def _with_attendance(command: RecordOutcomes, decision: Decision) -> Ratify:
+    refusal = _as_refusal(command.act, decision)
+    return replace(refusal, present=command.present, declared=command.declared, deputies=command.deputies)
 
 
 def record_outcomes(tx: Transaction, command: RecordOutcomes) -> OutcomesRecorded | Refusal | FieldErrors:
@@ -199,7 +209,7 @@ def _check_outcome(
     meeting = may_be_asked(tx, decision, tx.now())
     if meeting is None or meeting.id != command.meeting:
         return refuse(tx, "ratification", no_meeting(tx, decision), decision)
-    ratify = replace(_as_refusal(command.act, decision), present=command.present, declared=command.declared)
+    ratify = _with_attendance(command, decision)
     if outcome.answer is Answer.NOT_REACHED:
         facts = load_facts(tx, decision)
         finding = check_recorder(tx, facts, meeting, ratify)
@@ -226,9 +236,8 @@ def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes) -> None
     if not held.stored:
         held = change(tx, held, called_at=tx.now())
     if command.present:
-        asked = asked_at(tx, load_facts(tx, decision), held.meeting)
-        vote = replace(asked.vote, present=said_present(tx, asked, command.present))
-        record_reported_attendance(tx, asked, vote, everyone=False, reported=command.present)
+        asked = find_as_reported(tx, load_facts(tx, decision), held.meeting, _with_attendance(command, decision))
+        record_reported_attendance(tx, asked, asked.vote, everyone=False, reported=command.present)
     item = find_ratification_item(tx, decision, held.meeting) or enter_item(
         tx, held, tx.now(), title=decision.title, kind=ItemKind.RATIFICATION, decision=decision.id, automatic=True
     )

@@ -35,9 +35,19 @@ def record_reported_attendance(
     now = tx.now()
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
-    for seat, person in asked.people.items():
-        if (seat in vote.present) != (seat in meeting.there):
-            note(tx, meeting, seat, person, PresenceState.PRESENT if seat in vote.present else PresenceState.LEFT, now)
+    for seat, person in {**asked.people, **asked.deputies}.items():
+        if seat not in vote.present:
+            if seat in meeting.there:
+                note(tx, meeting, seat, meeting.there[seat], PresenceState.LEFT, now)
+        elif meeting.there.get(seat) != person:
+            note(
+                tx,
+                meeting,
+                seat,
+                person,
+                PresenceState.ACTING if seat in asked.deputies else PresenceState.PRESENT,
+                now,
+            )
     absent = {presence.seat for presence in tx.presences(asked.meeting.id) if presence.state is PresenceState.APOLOGIES}
     for seat in vote.recused:
         was_present = seat in reported or (everyone and seat not in absent)

@@ -14,10 +14,11 @@ from bot.services.people.missed import lapsed_by
 from bot.services.people.seats import held_on, judged_as_of, terms_on
 from bot.services.people.unconfirmed_alternates import only_attends, unsent
 from bot.services.record.ratification_votes import MeetingAsked, find_ratification_item
-from bot.services.record.roll import take_roll
+from bot.services.record.roll import list_mandates, take_roll
+from storage.facts import MandateKind
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.record.facts import DecisionFacts
@@ -26,18 +27,45 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def asked_at(tx: Transaction, facts: DecisionFacts, meeting: Meeting) -> MeetingAsked:
-    """Return the meeting that is asked to ratify, as it is now or was when it closed, before anyone has answered."""
+def asked_at(
+    tx: Transaction, facts: DecisionFacts, meeting: Meeting, deputies: Iterable[tuple[str, str]] | None = None
+) -> MeetingAsked:
+    """Return the meeting that is asked to ratify, as it is now or was when it closed, before anyone has answered.
+
+    For a meeting that was not run in Quorate, `deputies` has each (seat, deputy) that is said to have attended.
+    By default they are those on its attendance list.
+    """
     decision, held = facts.decision, _load_as_held(tx, meeting)
+    noted = held.sitting.began_at is not None
+    named = () if noted else _list_named_deputies(tx, held)
+    if not noted:
+        said = tx.present_seats(meeting.id).items() if deputies is None else deputies
+        seats = {person: seat for seat, person in said if (seat, person) in named}  # One seat for each person.
+        held = replace(held, there={seat: person for person, seat in seats.items()})
     item = find_ratification_item(tx, decision, meeting)
     roll = take_roll(tx, held, item, list_interests(tx, decision.matter))
     vote = replace(_convert_roll(tx, roll), terms="" if held.body.terms == decision.terms else held.body.terms)
     excluded = {*vote.vacant, *vote.barred}
     people = {seat.id: held.there.get(seat.id) or held.holders.get(seat.id) for seat in held.terms.seats}
     counted = {seat: person for seat, person in people.items() if person and seat not in excluded}
-    names = {ident: person.name for ident, person in tx.people(list(counted.values())).items()}
-    noted = held.sitting.began_at is not None
-    return MeetingAsked(meeting=meeting, noted=noted, people=counted, vote=vote, names=names, terms=held.terms)
+    holders = {seat: person for seat in people if (person := held.holders.get(seat)) and seat not in vote.vacant}
+    known = tx.people([*counted.values(), *holders.values(), *(person for _, person in named)])
+    return MeetingAsked(
+        meeting=meeting,
+        noted=noted,
+        people=counted,
+        vote=vote,
+        names={ident: person.name for ident, person in known.items()},
+        terms=held.terms,
+        holders=holders,
+        named=named,
+        deputies={} if noted else held.there,
+    )
+
+
+def _list_named_deputies(tx: Transaction, meeting: MeetingFacts) -> tuple[tuple[str, str], ...]:
+    mandates = (mandate for mandate in list_mandates(tx, meeting) if mandate.kind is MandateKind.ALTERNATE)
+    return tuple(dict.fromkeys((mandate.seat, mandate.person) for mandate in mandates if meeting.in_time(mandate)))
 
 
 def _load_as_held(tx: Transaction, meeting: Meeting) -> MeetingFacts:

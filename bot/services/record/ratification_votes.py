@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.money import find_current_class
@@ -40,6 +40,12 @@ class MeetingAsked:
     """By which it is judged."""
     short: Finding | None = None
     """Why those who are on record as being there can answer nothing."""
+    holders: Mapping[str, str] = field(default_factory=dict)
+    """The members on the day of the meeting, by seat."""
+    named: tuple[tuple[str, str], ...] = ()
+    """Each (seat, deputy) that could have attended a meeting that was not run in Quorate."""
+    deputies: Mapping[str, str] = field(default_factory=dict)
+    """Those of them who did, by seat."""
 
 
 def said_present(tx: Transaction, asked: MeetingAsked, said: tuple[str, ...]) -> tuple[str, ...]:

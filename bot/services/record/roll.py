@@ -92,9 +92,13 @@ def take_roll(
     if interests is None:
         interests = list_interests(tx, item.matter) if item else ()
     stand_ins = put_there(tx, meeting.terms, meeting.meeting.id, meeting.holders, closed_at, item=item_id)
-    at = judged_as_of(meeting.meeting, closed_at or tx.now())
-    mandates = [mandate for mandate in tx.mandates(meeting.body.id) if _is_in_force(meeting, mandate, at)]
-    return assemble_roll(replace(meeting.at_item(item_id), put_there=stand_ins), interests, mandates)
+    return assemble_roll(replace(meeting.at_item(item_id), put_there=stand_ins), interests, list_mandates(tx, meeting))
+
+
+def list_mandates(tx: Transaction, meeting: MeetingFacts) -> list[Mandate]:
+    """Return the deputies and proxies that are in force at a meeting."""
+    at = judged_as_of(meeting.meeting, meeting.sitting.closed_at or tx.now())
+    return [mandate for mandate in tx.mandates(meeting.body.id) if _is_in_force(meeting, mandate, at)]
 
 
 def assemble_roll(

@@ -487,7 +487,7 @@ not-ratified-tell = Rhowch wybod i { $who } am unrhyw beth sydd eisoes wedi’i 
 
 title-record-outcome = Cofnodi’r canlyniad
 outcome-present = Pwy oedd yn bresennol?
-    .hint = Dyma’r rhestr bresenoldeb ar gyfer y cofnodion. Ticiwch aelod os daeth { $alternate } yn lle’r aelod.
+    .hint = Dyma’r rhestr bresenoldeb ar gyfer y cofnodion.
 outcome-present-more = Pwy arall oedd yn bresennol?
 outcome-answer-consensus = Cadarnhawyd drwy gonsensws
 outcome-answer-votes = Nodi’r pleidleisiau

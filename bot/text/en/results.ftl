@@ -515,7 +515,7 @@ not-ratified-tell = Tell { $who } about anything already committed.
 
 title-record-outcome = Record outcome
 outcome-present = Who was present?
-    .hint = This is the attendance list for the minutes. Tick a member whose { $alternate } attended.
+    .hint = This is the attendance list for the minutes.
 outcome-present-more = Who else was present?
 outcome-answer-consensus = Ratified by consensus
 outcome-answer-votes = Enter the votes

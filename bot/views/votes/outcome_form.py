@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 CALLBACK = "ratification.record"
 PRESENT = "present"
 """The attendance field. Further groups of checkboxes are numbered: `present.2`."""
+DEPUTY = "="
+"""A member's option is their seat. A deputy's is the seat, this separator and the deputy's ID."""
 GROUP, MAX_GROUPS = 10, 3
 """Slack allows 10 checkboxes in a field. A larger committee gets a multi-select."""
 
@@ -32,7 +34,7 @@ def render_form(
     entered, meeting = entered or {}, pending.meeting
     blocks = [context(join_facts(own(pending.body, MAX_NAME), words.deadline(meeting.held_at, meeting.zone)))]
     if not pending.was_run:
-        blocks += _render_attendance(pending, read_present(entered) if entered else pending.present, words)
+        blocks += _render_attendance(pending, _read_ticked(entered) if entered else _list_recorded(pending), words)
     for item in pending.items:
         answer = entered.get(name_field("outcome", item.decision.id), "")
         blocks.append(_render_outcome(pending, item, answer, words))
@@ -43,14 +45,35 @@ def render_form(
     return form.sheet(CALLBACK, "record-outcome", [*blocks, *extra], words, about=meeting.id)
 
 
-def read_present(entered: Mapping[str, str]) -> tuple[str, ...]:
+def _read_ticked(entered: Mapping[str, str]) -> list[str]:
     groups = (value for name, value in entered.items() if name.partition(".")[0] == PRESENT)
-    return tuple(seat for value in groups for seat in value.split(",") if seat)
+    return [option for value in groups for option in value.split(",") if option]
+
+
+def read_present(entered: Mapping[str, str]) -> tuple[str, ...]:
+    """Return the seats in which the member or a deputy is ticked."""
+    return tuple(dict.fromkeys(option.partition(DEPUTY)[0] for option in _read_ticked(entered)))
+
+
+def read_deputies(entered: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
+    """Return each ticked (seat, deputy), unless the member came too and so kept the seat."""
+    ticked = _read_ticked(entered)
+    options = (option.partition(DEPUTY) for option in ticked)
+    return tuple((seat, person) for seat, _, person in options if person and seat not in ticked)
+
+
+def _list_recorded(pending: PendingRatifications) -> list[str]:
+    deputies = pending.asked.deputies
+    return [f"{seat}{DEPUTY}{deputies[seat]}" if seat in deputies else seat for seat in pending.present]
 
 
 def _render_attendance(pending: PendingRatifications, present: Sequence[str], words: Words) -> list[Block]:
-    members = _list_members(pending, pending.members, words)
-    first = question(PRESENT, "outcome-present", words, optional=True, own=body_words(pending.terms))
+    members = []
+    for seat, name in _list_members(pending, pending.members, words):
+        deputies = [person for covered, person in pending.asked.named if covered == seat]
+        members.append((seat, name))
+        members += [(f"{seat}{DEPUTY}{person}", _name_deputy(pending, person, name, words)) for person in deputies]
+    first = question(PRESENT, "outcome-present", words, optional=True)
     if len(members) > GROUP * MAX_GROUPS:
         return [form.several(first, members, entered=present)]
     blocks = []
@@ -73,6 +96,11 @@ def _list_members(pending: PendingRatifications, seats: Iterable[str], words: Wo
     return members
 
 
+def _name_deputy(pending: PendingRatifications, deputy: str, member: str, words: Words) -> str:
+    name = own(pending.asked.names.get(deputy, ""), LABEL)
+    return words.say("voter-deputy", who=name, seat=member, **body_words(pending.terms))
+
+
 def _render_outcome(pending: PendingRatifications, item: Pending, entered: str, words: Words) -> Block:
     answers = [Answer.CONSENSUS, Answer.VOTES] if item.can_ratify else []
     answers += [Answer.REFUSED] if pending.was_run else [Answer.REFUSED, Answer.NOT_REACHED]
@@ -87,7 +115,10 @@ def _render_votes(
     pending: PendingRatifications, item: Pending, entered: Mapping[str, str], words: Words
 ) -> list[Block]:
     asked, decision = item.asked, item.decision.id
-    voters = _list_members(pending, asked.vote.counted if asked.noted else asked.people, words)
+    voters = [
+        (seat, _name_deputy(pending, asked.deputies[seat], name, words) if seat in asked.deputies else name)
+        for seat, name in _list_members(pending, asked.vote.counted if asked.noted else asked.people, words)
+    ]
     blocks = []
     for side in ("against", "abstained") if voters else ():
         field = question(name_field(side, decision), f"outcome-{side}", words, optional=True)
@@ -101,9 +132,10 @@ def _render_free_proxies(
     """Ask how each free proxy was cast. A holder who agrees can still vote against for the absent member."""
     asked, decision, blocks = item.asked, item.decision.id, []
     present = set(asked.vote.present if asked.noted else read_present(entered))
+    absent, holders = asked.people.keys() - present, (asked.people.keys() & present) - set(asked.vote.acting)
     choices = [(choice.value, words.say(f"choice-{choice}")) for choice in Choice]
     for proxy in asked.vote.proxies:
-        if proxy.instruction is None and proxy.grantor not in present and proxy.holder in present:
+        if proxy.instruction is None and proxy.grantor in absent and proxy.holder in holders:
             (_, member), (_, holder) = _list_members(pending, (proxy.grantor, proxy.holder), words)
             label = plainly(words.say("ratify-free-proxy", member=member, holder=holder))
             field = Field(name=name_field(f"proxy.{proxy.grantor}", decision), label=label)

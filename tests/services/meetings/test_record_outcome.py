@@ -7,7 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Choice, Ruling
+from bot.services.common.fields import FieldErrors
 from bot.services.meetings.ratification_outcomes import (
     Answer,
     ItemOutcome,
@@ -21,18 +22,21 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.meetings.meeting import state_of
-from bot.views.votes.outcome_form import describe_errors, render_form
+from bot.views.votes.outcome_form import describe_errors, read_deputies, read_present, render_form
+from tests.services.alternates.naming import answer, lodge
 from tests.services.decisions.test_following_up import A_SECOND, LEAD, goes_to, london, show
 from tests.services.duties.owing import named, owed
 from tests.services.meetings.test_following import carried, prompted, state
+from tests.services.meetings.test_ratification_interests import item_of
 from tests.services.meetings.test_ratification_roll import carry, convene, give_proxies
-from tests.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY
+from tests.services.meetings.test_roll import assert_verifies, name_deputy, rule_out
+from tests.services.world import CHANNEL, COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY
 from tests.views.reading import buttons, read
 
 AFTER = MEETING + timedelta(days=1)
 
 
-async def record(world, *outcomes, present=SEATS, who=LEAD, declared=""):
+async def record(world, *outcomes, present=SEATS, who=LEAD, declared="", deputies=None):
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0]
     return await world.do(
         record_outcomes,
@@ -42,6 +46,7 @@ async def record(world, *outcomes, present=SEATS, who=LEAD, declared=""):
         present=tuple(present),
         outcomes=outcomes,
         declared=declared,
+        deputies=deputies,
     )
 
 
@@ -130,17 +135,76 @@ async def test_consensus_asks_how_a_free_proxy_was_cast_and_records_that_answer(
         assert [proxy.instruction for proxy in stored.vote.proxies] == [cast]
 
 
-@pytest.mark.parametrize("answer", [Answer.CONSENSUS, Answer.NOT_REACHED])
-async def test_once_an_outcome_is_recorded_no_one_is_asked_whether_the_meeting_went_ahead(world, answer):
+@pytest.mark.parametrize("outcome", [Answer.CONSENSUS, Answer.NOT_REACHED])
+async def test_once_an_outcome_is_recorded_no_one_is_asked_whether_the_meeting_went_ahead(world, outcome):
     decision = await carried(world)
     world.now = AFTER
     (task,) = named(await owed(world), "begin")
-    await record(world, ItemOutcome(decision=decision, answer=answer))
+    await record(world, ItemOutcome(decision=decision, answer=outcome))
     assert named(await owed(world), "begin") == []
     brief = await world.ask(meeting_brief, MeetingQuery, LEAD, meeting=task.subject, reader=LEAD)
     assert state_of(brief, words()) == "The meeting is over."
     refusal = await world.do(stand_down, StandDown, LEAD, meeting=task.subject, reason="The hall was flooded.")
     assert refusal.finding.code == "meeting-has-answered"
+
+
+async def record_with_deputy(world, decision, *ticked):
+    """Fill in the form's attendance with five members and the options that show these names, and record a consensus."""
+    world.now = AFTER
+    pending = await world.ask(find_pending, PendingQuery, LEAD, about=decision)
+    fields = [block["element"] for block in render_form(pending, words())["blocks"] if block["type"] == "input"]
+    options = {option["text"]["text"]: option["value"] for field in fields for option in field["options"]}
+    member, deputy = pending.members["dental"], pending.asked.names[COLLEAGUE]
+    names = {"member": member, "deputy": f"{deputy} (deputy for {member})"}
+    five = [seat for seat in SEATS[:6] if seat != "dental"]
+    entered = {"present": ",".join([*five, *(options[names[who]] for who in ticked)])}
+    agreed = ItemOutcome(decision=decision, answer=Answer.CONSENSUS)
+    return await record(world, agreed, present=read_present(entered), deputies=read_deputies(entered))
+
+
+@pytest.mark.parametrize(
+    ("ruling", "ticked", "sixth"),
+    [
+        (None, ["deputy"], COLLEAGUE),
+        (None, ["member", "deputy"], PEOPLE["dental"]),
+        (Ruling.WITHDRAW, ["deputy"], None),
+        (Ruling.SEND_ALTERNATE, ["deputy"], COLLEAGUE),
+        (Ruling.SEND_ALTERNATE, ["member"], None),
+    ],
+)
+async def test_a_deputy_is_listed_by_name_and_counts_as_the_members_ruling_says(world, ruling, ticked, sixth):
+    decision, meeting = await carry(world, ruling)
+    await name_deputy(world, meeting, "dental")
+    result = await record_with_deputy(world, decision, *ticked)
+    assert isinstance(result, FieldErrors) is (sixth is None)
+    assert (await world.look(lambda tx: tx.present_seats(meeting))).get("dental") == sixth
+    await assert_verifies(world)
+
+
+@pytest.mark.parametrize(("ticked", "is_quorate"), [("deputy", False), ("member", True)])
+async def test_a_deputy_who_is_ruled_out_is_not_the_sixth(world, ticked, is_quorate):
+    decision, meeting = await carry(world)
+    await name_deputy(world, meeting, "dental")
+    await rule_out(world, (await item_of(world, meeting)).id, COLLEAGUE)
+    assert isinstance(await record_with_deputy(world, decision, ticked), FieldErrors) is not is_quorate
+
+
+async def test_someone_who_was_not_named_as_a_deputy_does_not_lift_a_ruling(world):
+    decision, _ = await carry(world, Ruling.SEND_ALTERNATE)
+    world.now = AFTER
+    agreed = ItemOutcome(decision=decision, answer=Answer.CONSENSUS)
+    assert list((await record(world, agreed, present=SEATS[:6], deputies=(("dental", COLLEAGUE),))).errors) == [
+        "present"
+    ]
+
+
+async def test_the_form_does_not_ask_about_a_proxy_whose_member_is_ruled_out(world):
+    decision, meeting = await carry(world, Ruling.WITHDRAW)
+    await answer(world, await lodge(world, "gp", "dental", None, scope="meeting", meeting=meeting), "gp")
+    world.now = AFTER
+    pending = await world.ask(find_pending, PendingQuery, LEAD, about=decision)
+    entered = {"present": ",".join(set(SEATS) - {"dental"}), f"outcome.{decision}": "consensus"}
+    assert render_form(pending, words(), entered)["blocks"][-1]["block_id"] == f"outcome.{decision}"
 
 
 async def test_nothing_is_recorded_if_one_outcome_breaks_the_rules(world):
