@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -166,6 +166,7 @@ def _live(tx: Transaction, draft: Draft, terms: Terms) -> str | Finding:
     """Make it so; the body's id, or what has come in the way since it was submitted."""
     if draft.body is not None:
         return _changed(tx, draft)
+    draft = _drop_removed_roles(draft, terms)
     command = AdoptBody(
         act=tx.act,
         key=draft.key,
@@ -190,6 +191,18 @@ def _live(tx: Transaction, draft: Draft, terms: Terms) -> str | Finding:
         notify_channel(tx, "body-live", body, body.id, describe_body(body, terms))
         welcome_members(tx, body, terms)
     return adopted.body
+
+
+def _drop_removed_roles(draft: Draft, terms: Terms) -> Draft:
+    """Leave out people chosen for roles that were later removed from the draft. The approver was not shown them."""
+    attendees, offices = {attendee.id for attendee in terms.attendees}, offices_of(terms)
+    return replace(
+        draft,
+        seats={seat: person for seat, person in draft.seats.items() if seat in terms.seat_ids},
+        attendees={place: person for place, person in draft.attendees.items() if place in attendees},
+        officers={office: people for office, people in draft.officers.items() if office in offices},
+        outside={office: people for office, people in draft.outside.items() if office in offices},
+    )
 
 
 def _changed(tx: Transaction, draft: Draft) -> str | Finding:
