@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 import aiohttp
 
 from bot.slack_simulator.errors import DeskError
+from tests.stories.forms import submit_pages
 from tests.stories.workspace import Workspace, shown
 from tests.views.reading import read
 
@@ -69,6 +70,12 @@ class Room:
     async def sends(self, who: str, **values: Any) -> str:
         """Fill the open form in and send it off; it must be taken."""
         outcome = await self.slack.submit(f"U0{who}", values)
+        assert not outcome.errors, outcome.errors
+        return self.window(who)
+
+    async def sends_pages(self, who: str, **values: Any) -> str:
+        """Fill in and submit every page of a set-up step."""
+        outcome = await submit_pages(self, f"U0{who}", values)
         assert not outcome.errors, outcome.errors
         return self.window(who)
 

@@ -111,6 +111,7 @@ async def held(room):
     await room.sends("LEAD", outcome="done")
     await room.taps("LEAD", "meeting.take", room.choice("LEAD", ZEBRA))
     await room.taps("LEAD", "meeting.put")
+    await room.taps("LEAD", "put.more")
     money = {"class": "financial", "amount": "77,000", "plan_line": f"{ZEBRA} 3.1", "project": f"{ZEBRA} survey"}
     await room.sends("LEAD", title=f"{ZEBRA} pay", text=f"That {ZEBRA} is paid.", consensus="vote", **money)
     for who in HERE:

@@ -85,5 +85,6 @@ async def test_a_form_that_comes_three_times_at_once_has_one_answer(world):
 async def test_a_body_that_runs_answers_the_ten_questions_for_new_terms(demo):
     await demo.slack.command(LEAD, CHANNEL, "/quorate terms")
     await demo.slack.submit(LEAD, {"source": "questions", "holds_from": "2027-02-23", "agreed": "Minute 4"})
+    await demo.slack.submit(LEAD, {})
     await demo.slack.submit(LEAD, {"asked.tie": "lost"})
     assert demo.slack.view(LEAD)["callback_id"] == "setup.review"

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.stories.forms import submit_pages
 from tests.stories.workspace import open_prepared_workspace
 
 GENERAL = "C0GENERAL"
@@ -53,7 +54,8 @@ async def set_up(workspace, user="U0SECRETARY"):
     await slack.press_view(user, "setup.resume")
     assert (await slack.submit(user, {})).result == "update"
     await slack.press_view(user, "setup.defaults")
-    wrong = await slack.submit(user, {**BLANKS, "fill.majority": "13"})
+    await slack.press_view(user, "setup.back")
+    wrong = await submit_pages(workspace, user, {**BLANKS, "fill.majority": "13"})
     assert wrong.errors == {"fill.majority": "Change this answer. It must be from 1 to 12, as the clause requires."}
-    assert (await slack.submit(user, BLANKS)).result == "update"
+    assert (await submit_pages(workspace, user, {"fill.majority": "7"})).result == "update"
     assert shown(workspace, user)[0] == "setup.people"

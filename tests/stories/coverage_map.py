@@ -56,7 +56,7 @@ _STORIES = {
         /language channel.language.both
     """,
     "test_a_secretary_sets_a_body_up_and_the_chair_activates_it": """
-        handover.decline members.appoint members.appoint+ setup.activate setup.defaults setup.each-date setup.later practice.begin
+        handover.decline members.appoint members.appoint+ setup.activate setup.back setup.more setup.defaults setup.each-date setup.later practice.begin
     """,
     "test_the_secretary_takes_a_vote_down_its_member_objects_and_the_lead_decides_urgently": """
         vote.object vote.record
@@ -102,7 +102,7 @@ _STORIES = {
         decision.disclose open.more
     """,
     "test_an_organisation_must_still_agree_to_what_its_member_agreed_to": """
-        /approval approval.need
+        /approval approval.need put.more
     """,
     "test_a_member_of_the_planning_group_confirms_for_the_year": """
         confirm.member confirm.open confirm.yearly+

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.views.bodies.paging import read_page as find_page
 from storage.facts import Act
 from tests.services.world import Query
 from tests.views.reading import read
@@ -56,3 +57,17 @@ async def read_store(workspace, query):
     """Run `query(tx)` on the bot's database."""
     act = Act(team=workspace.slack.stage.world.team_id, person="")
     return await workspace.demo.bot.store.read(lambda tx, _: query(tx), Query(act=act))
+
+
+async def submit_pages(workspace, user, values):
+    """Submit each remaining page of a set-up step with its share of `values`. Stop at a page that has errors."""
+    left = dict(values)
+    while True:
+        page = find_page(workspace.slack.view(user))
+        here = {name: left.pop(name) for name in list_fields(workspace, user) if name in left}
+        outcome = await submit(workspace, user, **here)
+        if outcome.errors:
+            return outcome
+        if page.number == page.count:
+            assert not left, "no page has these fields"
+            return outcome

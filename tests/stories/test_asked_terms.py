@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.stories.body_set_up import GENERAL, send_for_activation, shown, workspace
+from tests.stories.forms import submit_pages
 
 __all__ = ["workspace"]
 
@@ -28,7 +29,7 @@ async def test_a_body_without_a_file_answers_ten_questions_and_decides_by_them(w
         "asked.chair": "Enter a role from your list, such as “Chair”. “Carys” is not on it.",
         "asked.quorum": "Choose a quorum from 1 to 4, the number of voting members.",
     }
-    assert (await slack.submit(user, {**answers, "asked.chair": "Chair, Treasurer"})).result == "update"
+    assert (await submit_pages(workspace, user, {**answers, "asked.chair": "Chair, Treasurer"})).result == "update"
     assert shown(workspace, user)[0] == "setup.people"
     assert "Trustee 2" in shown(workspace, user)[1]
 
@@ -36,7 +37,7 @@ async def test_a_body_without_a_file_answers_ten_questions_and_decides_by_them(w
     while shown(workspace, user)[0] != "setup.review":
         assert (await slack.submit(user, {})).result == "update"
     await slack.press_view(user, "setup.to.questions")
-    assert (await slack.submit(user, {"asked.tie": "lost"})).result == "update"
+    assert (await submit_pages(workspace, user, {"asked.tie": "lost"})).result == "update"
     while shown(workspace, user)[0] != "setup.review":
         assert (await slack.submit(user, {})).result == "update"
     await send_for_activation(workspace, user)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from tests.stories.body_set_up import GENERAL, OWN, ROSTER, send_for_activation, set_up, shown, workspace
+from tests.stories.forms import submit_pages
 from tests.stories.workspace import CHANNEL
 
 __all__ = ["workspace"]
@@ -23,6 +24,7 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     said = {"place.6": "nobody", "person.7": "nobody", "person.8": "U0NURSING"}
     assert (await slack.submit(user, said)).result == "update"
     assert shown(workspace, user)[0] == "setup.officers"
+    await slack.press_view(user, "setup.more")
     outside = {"outside.signatory": "Ann Lee <ann@example.org>\nno address"}
     assert "no address" in (await slack.submit(user, outside)).errors["outside.signatory"]
     above = {"parent": "outside", "above_name": "Regional Board", "above_email": "board@example.org"}
@@ -116,8 +118,13 @@ async def test_a_new_version_of_the_terms_holds_from_its_day_and_open_decisions_
     agreed = {"source": "kept", "holds_from": day.isoformat(), "agreed": "The meeting of 10 December, minute 4"}
     assert (await slack.submit("U0SECRETARY", agreed)).result == "update"
     assert (
-        await slack.submit("U0SECRETARY", {"fill.chair": "county-director", "fill.vice_chair": "director-of-planning"})
+        await submit_pages(
+            workspace, "U0SECRETARY", {"fill.chair": "county-director", "fill.vice_chair": "director-of-planning"}
+        )
     ).errors == {}
+    await slack.press_view("U0SECRETARY", "setup.back")
+    assert "Step 2 of 3, page 4 of 4" in shown(workspace, "U0SECRETARY")[1]
+    await slack.submit("U0SECRETARY", {})
     await send_for_activation(workspace, "U0SECRETARY")
     await workspace.answer("U0DIRECTOROFPUBLICHEALTH", "Approve the new rules", "setup.activate")
     await workspace.told("U0SECRETARY", "approved the rules")

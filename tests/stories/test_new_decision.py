@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.rules.facts.record import Channel
+from tests.stories.deciding.talks import talks
 from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
 from tests.stories.meetings.running import day
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
@@ -86,6 +87,17 @@ async def test_more_options_keeps_what_was_typed_and_can_make_the_vote_confident
     assert (await find_decision(workspace, FRIDGE["title"])).confidential == "Commercial"
 
 
+async def test_a_closing_time_that_makes_way_for_another_field_is_the_preset_one(workspace):
+    await talks(workspace)
+    await follow(workspace, "open")
+    await workspace.slack.press_view(LEAD, "open.class", "planned")
+    assert list(list_fields(workspace, LEAD)) == ["body", "title", "text", "amount", "class", "plan_line", "date"]
+    assert "Voting closes at 5pm." in read_page(workspace, LEAD)
+    await submit(workspace, LEAD, **FRIDGE, amount="450", plan_line="4.2", date=day(workspace, 9))
+    closes = (await find_decision(workspace, FRIDGE["title"])).closes_at
+    assert f"{closes:%Y-%m-%d %H:%M}" == f"{day(workspace, 9)} 17:00"
+
+
 async def test_every_route_to_chairs_action_stores_the_same_decision(workspace):
     routes = {"Boiler": "urgent", "Locum": "new > decision.urgent", "Roof": "home > decision.new > decision.urgent"}
     for title, route in routes.items():
@@ -127,7 +139,7 @@ async def test_the_chooser_follows_the_rules_of_the_chosen_committee(workspace):
         "Closes in 1 day, the shortest time allowed. Also needs ratifying.",
         "Chair’s action",
         "You decide now and members are told. Spending needs a signatory.",
-        "Extraordinary meeting",
+        "Additional meeting",
     ]
     assert lines[8].startswith("Needs 7 clear days’ notice. Earliest date: ")
     assert list_buttons(workspace, LEAD) == ["Start vote", "Start vote", "Take action", "Set date", "Add item"]

@@ -14,6 +14,8 @@ def read(blocks) -> list[str]:
             case "rich_text":
                 for part in block["elements"]:
                     shown += _part(part)
+            case "section" if "fields" in block:
+                shown += [_text(cell) for cell in block["fields"]]
             case "section" | "header":
                 shown += _text(block["text"]).split("\n")
             case "context":

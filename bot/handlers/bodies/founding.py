@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import sys
 from dataclasses import replace
 
 from bot.handlers.bodies.founding_steps import (
@@ -13,6 +14,7 @@ from bot.handlers.bodies.founding_steps import (
     put,
     remarks_in_time,
     show,
+    turn_page,
     under,
     view_of,
 )
@@ -50,6 +52,7 @@ from bot.terms.reading import SHIPPED, read_terms_data, terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.text import plainly
 from bot.views.bodies import setup
+from bot.views.bodies.paging import Page, read_page
 from bot.views.bodies.review import confirm_sent, is_looking
 from bot.views.components import pages
 from bot.views.people.members import which_body
@@ -149,22 +152,24 @@ async def write_first_terms(desk: HandlerContext, tap: Interaction) -> Answer:
     said = await desk.words(tap)
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
     usual = {name: said.say(f"asked-{name}.usual") for name in ("name", "members")}
-    found = understood({"name": brief.draft.name if brief else "", **under(tap, "asked")}, usual)
+    earlier = {**setup.get_answers(brief, said), "name": brief.draft.name} if brief else {}
+    found = understood(earlier | under(tap, "asked"), usual)
     if not isinstance(found, Answers):
-        return await after(desk, tap, FieldErrors(errors={f"asked.{name}": one for name, one in found.items()}), "")
+        return await turn_page(desk, tap, FieldErrors(errors={f"asked.{name}": one for name, one in found.items()}), "")
     data = read_yaml(first_terms(found, said), "terms").data
     command = as_kept(brief.draft if brief else None, tap.act, tap.value, source=ASKED, terms=data)
-    return await after(desk, tap, await desk.run(choose_terms, command), "people")
+    return await turn_page(desk, tap, await desk.run(choose_terms, command), "people")
 
 
 async def fill(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Save the details. Those that the short form hides take their defaults."""
+    """Save a page of details. Those that the short form hides take their defaults."""
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
     defaults = list_defaults(brief.draft, brief.terms) if brief and brief.terms else {}
     command = FillBlanks(act=tap.act, draft=tap.value, values=defaults | under(tap, "fill"))
     step = "review" if brief is not None and brief.draft.body is not None else "people"
-    answer = await after(desk, tap, await desk.run(fill_blanks, command), step)
-    look_ahead(desk, await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value)))
+    answer, page = await turn_page(desk, tap, await desk.run(fill_blanks, command), step), read_page(tap.view)
+    if page.number == page.count:
+        look_ahead(desk, await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value)))
     return answer
 
 
@@ -212,12 +217,8 @@ async def submit_first_days(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def later(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Show all the details, keeping what was typed. "Complete later" also makes them optional."""
-    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
-    if brief is not None:
-        brief = replace(brief, draft=replace(brief.draft, fill={**brief.draft.fill, **under(tap, "fill")}))
-        await put(desk, tap, setup.blanks(brief, await desk.words(tap), later=tap.name == "setup.later"))
-    return None
+    """Save what was typed, then make the details optional ("Complete later") or show those with defaults."""
+    return await fill(desk, tap)
 
 
 async def show_each_date(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -249,7 +250,25 @@ async def send(desk: HandlerContext, tap: Interaction) -> Answer:
 async def back(desk: HandlerContext, tap: Interaction) -> Answer:
     """Return to a step. "Change rules" also shows the details that have defaults."""
     step = tap.name.removeprefix("setup.to.")
-    await show(desk, tap, tap.value, "all-blanks" if step == "blanks" else step)
+    await show(desk, tap, tap.value, step, Page(is_short=step != "blanks"))
+    return None
+
+
+async def go_back(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Save this page and show the one before it, or return from the review to the step before it."""
+    if (callback := tap.view.get("callback_id")) != "setup.review":
+        return await (write_first_terms if callback == "setup.questions" else fill)(desk, tap)
+    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
+    step = "days"
+    if brief is not None and brief.draft.body is not None:
+        step = "blanks" if brief.terms and brief.terms.blanks else SECOND.get(brief.draft.source, "terms")
+    await show(desk, tap, tap.value, step, Page(number=sys.maxsize))
+    return None
+
+
+async def show_more(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Reveal a step's rarely used fields. Slack keeps what was entered in the others."""
+    await show(desk, tap, tap.value, str(tap.view["callback_id"]).removeprefix("setup."), Page(is_short=False))
     return None
 
 
@@ -291,6 +310,8 @@ ACTIONS = {
     "setup.resume": resume,
     "terms.change": change,
     **{f"setup.to.{step}": back for step in (*setup.STEPS, *SECOND.values())},
+    "setup.back": go_back,
+    "setup.more": show_more,
     "setup.later": later,
     "setup.defaults": later,
     "setup.each-date": show_each_date,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import aiohttp
@@ -23,17 +23,18 @@ from bot.terms.reading import SHIPPED, load_terms
 from bot.text import Words
 from bot.views.bodies import setup
 from bot.views.bodies.listed import listed as as_understood
+from bot.views.bodies.paging import FIRST_PAGE, Page, read_page
 from bot.views.bodies.review import review
 from bot.views.bodies.setup import first_days, questions
-from bot.views.components import pages
+from bot.views.components import form, pages
 from storage.facts import Draft
 
 View = Mapping[str, Any]
 
 
-async def show(desk: HandlerContext, tap: Interaction, draft: str, step: str) -> None:
+async def show(desk: HandlerContext, tap: Interaction, draft: str, step: str, page: Page = FIRST_PAGE) -> None:
     """Show a step of a draft."""
-    await put(desk, tap, await view_of(desk, tap, draft, step))
+    await put(desk, tap, await view_of(desk, tap, draft, step, page))
 
 
 async def put(desk: HandlerContext, tap: Interaction, view: View) -> None:
@@ -44,7 +45,7 @@ async def put(desk: HandlerContext, tap: Interaction, view: View) -> None:
         await desk.open_modal(tap, view)
 
 
-async def view_of(desk: HandlerContext, tap: Interaction, draft: str, step: str) -> View:
+async def view_of(desk: HandlerContext, tap: Interaction, draft: str, step: str, page: Page = FIRST_PAGE) -> View:
     """The form of a step as the draft stands now."""
     origin = find_origin(tap) if step == "terms" else ""
     channel = "" if origin.startswith("D") else origin
@@ -53,8 +54,8 @@ async def view_of(desk: HandlerContext, tap: Interaction, draft: str, step: str)
     if brief is None:
         return pages.refusal(refuse_unknown("no-such-draft").finding, None, said)
     if step == "list":
-        return await list_view(desk, tap, draft) or await _draw(desk, brief, "people", said)
-    return await _draw(desk, brief, step, said)
+        return await list_view(desk, tap, draft) or await _draw(desk, brief, "people", said, page)
+    return await _draw(desk, brief, step, said, page)
 
 
 async def list_view(
@@ -68,20 +69,21 @@ async def list_view(
     return as_understood(draft, roster, brief.terms, await desk.words(tap))
 
 
-async def _draw(desk: HandlerContext, brief: DraftBrief, step: str, said: Words) -> View:
+async def _draw(desk: HandlerContext, brief: DraftBrief, step: str, said: Words, page: Page) -> View:
     match step:
         case "terms":
             return setup.terms(brief, _shipped(), said)
         case "own":
-            return setup.own_terms(brief, said)
+            return setup.own_terms(brief, said, is_short=page.is_short)
         case "questions":
-            return questions(brief, said)
-        case "blanks" | "all-blanks" if brief.terms is None or brief.terms.blanks:
-            return setup.blanks(brief, said, is_short=step == "blanks" and brief.draft.body is None)
+            return questions(brief, said, page.number)
+        case "blanks" if brief.terms is None or brief.terms.blanks:
+            is_short = page.is_short and brief.draft.body is None
+            return setup.blanks(brief, said, later=page.later, is_short=is_short, number=page.number)
         case "blanks" | "people" if brief.draft.body is None:  # a running committee already has its members
             return setup.people(brief, said, reads_files=desk.reads_files)
         case "officers":
-            return setup.officers(brief, said)
+            return setup.officers(brief, said, is_short=page.is_short)
         case "days":
             return first_days(brief, said, is_short=True)
         case _:
@@ -93,16 +95,45 @@ def _shipped() -> list[tuple[str, str]]:
     return [(name, load_terms(name).title) for name in SHIPPED]
 
 
-async def after(desk: HandlerContext, tap: Interaction, result: object, step: str) -> Answer:
+async def after(desk: HandlerContext, tap: Interaction, result: object, step: str, page: Page = FIRST_PAGE) -> Answer:
     """Errors at their fields, a refusal with its clause, or the next step."""
     said = await desk.words(tap)
     if isinstance(result, FieldErrors):
         brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
-        wrong = setup.errors_at(result.errors, tap.view, said, brief.terms if brief else None)
-        return {"response_action": "errors", "errors": wrong}
+        terms = brief.terms if brief else None
+        # An answer on this page can make one on another page wrong. Both must then be on screen to be corrected.
+        elsewhere = (
+            setup.render_named_blanks(brief, result.errors.keys() - tap.all_entered.keys(), said) if brief else []
+        )
+        if elsewhere:
+            wrong = {name: said.field_error(finding, terms) for name, finding in result.errors.items()}
+            return {"response_action": "update", "view": form.amend(tap.view, wrong, elsewhere)}
+        return {"response_action": "errors", "errors": setup.errors_at(result.errors, tap.view, said, terms)}
     if isinstance(result, Refusal):
         return {"response_action": "update", "view": pages.refusal(result.finding, None, said)}
-    return {"response_action": "update", "view": await view_of(desk, tap, tap.value, step)}
+    return {"response_action": "update", "view": await view_of(desk, tap, tap.value, step, page)}
+
+
+async def turn_page(desk: HandlerContext, tap: Interaction, result: object, next_step: str) -> Answer:
+    """Move on from a page that was submitted or left by a button. If it could not be saved, stay and say why."""
+    callback = str(tap.view["callback_id"])
+    step, page = callback.removeprefix("setup."), read_page(tap.view)
+    match tap.name:
+        case "setup.back":
+            page = replace(page, number=page.number - 1)
+        case "setup.later":
+            page = replace(page, later=True)
+        case "setup.defaults":
+            page = replace(page, number=page.number + 1, is_short=False)
+        case _ if page.number < page.count:
+            page = replace(page, number=page.number + 1)
+        case _:
+            step, page = next_step, FIRST_PAGE
+    answer = await after(desk, tap, result, step, page)
+    if tap.name == callback or not isinstance(answer, Mapping):
+        return answer
+    await put(desk, tap, answer.get("view") or form.amend(tap.view, answer["errors"]))
+    return None
 
 
 def under(tap: Interaction, prefix: str) -> dict[str, str]:

@@ -33,6 +33,7 @@ from bot.services.votes.seconding import ToBeSeconded
 from bot.text import person
 from bot.views.components import pages
 from bot.views.components.blocks import Block
+from bot.views.components.form import MORE
 from bot.views.decisions import opening_form
 from bot.views.decisions.new_decision import CHOOSER, URGENT_VOTE
 from bot.views.decisions.same_matter import keep_questions
@@ -44,7 +45,7 @@ _FORMS = {
     "decision.urgent": "urgent",
     "decision.correct": "mistake",
 }
-_FIELDS_SHOWN_ON_DEMAND = frozenset({"class", "budget", "plan_line", "consulted"})
+_FIELDS_SHOWN_ON_DEMAND = frozenset({"class", "budget", "plan_line", "consulted", "time"})
 
 
 def _about(tap: Interaction) -> tuple[str, str, str]:
@@ -59,14 +60,14 @@ def _elsewhere(tap: Interaction) -> str:
 
 
 async def _read_command(desk: HandlerContext, tap: Interaction) -> OpenDecision:
-    """Read the form. If no type was chosen, the cost decides it."""
-    command = _parse_form(tap)
-    if command.decision_class:
+    """Read the form. If no type was chosen, the cost decides it. A closing time that is hidden is the preset one."""
+    command, is_time_hidden = _parse_form(tap), "date" in tap.all_entered and "time" not in tap.all_entered
+    if command.decision_class and not is_time_hidden:
         return command
     for opening in await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=command.body)):
-        return replace(
-            command, decision_class=infer_type(opening.terms, command.channel, command.amount, command.money)
-        )
+        kind = command.decision_class or infer_type(opening.terms, command.channel, command.amount, command.money)
+        time = opening_form.get_usual_time(opening) if is_time_hidden else command.time
+        return replace(command, decision_class=kind, time=time)
     return command
 
 
@@ -189,7 +190,7 @@ async def _render_again(desk: HandlerContext, tap: Interaction, errors: Mapping[
     body, earlier, proposal = _about(tap)
     entered = {"body": body} | tap.all_entered
     if tap.name == "open.more" or "confidential" in entered:
-        entered[opening_form.MORE] = "yes"
+        entered[MORE] = "yes"
     query = BodiesQuery(act=tap.act, body=entered["body"], way=opening_form.FORMS[kind][1])
     openings = await desk.read(list_openings if "body" in tap.all_entered else bodies_to_open_in, query)
     bodies = [opening for opening in openings if opening.may_open.met or opening.body.id == entered["body"]]

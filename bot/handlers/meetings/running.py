@@ -18,6 +18,7 @@ from bot.handlers.core.meeting_answers import (
 from bot.handlers.core.naming import build_ephemeral
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.common.fields import FieldErrors
 from bot.services.meetings.closing_checks import still_to_ask
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
@@ -34,7 +35,7 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_mi
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
-from bot.views.components import pages
+from bot.views.components import form, pages
 from bot.views.decisions.money import MONEY
 from bot.views.meetings import before_vote, closing, confidences
 from bot.views.meetings import forms as meeting_forms
@@ -95,7 +96,17 @@ async def ask_put(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def show_put_options(desk: HandlerContext, tap: Interaction) -> Answer:
+    found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    if found is not None and "papers" not in tap.all_entered:
+        options = meeting_forms.render_put_options(*found, await desk.words(tap), is_open=True)
+        await desk.update_modal(tap, form.amend(tap.view, {}, options))
+    return None
+
+
 async def put(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Put a motion. While "More options" is closed, the motion takes its item's papers."""
+    found = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
     command = PutDecision(
         act=tap.act,
         item=tap.value,
@@ -107,7 +118,7 @@ async def put(desk: HandlerContext, tap: Interaction) -> Answer:
         budget=tap.entered("budget"),
         project=tap.entered("project"),
         consulted=tap.entered("consulted"),
-        papers=tap.entered("papers"),
+        papers=tap.all_entered.get("papers", found[1].item.papers if found else ""),
         money=tap.entered("money"),
         consensus=tap.entered("consensus"),
         declared=tap.entered("declared"),
@@ -118,10 +129,16 @@ async def put(desk: HandlerContext, tap: Interaction) -> Answer:
         can_ask=True,
     )
     result = await desk.run(put_decision, command)
+    if found is not None and isinstance(result, FieldErrors):
+        words = await desk.words(tap)
+        options = meeting_forms.render_put_options(*found, words, is_open=True)
+        if {block["block_id"] for block in options} & (result.errors.keys() - tap.all_entered.keys()):
+            errors = {name: words.field_error(finding, found[0].terms) for name, finding in result.errors.items()}
+            return {"response_action": "update", "view": form.amend(tap.view, errors, options)}
     if (asked := await ask_about_spending(desk, tap, result) or await ask_about_matters(desk, tap, result)) is not None:
         return asked
     key = "put-decided-done" if getattr(result, "result", "") else "put-open-done"
-    return await respond_to_meeting_form(desk, tap, result, key, await _meeting(desk, tap))
+    return await respond_to_meeting_form(desk, tap, result, key, found[0].meeting.id if found else "")
 
 
 async def _meeting(desk: HandlerContext, tap: Interaction) -> str:
@@ -234,6 +251,7 @@ ACTIONS = {
     "agenda.confidential": make_meeting_handler(confidences.marking),
     "agenda.leave-out": leave,
     "meeting.put": ask_put,
+    "put.more": show_put_options,
     "meeting.settle": ask_settle,
     "meeting.close-vote": end_vote,
     "meeting.action": make_meeting_handler(meeting_forms.action, "action"),

@@ -211,6 +211,11 @@ def _presiding(said: str, members: tuple[Member, ...], voting: list[Member]) -> 
         return voting[0], voting[1]
     known = {one.title.casefold(): one for one in members}
     names = [" ".join(one.split()) for one in re.split(r"[,\n]", said) if one.strip()]
+    for at in range(len(names)):  # A title can contain commas of its own.
+        titles = [", ".join(part) for part in (names[:at], names[at:]) if part]
+        if all(title.casefold() in known for title in titles):
+            names = titles
+            break
     for name in names:
         if name.casefold() not in known:
             return _at(

@@ -393,7 +393,6 @@ action-late = ⚠️ Yn hwyr:
 
 ## Close meeting
 
-closing-intro = Bydd Quorate yn drafftio’r cofnodion.
 closing-ties = Os byddwch yn cau’r cyfarfod nawr, daw’r bleidlais fwrw i ben ac ni chaiff y cynigion hyn eu derbyn:
 closing-left = Yn symud i’r cyfarfod nesaf:
 closing-taken = Canlyniad yr eitem dan sylw: { $item }
@@ -487,12 +486,12 @@ copy-sent = { $who }: anfonwyd { MEDDAL($day) }, { $way }
 copy-way-email = drwy e-bost
 copy-way-post = drwy’r post
 copy-way-hand = â llaw
-copy-intro = Anfonwch y testun isod eich hun, yna cofnodwch pwy sydd wedi’i gael.
-copy-intro-mail = Gall Quorate e-bostio’r cofnodion, neu gallwch anfon y testun isod eich hun.
 copy-recipients = Anfonwyd at
+    .hint = Anfonwch y testun isod eich hun, yna cofnodwch pwy sydd wedi’i gael.
 copy-recipients-mail = Derbynwyr
 copy-way = Sut cafodd y copïau eu hanfon?
 copy-way-mail = Dull anfon
+    .hint = I anfon y cofnodion eich hun, copïwch y testun isod.
 copy-way-send = Eu he-bostio o Quorate nawr
 copy-way-email-sent = Wedi’u hanfon drwy e-bost
 copy-way-post-sent = Wedi’u hanfon drwy’r post

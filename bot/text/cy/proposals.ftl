@@ -11,8 +11,7 @@ new-urgent = Pleidlais frys
     .from = Y cynharaf y gall gau: { $moment }.
     .ratified = Mae angen ei chadarnhau hefyd.
 new-action-signed = Mae angen llofnodwr ar gyfer gwariant.
-new-meeting = Cyfarfod arbennig
-    .notice = { $count ->
+new-meeting = { $count ->
        *[other] Rhybudd sydd ei angen: { $period }.
      }
     .no-notice = Dim isafswm rhybudd.
@@ -66,6 +65,7 @@ open-reason = Pam na all hyn aros am gyfarfod?
     .hint = Gall yr aelodau ddarllen hyn.
 open-date = Dyddiad cau
 open-earliest = Y cynharaf: { $moment }
+    .with-time = Bydd y bleidlais yn cau am { $time }. Y cynharaf: { $moment }
 open-time = Amser cau
 open-papers = Dolenni i bapurau
     .hint = Un ar bob llinell.

@@ -15,7 +15,10 @@ title-setup-review = Gwirio ac anfon
 title-setup-dropped = Drafft wedi’i ddileu
 submit-setup = Cadw a pharhau
 close-setup = Cau
-setup-step = Cam { $number } o { $of }
+setup-step = { $pages ->
+    [1] Cam { $number } o { $of }
+   *[other] Cam { $number } o { $of }, tudalen { $page } o { $pages }
+ }
 setup-unnamed = Pwyllgor newydd
 setup-state-resume = Drafft
 setup-state-take-back = Yn aros am gymeradwyaeth
@@ -23,6 +26,7 @@ setup-dropped = Mae’r drafft wedi’i ddileu. Nid oes dim wedi newid.
 button-setup-new = Sefydlu pwyllgor
 button-setup-resume = Parhau
 button-setup-take-back = Tynnu’n ôl a golygu
+button-setup-back = Yn ôl
 button-setup-drop = Dileu’r drafft
 
 ## Step 1: the committee
@@ -47,7 +51,8 @@ setup-agreed = Pwy gytunodd ar hyn, a phryd?
 
 setup-own-intro = Gludwch eich ffeil YAML. Rhannwch hi rhwng llinellau os yw dros 3,000 o nodau.
 setup-own = Rhan { $number }
-setup-blanks-intro = Llenwch y manylion y mae eich cylch gorchwyl yn eu gadael yn agored.
+button-setup-parts = Rhagor o rannau
+setup-blanks-intro = Llenwch y manylion ar gyfer eich pwyllgor.
 setup-numbers = Rhifau wedi’u cyfrifo
 setup-readings = Dehongli
 setup-blank-clause = Cymal { $clause }.
@@ -228,6 +233,7 @@ setup-officers-intro = Rhaid i’r { CAP($chair) } a’r ysgrifennydd fod yn dda
 setup-officers = { CAP($office) }
 setup-outside = { CAP($office) } y tu allan i’r man gwaith Slack hwn
     .hint = Un ar bob llinell: Enw <enw@enghraifft.cymru>
+button-setup-outside = Pobl y tu allan i Slack
 office-secretariat = ysgrifennydd
 office-signatory = llofnodwr awdurdodedig
 office-authorised-officers = swyddogion awdurdodedig

@@ -388,7 +388,6 @@ action-late = ⚠️ Overdue:
 
 ## Close meeting
 
-closing-intro = Quorate will draft the minutes.
 closing-ties = If you close the meeting now, the casting vote lapses and these motions are not carried:
 closing-left = Moving to the next meeting:
 closing-taken = Outcome of the current item: { $item }
@@ -488,12 +487,12 @@ copy-sent = { $who }: sent { $day }, { $way }
 copy-way-email = by email
 copy-way-post = by post
 copy-way-hand = by hand
-copy-intro = Send the text below yourself, then record who has it.
-copy-intro-mail = Quorate can email the minutes, or you can send the text below yourself.
 copy-recipients = Sent to
+    .hint = Send the text below yourself, then record who has it.
 copy-recipients-mail = Recipients
 copy-way = How did you send them?
 copy-way-mail = Delivery
+    .hint = To send the minutes yourself, copy the text below.
 copy-way-send = Email them from Quorate now
 copy-way-email-sent = Already sent by email
 copy-way-post-sent = Already sent by post

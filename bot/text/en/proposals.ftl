@@ -11,8 +11,7 @@ new-urgent = Urgent vote
     .from = Can close from { $moment }.
     .ratified = Also needs ratifying.
 new-action-signed = Spending needs a signatory.
-new-meeting = Extraordinary meeting
-    .notice = { $count ->
+new-meeting = { $count ->
         [one] Needs { $period }’s notice.
        *[other] Needs { $period }’ notice.
      }
@@ -67,6 +66,7 @@ open-reason = Why can’t this wait for a meeting?
     .hint = Members can read this.
 open-date = Closes
 open-earliest = Earliest: { $moment }
+    .with-time = Voting closes at { $time }. Earliest: { $moment }
 open-time = Closing time
 open-papers = Links to papers
     .hint = One per line.

@@ -15,7 +15,10 @@ title-setup-review = Check and send
 title-setup-dropped = Draft discarded
 submit-setup = Save and continue
 close-setup = Close
-setup-step = Step { $number } of { $of }
+setup-step = { $pages ->
+    [1] Step { $number } of { $of }
+   *[other] Step { $number } of { $of }, page { $page } of { $pages }
+ }
 setup-unnamed = New committee
 setup-state-resume = Draft
 setup-state-take-back = Waiting for approval
@@ -23,6 +26,7 @@ setup-dropped = The draft has been discarded. Nothing has changed.
 button-setup-new = Set up a committee
 button-setup-resume = Continue
 button-setup-take-back = Withdraw and edit
+button-setup-back = Back
 button-setup-drop = Discard draft
 
 ## Step 1: the committee
@@ -47,7 +51,8 @@ setup-agreed = Who agreed it, and when?
 
 setup-own-intro = Paste your YAML file, in parts of up to 3,000 characters.
 setup-own = Part { $number }
-setup-blanks-intro = Complete the details that your terms of reference leave open.
+button-setup-parts = More parts
+setup-blanks-intro = Complete the details for your committee.
 setup-numbers = Calculated numbers
 setup-readings = Interpretation
 setup-blank-clause = Clause { $clause }.
@@ -56,7 +61,7 @@ setup-no-organisation = None
 button-setup-defaults = Review defaults
 button-setup-later = Complete later
 
-setup-questions-intro = Change any preset answer that doesn’t match your rules.
+setup-questions-intro = Change any preset answer that doesn’t apply.
 asked-name = What is the committee called?
     .usual = Committee
 asked-members = What roles does the committee have?
@@ -239,6 +244,7 @@ setup-officers-intro = The { CAP($chair) } and secretary must differ, because on
 setup-officers = { CAP($office) }
 setup-outside = { CAP($office) } outside this workspace
     .hint = One per line: Name <name@example.org>
+button-setup-outside = People outside Slack
 office-secretariat = secretary
 office-signatory = authorised signatory
 office-authorised-officers = authorised officers

@@ -136,11 +136,11 @@ def _render_buttons(brief: DraftBrief, words: Words) -> Block:
     else:
         rules = "blanks" if brief.terms and brief.terms.blanks else "own" if draft.source == OWN else "terms"
     change_rules, discard = go_to(rules, "blanks"), button("setup.drop", words.say("button-setup-drop"), draft.id)
+    back = button("setup.back", words.say("button-setup-back"), draft.id)
     if draft.body is not None:
-        return actions("back", change_rules, menu(go_to("terms", "start"), discard))
-    return actions(
-        "back", change_rules, go_to("people"), menu(go_to("officers"), go_to("days"), go_to("terms"), discard)
-    )
+        return actions("back", back, change_rules, menu(go_to("terms", "start"), discard))
+    others = menu(go_to("officers"), go_to("days"), go_to("terms"), discard)
+    return actions("back", back, change_rules, go_to("people"), others)
 
 
 def _describe(remark: Remark, terms: Terms | None, words: Words) -> str:

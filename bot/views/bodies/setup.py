@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from bot.services.people.on_decision import SECRETARIAT
@@ -14,6 +15,7 @@ from bot.terms.asked.answers import recover_answers
 from bot.terms.asked.first_terms import clause
 from bot.terms.asked.questions import CHOICES, MAX_SUM_LENGTH, NUMBERS, QUESTIONS, SAME, SUM, USUAL
 from bot.text import Words, body_words, own, person, strong
+from bot.views.bodies.paging import FIRST_PAGE, Page, paginate
 from bot.views.bodies.parents import OUTSIDE, fields
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, context, header, section
@@ -22,7 +24,7 @@ from bot.views.components.languages import channel_languages
 from storage.facts import DraftState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.blanks import Blank
@@ -35,7 +37,8 @@ CHANGING = ("terms", "blanks", "review")
 """The steps of a change of rules. Members are appointed separately."""
 _STEP_OF = {"own": "blanks", "questions": "blanks", "list": "people"}
 """Forms that replace a step or continue it, and so share its number."""
-OWN_PARTS, PART = 10, 3000
+_HEADINGS = ("", "setup-numbers", "setup-readings")
+OWN_PARTS, FIRST_PARTS, PART = 10, 3, 3000
 MAX_PLACES = 70
 """The most roles that one form shows. A larger committee is entered as a list."""
 NO_ORGANISATION = "none"
@@ -92,7 +95,7 @@ def terms(brief: DraftBrief, shipped: Sequence[tuple[str, str]], words: Words) -
     return step(brief, "terms", [*asked, *(discard if draft.begun else [])], words)
 
 
-def own_terms(brief: DraftBrief, words: Words) -> Block:
+def own_terms(brief: DraftBrief, words: Words, *, is_short: bool = True) -> Block:
     """Ask for a file of terms of reference, in parts that fit Slack's fields."""
     parts = [
         form.typed(
@@ -100,39 +103,57 @@ def own_terms(brief: DraftBrief, words: Words) -> Block:
         )
         for n in range(1, OWN_PARTS + 1)
     ]
-    return asking(brief, "own", parts, words)
+    reveal = button("setup.more", words.say("button-setup-parts"), brief.draft.id)
+    more = form.more_options(reveal, parts[FIRST_PARTS:], is_open=not is_short)
+    return asking(brief, "own", [*parts[:FIRST_PARTS], *more], words)
 
 
-def asking(brief: DraftBrief, name: str, asked: list[Block], words: Words) -> Block:
+def asking(brief: DraftBrief, name: str, asked: list[Block], words: Words, page: Page = FIRST_PAGE) -> Block:
     """Render a form in which a committee enters its own rules."""
-    return step(brief, name, asked, words)
+    return step(brief, name, asked, words, page)
 
 
-def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bool = False) -> Block:
-    """Ask for the details that the terms of reference leave open.
+def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bool = False, number: int = 1) -> Block:
+    """Ask for the details that the terms of reference leave open, on the page with this `number`.
 
     `later` makes the required details optional for now. `is_short` hides those that have a default behind a button.
     """
     if brief.terms is None:
         return step(brief, "blanks", [], words)
     draft, defaults = brief.draft, list_defaults(brief.draft, brief.terms)
-    plain = [blank for blank in brief.terms.blanks if blank.proposed is None and blank.kind != "choice"]
-    groups = {
-        "": [blank for blank in plain if not (is_short and blank.name in defaults)],
-        "setup-numbers": [blank for blank in brief.terms.blanks if blank.proposed is not None],
-        "setup-readings": [blank for blank in brief.terms.blanks if blank.kind == "choice"],
-    }
-    is_short = is_short and 0 < len(groups[""]) < len(brief.terms.blanks)
-    draft = replace(draft, fill={**defaults, **draft.fill})
+    groups = {key: [blank for blank in brief.terms.blanks if _get_heading(blank) == key] for key in _HEADINGS}
+    pages = paginate(*groups.values())
+    needed = [blank for blank in groups[""] if blank.name not in defaults]
+    if is_short := is_short and 0 < len(needed) < len(brief.terms.blanks):
+        pages = [kept for page in pages if (kept := [blank for blank in page if blank in needed])]
+    page = Page(number=min(number, len(pages)), count=len(pages), is_short=is_short, later=later)
+    shown, draft = pages[page.number - 1], replace(draft, fill={**defaults, **draft.fill})
     asked = []
-    for key, group in groups.items():
-        if group and not (key and is_short):
-            asked += [header(words.say(key))] if key else []
-            asked += [_blank(blank, brief.terms, draft, words, later=later) for blank in group]
-    buttons = [button("setup.defaults", words.say("button-setup-defaults"), draft.id)] if is_short else []
-    if not later and any(not (blank.optional or draft.fill.get(blank.name)) for blank in plain):
+    for key, group in groupby(shown, _get_heading):
+        asked += [header(words.say(key))] if key else []
+        asked += [_blank(blank, brief.terms, draft, words, later=later) for blank in group]
+    buttons = _render_back(brief, page, words)
+    if is_short and page.number == page.count:
+        buttons.append(button("setup.defaults", words.say("button-setup-defaults"), draft.id))
+    if not later and any(not (blank.optional or _get_heading(blank) or draft.fill.get(blank.name)) for blank in shown):
         buttons.append(button("setup.later", words.say("button-setup-later"), draft.id))
-    return step(brief, "blanks", [*asked, *([actions("later", *buttons)] if buttons else [])], words)
+    return step(brief, "blanks", [*asked, *([actions("later", *buttons)] if buttons else [])], words, page)
+
+
+def render_named_blanks(brief: DraftBrief, names: Collection[str], words: Words) -> list[Block]:
+    """Render the details whose fields have these names, whichever page they belong to."""
+    if (terms := brief.terms) is None:
+        return []
+    named = (blank for blank in terms.blanks if f"fill.{blank.name}" in names)
+    return [_blank(blank, terms, brief.draft, words, later=False) for blank in named]
+
+
+def _get_heading(blank: Blank) -> str:
+    return "setup-readings" if blank.kind == "choice" else "" if blank.proposed is None else "setup-numbers"
+
+
+def _render_back(brief: DraftBrief, page: Page, words: Words) -> list[Block]:
+    return [button("setup.back", words.say("button-setup-back"), brief.draft.id)] if page.number > 1 else []
 
 
 def _blank(blank: Blank, terms: Terms, draft: Draft, words: Words, *, later: bool) -> Block:
@@ -185,9 +206,9 @@ def people(brief: DraftBrief, words: Words, *, reads_files: bool = True) -> Bloc
     return step(brief, "people", asked, words)
 
 
-def officers(brief: DraftBrief, words: Words) -> Block:
+def officers(brief: DraftBrief, words: Words, *, is_short: bool = True) -> Block:
     """Ask for the officers and the parent committee. An author who has no role is preset as the secretary."""
-    asked = []
+    asked, outside = [], []
     seated = brief.reader in {*brief.draft.seats.values(), *brief.draft.attendees.values()}
     for office in (SECRETARIAT,) if brief.draft.source == ASKED else brief.offices:
         title, needed = office_title(office, words), office == SECRETARIAT
@@ -202,10 +223,12 @@ def officers(brief: DraftBrief, words: Words) -> Block:
             hint=words.say("setup-outside.hint"),
             optional=True,
         )
-        asked.append(form.typed(field, entered=lines, lines=True, most=PART))
+        outside.append(form.typed(field, entered=lines, lines=True, most=PART))
     above = {name: str(value) for name, value in brief.draft.above.items()}
     entered = {**above, "parent": above.get("parent") or (OUTSIDE if above.get("name") else "")}
     asked += [{**one, "optional": True} for one in fields(brief.parents, entered, words)]
+    reveal = button("setup.more", words.say("button-setup-outside"), brief.draft.id)
+    asked += form.more_options(reveal, outside, is_open=bool(brief.draft.outside) or not is_short)
     return step(brief, "officers", asked, words)
 
 
@@ -243,19 +266,20 @@ def errors_at(
     return {place: " ".join(sentences)[:2900] for place, sentences in said.items()}
 
 
-def step(brief: DraftBrief, name: str, asked: list[Block], words: Words) -> Block:
+def step(brief: DraftBrief, name: str, asked: list[Block], words: Words, page: Page = FIRST_PAGE) -> Block:
     """Render a step: its number, an introduction if it has one, and its fields."""
     key = f"setup-{name}-intro"
     intro = [section(words.say(key, **body_words(brief.terms)))] if words.has(key) else []
-    return _modal(
-        brief, name, [number_step(name, words, is_change=brief.draft.body is not None), *intro, *asked], words
-    )
+    counter = number_step(name, words, is_change=brief.draft.body is not None, page=page)
+    return _modal(brief, name, [counter, *intro, *asked], words)
 
 
-def number_step(name: str, words: Words, *, is_change: bool = False) -> Block:
-    """Return the small print that says which step a form belongs to."""
+def number_step(name: str, words: Words, *, is_change: bool = False, page: Page = FIRST_PAGE) -> Block:
+    """Return the small print that says which step a form belongs to, and which page of it."""
     steps = CHANGING if is_change else STEPS
-    return context(words.say("setup-step", number=steps.index(_STEP_OF.get(name, name)) + 1, of=len(steps)))
+    number = steps.index(_STEP_OF.get(name, name)) + 1
+    text = words.say("setup-step", number=number, of=len(steps), page=page.number, pages=page.count)
+    return {**context(text), "block_id": page.block_id}
 
 
 def _modal(brief: DraftBrief, name: str, blocks: list[Block], words: Words) -> Block:
@@ -311,14 +335,22 @@ def place_of(post: Post, words: Words) -> str:
     return office_title(post.place, words) if post.office else own(post.place, 120)
 
 
-def questions(brief: DraftBrief, words: Words) -> Block:
-    """Ask the ten questions, with the draft's earlier answers or else the presets. The name is already known."""
+def questions(brief: DraftBrief, words: Words, number: int = 1) -> Block:
+    """Ask a page of the ten questions. The name is already known."""
+    answers, pages = get_answers(brief, words), paginate((*QUESTIONS[1:6], SUM), QUESTIONS[6:])
+    page = Page(number=min(number, len(pages)), count=len(pages))
+    asked = [_question(name, answers.get(name, ""), words) for name in pages[page.number - 1]]
+    asked += [actions("back", back) for back in _render_back(brief, page, words)]
+    return asking(brief, "questions", asked, words, page)
+
+
+def get_answers(brief: DraftBrief, words: Words) -> dict[str, str]:
+    """Return the draft's earlier answers to the ten questions, or else the presets."""
     answers = {**USUAL, "members": words.say("asked-members.usual")}
     if brief.terms is not None and brief.terms.membership.clause == clause("members"):
         recovered = recover_answers(brief.terms, words.say("asked-no-vote"))
         answers |= {name: answer for name, answer in recovered.items() if answer}
-    names = (*QUESTIONS[1:6], SUM, *QUESTIONS[6:])
-    return asking(brief, "questions", [_question(name, answers.get(name, ""), words) for name in names], words)
+    return answers
 
 
 def _question(name: str, answer: str, words: Words) -> Block:

@@ -15,12 +15,20 @@ from bot.views.components.blocks import (
     MODAL_WORD,
     OPTIONS,
     Block,
+    actions,
     bounded,
+    header,
+    paragraph,
     plain,
+    rich,
 )
 from bot.views.components.shortened import in_pieces
 
 MAX_TYPED = 3000
+MAX_FIELDS = 7
+MORE = "more"
+"""The block ID of the button that reveals a form's rarely used fields, and of the heading that replaces it."""
+_ERROR = "error."
 _SENT = ("type", "callback_id", "title", "submit", "close", "private_metadata", "external_id")
 _BEGINS = {"value": "initial_value", "selected_date": "initial_date", "selected_time": "initial_time"}
 
@@ -198,6 +206,34 @@ def list_filled_blocks(view: Mapping[str, Any]) -> list[Block]:
 
 def replace_blocks(view: Mapping[str, Any], blocks: Sequence[Block]) -> Block:
     return {name: view[name] for name in _SENT if view.get(name)} | {"blocks": list(blocks)}
+
+
+def more_options(reveal: Block, fields: Sequence[Block], *, is_open: bool) -> list[Block]:
+    """Render the button `reveal`, or once it has been pressed, the rarely used fields under its label."""
+    if is_open:
+        return [{**header(reveal["text"]["text"]), "block_id": MORE}, *fields]
+    return [actions(MORE, reveal)]
+
+
+def render_error(text: str) -> Block:
+    """Render an error to go below its field. Slack shows its own only in the answer to a submitted form."""
+    return rich(paragraph(text, bold=True))
+
+
+def amend(view: Mapping[str, Any], errors: Mapping[str, str], more: Sequence[Block] = ()) -> Block:
+    """Return an open form as it was filled in, with errors below their fields.
+
+    The blocks in `more` replace its "More options" button, or follow its last field if it has none.
+    """
+    blocks = [block for block in list_filled_blocks(view) if not block.get("block_id", "").startswith(_ERROR)]
+    end = max(at for at, block in enumerate(blocks) if block["type"] == "input") + 1
+    blocks[end:] = [*more, *(block for block in blocks[end:] if not (more and block.get("block_id") == MORE))]
+    shown = []
+    for block in blocks:
+        shown.append(block)
+        if (name := block.get("block_id")) in errors:
+            shown.append({**render_error(errors[name]), "block_id": f"{_ERROR}{name}"})
+    return replace_blocks(view, shown)
 
 
 def _as_entered(block: Block, entered: Mapping[str, Any]) -> Block:

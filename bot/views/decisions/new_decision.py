@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.periods import discussion, open_for
 from bot.rules.facts.record import Channel
-from bot.services.decision_routes import ORDINARY
 from bot.services.decisions.decision_types import list_types
 from bot.text import body_words, kind_of_meeting, strong
 from bot.views.components import form
@@ -111,7 +110,7 @@ def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
     terms, kind, body = routes.vote.terms, routes.meeting_kind, routes.vote.body.id
     if not kind:
         return []
-    heading = kind_of_meeting(terms, kind, words) if kind == ORDINARY else words.say("new-meeting")
+    heading = kind_of_meeting(terms, kind, words)
     lines, action = [_describe_notice(terms, kind, words)], None
     if routes.calling is not None:
         earliest = routes.calling.earliest
@@ -137,7 +136,7 @@ def _describe_notice(terms: Terms, kind: str, words: Words) -> str:
     for unit, count in periods.items():
         if count:
             period = _name_period(count, unit, words)
-            return words.say("new-meeting.notice", period=period, count=count)
+            return words.say("new-meeting", period=period, count=count)
     return words.say("new-meeting.no-notice")
 
 

@@ -12,10 +12,10 @@ from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.services.decisions.decision_types import find_default_types, list_types
 from bot.text import Words, own
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, actions, button, context, paragraph, rich, section
+from bot.views.components.blocks import Block, button, context, section
 from bot.views.components.clock_fields import WHICH, bank_holiday, twice, which_of
 from bot.views.components.committee_field import render_committee
-from bot.views.components.form import Field, question
+from bot.views.components.form import MAX_FIELDS, MORE, Field, question
 from bot.views.decisions import consulted, funding, translation
 from bot.views.decisions.money import MONEY, commits
 from bot.views.decisions.rule import class_needs
@@ -32,9 +32,6 @@ FORMS = {
     "mistake": ("decision.correct", Channel.REMOTE),
 }
 """Each form's callback ID, and the channel in which its decision is taken."""
-MORE = "more"
-"""Set this among the entered values to show the rarely used fields."""
-MAX_FIELDS = 7
 TIME_TO_FILL_IN = timedelta(minutes=30)
 
 Values = Mapping[str, str]
@@ -53,7 +50,7 @@ def opening(
     """Render the form with the values `entered` so far, and each error below its field.
 
     `form_of` is a key of FORMS. `after` is the decision that it reopens or corrects, and `proposal` is the member's
-    proposal that it takes up.
+    proposal that it takes up. A value for MORE in `entered` shows the rarely used fields.
     """
     values, errors = entered or {}, errors or {}
     brief = _choose_committee(bodies, values.get("body", ""))
@@ -73,7 +70,16 @@ def opening(
         blocks.append(section(words.say("amend-intro")))
     blocks += _render_main_fields(brief, channel, values, errors, words)
     room = MAX_FIELDS - sum(block["type"] == "input" for block in blocks)
-    blocks += _render_extra_fields(brief, channel, values, errors, words, has_room=room > 0)
+    extras = _render_extra_fields(brief, channel, values, words)
+    if not rule.alone:
+        room, extras = room - 1, [_render_time(brief, values, words), *extras]
+    shown = [block for block in extras if block["block_id"] in {"time", "papers"}][: max(room, 0)]
+    hidden = extras[len(shown) :]
+    is_open = bool(values.get(MORE)) or any(_needs_showing(each["block_id"], brief, values, errors) for each in hidden)
+    if not rule.alone:
+        blocks += _render_date(brief, values, words, with_time=not (shown or is_open))
+    reveal = button("open.more", words.say("open-more"), MORE, words.say("open-more.accessible"))
+    blocks += [*shown, *form.more_options(reveal, hidden, is_open=is_open)]
     return form.modal(
         callback,
         words.say(f"title-{form_of}"),
@@ -93,6 +99,11 @@ def preset_earliest_close(brief: OpeningBrief) -> dict[str, str]:
     return {"date": close.date().isoformat(), "time": "00:30" if time == "00:00" else time}  # Midnight is refused.
 
 
+def get_usual_time(brief: OpeningBrief) -> str:
+    """Return the preset closing time as HH:MM, or "" if the rules allow no preset."""
+    return "" if brief.usual is None else f"{brief.usual.astimezone(ZoneInfo(brief.zone)):%H:%M}"
+
+
 def _choose_committee(bodies: Sequence[OpeningBrief], chosen: str) -> OpeningBrief:
     named = next((brief for brief in bodies if brief.body.id == chosen), None)
     return named or next((brief for brief in bodies if brief.may_open.met), bodies[0])
@@ -107,7 +118,7 @@ def _render_error(
         return [commits(errors[MONEY], words, values.get(MONEY, ""))]
     if name == "time" and twice(errors.get("time")):
         return [which_of(errors["time"], words, values.get(WHICH, ""))]
-    return [rich(paragraph(words.field_error(errors[name], brief.terms), bold=True))] if name in errors else []
+    return [form.render_error(words.field_error(errors[name], brief.terms))] if name in errors else []
 
 
 def _render_text(field: Field, values: Values, most: int = REASON, *, lines: bool = False) -> Block:
@@ -137,8 +148,7 @@ def _render_main_fields(
         reason = question("reason", "urgent-reason" if rule.alone else "open-reason", words)
         blocks.append(_render_text(reason, values, lines=True))
     consultation = consulted.asked(brief.terms, words, values.get("consulted", ""), channel)
-    blocks += [block for block in consultation if not block["optional"]]
-    return blocks if rule.alone else [*blocks, *_render_deadline(brief, values, words)]
+    return [*blocks, *(block for block in consultation if not block["optional"])]
 
 
 def _render_type(
@@ -162,43 +172,41 @@ def _render_type(
     return [form.chosen(field, choices, entered=values.get("class", ""), at_once=True)]
 
 
-def _render_deadline(brief: OpeningBrief, values: Values, words: Words) -> list[Block]:
-    usual = "" if brief.usual is None else f"{brief.usual.astimezone(ZoneInfo(brief.zone)):%Y-%m-%d %H:%M}"
-    usual_day, _, usual_time = usual.partition(" ")
-    day = values.get("date", usual_day)
+def _render_date(brief: OpeningBrief, values: Values, words: Words, *, with_time: bool) -> list[Block]:
+    """Ask for the closing date. `with_time` puts the preset time in the hint while its own field is hidden."""
+    usual = None if brief.usual is None else brief.usual.astimezone(ZoneInfo(brief.zone))
+    day = values.get("date", f"{usual:%Y-%m-%d}" if usual else "")
     earliest = words.deadline(brief.earliest_of.get(values.get("class", ""), brief.earliest), brief.zone)
     hint = words.say("open-earliest", moment=earliest)
+    if with_time and usual:
+        hint = words.say("open-earliest.with-time", time=words.clock(usual, brief.zone), moment=earliest)
     date = Field(name="date", label=words.say("open-date"), hint=hint, action="open.date")
-    time = question("time", "open-time", words, action="open.time")
-    return [
-        form.day(date, entered=day, at_once=True),
-        *bank_holiday(day, brief.terms, words),
-        form.clock_time(time, entered=values.get("time", usual_time)),
-    ]
+    return [form.day(date, entered=day, at_once=True), *bank_holiday(day, brief.terms, words)]
 
 
-def _render_extra_fields(
-    brief: OpeningBrief,
-    channel: Channel,
-    values: Values,
-    errors: Mapping[str, Finding],
-    words: Words,
-    *,
-    has_room: bool,
-) -> list[Block]:
-    """Render the optional fields, or a button for them if none has a value or an error."""
+def _render_time(brief: OpeningBrief, values: Values, words: Words) -> Block:
+    field = question("time", "open-time", words, action="open.time")
+    return form.clock_time(field, entered=values.get("time", get_usual_time(brief)))
+
+
+def _render_extra_fields(brief: OpeningBrief, channel: Channel, values: Values, words: Words) -> list[Block]:
     terms, kind = brief.terms, brief.terms.classes.get(values.get("class", ""))
-    papers = _render_text(question("papers", "open-papers", words, optional=True), values, PAPERS_LIMIT, lines=True)
-    shown, extras = ([papers], []) if has_room or values.get("papers") else ([], [papers])
-    extras.append(_render_text(question("confidential", "open-confidential", words, optional=True), values))
-    extras += [block for _, block in translation.asked(brief, words, values)]
-    extras += [
-        block for block in consulted.asked(terms, words, values.get("consulted", ""), channel) if block["optional"]
+    extras = [
+        _render_text(question("papers", "open-papers", words, optional=True), values, PAPERS_LIMIT, lines=True),
+        _render_text(question("confidential", "open-confidential", words, optional=True), values),
+        *(block for _, block in translation.asked(brief, words, values)),
+        *(block for block in consulted.asked(terms, words, values.get("consulted", ""), channel) if block["optional"]),
     ]
     if any(each.financial for each in ([kind] if kind else list_types(terms, channel))):
         if kind is None or not kind.needs_plan_line:
             extras.append(_render_text(question("plan_line", "open-falls-under", words, optional=True), values))
         extras.append(funding.project(words, values))
-    if values.get(MORE) or any(values.get(block["block_id"]) or block["block_id"] in errors for block in extras):
-        return [*shown, *extras]
-    return [*shown, actions(MORE, button("open.more", words.say("open-more"), MORE, words.say("open-more.accessible")))]
+    return extras
+
+
+def _needs_showing(name: str, brief: OpeningBrief, values: Values, errors: Mapping[str, Finding]) -> bool:
+    """Return whether a rarely used field has an error, or a value other than its preset."""
+    if name == "time":
+        usual = get_usual_time(brief)
+        return name in errors or not usual or values.get(name, usual) != usual
+    return name in errors or bool(values.get(name))

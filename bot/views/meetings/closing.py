@@ -29,18 +29,18 @@ def closing(brief: MeetingBrief, words: Words) -> Block:
     """The last questions: what became of the item in hand, and the financial log, where the terms ask for one."""
     left = [one for one in brief.items if one.item.state == "accepted" and not one.decided]
     current = next((one for one in left if one.item.id == brief.sitting.item and one.item.kind.value in ASKED), None)
-    blocks: list[Block] = [which(brief, words), rich(paragraph(words.say("closing-intro")))]
+    blocks: list[Block] = [which(brief, words)]
     if ties := [put_line(put, words) for item in brief.items for put in item.put if _lapses_at_close(put)]:
         blocks.append(rich(paragraph(words.say("closing-ties"), bold=True), bullets(ties)))
-    if left:
-        titles = bullets(item_title(one, words) for one in left)
-        blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
     if current is not None:
         field = Field(name="taken", label=words.say("closing-taken", item=item_title(current, words)))
         choices = [(name, words.say(f"closing-taken-{name}"), "") for name in ("done", "later")]
         blocks.append(form.picked(field, choices, entered="later"))
     if brief.terms.meetings.closing.financial_log:
         blocks += _log(brief, words)
+    if left:
+        titles = bullets(item_title(one, words) for one in left)
+        blocks.append(rich(paragraph(words.say("closing-left"), bold=True), titles))
     return form.sheet("meeting.close", "closing", blocks, words, about=brief.meeting.id)
 
 

@@ -9,7 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
 from bot.text import Words, holder_of, kind_of_meeting, own
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, context, paragraph, rich
+from bot.views.components.blocks import Block, button, context, paragraph, rich
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
 from bot.views.components.fields import asked_how
 from bot.views.components.form import Field, question
@@ -122,12 +122,6 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
     fields = [
         form.typed(question("title", "open-title", words), entered=one.item.title, most=TITLE),
         form.typed(question("text", "put-text", words), entered=_proposed(one), lines=True, most=TEXT),
-        form.typed(
-            question("papers", "open-papers", words, optional=True),
-            entered=one.item.papers,
-            lines=True,
-            most=PAPERS_LIMIT,
-        ),
         form.chosen(
             Field(name="class", label=words.say("open-class")), kinds, entered=kinds[0][0] if len(kinds) == 1 else ""
         ),
@@ -136,21 +130,31 @@ def put(brief: MeetingBrief, one: ItemBrief, words: Words) -> Block:
         form.typed(question("amount", "open-amount", words, optional=True), most=AMOUNT),
     ]
     fields += funding.asked(one.budgets, words, {}, optional=True)
-    fields.append(form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE))
-    fields.append(funding.project(words, {}))
-    fields += consulted.asked(terms, words)
+    fields += [block for block in consulted.asked(terms, words) if not block["optional"]]
     if (terms.consensus or _in_some_class(terms)) is not None:
         choices = [
             (name, words.say(f"consensus-{name}"), words.say(f"consensus-{name}.gloss")) for name in ("agreed", "vote")
         ]
         label = words.say("consensus-asked")
         fields.append(form.picked(Field(name="consensus", label=label, optional=terms.consensus is None), choices))
-    fields.append(form.typed(question("looked_at", "put-looked-at", words, optional=True), most=500))
-    fields += asked_how(brief, words)
+    fields += [*asked_how(brief, words), *render_put_options(brief, one, words, is_open=False)]
     warnings = (dispute_line(one, terms, words), declared_on(one, brief, words), recused_line(one, brief, words))
     intro = "\n".join(filter(None, (item_title(one, words), *warnings)))
     blocks = [*before_putting(one, terms, words), *fields]
     return _form(brief, "meeting.put", "put", intro, blocks, words, about=one.item.id)
+
+
+def render_put_options(brief: MeetingBrief, item: ItemBrief, words: Words, *, is_open: bool) -> list[Block]:
+    """Render a motion's rarely used fields, or the button that reveals them."""
+    papers = question("papers", "open-papers", words, optional=True)
+    fields = [
+        form.typed(papers, entered=item.item.papers, lines=True, most=PAPERS_LIMIT),
+        form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE),
+        funding.project(words, {}),
+        *(block for block in consulted.asked(brief.terms, words) if block["optional"]),
+        form.typed(question("looked_at", "put-looked-at", words, optional=True), most=500),
+    ]
+    return form.more_options(button("put.more", words.say("open-more"), item.item.id), fields, is_open=is_open)
 
 
 def _ask_replaces(item: ItemBrief, words: Words) -> list[Block]:

@@ -10,7 +10,7 @@ from bot.services.minutes.copies import SEND
 from bot.text import Words, clean, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, bullets, button, context, paragraph, rich
-from bot.views.components.form import Field
+from bot.views.components.form import question
 from bot.views.meetings.meeting import render_message, which
 from bot.views.minutes.copies import copying_lines
 from bot.views.minutes.drafted import minutes_blocks
@@ -35,12 +35,13 @@ def copying(about: NamedMeeting, words: Words, *, mails: bool = False) -> Block:
     recipients = [(one.key, _plainly(one, about)) for one in missing]
     text = plain_minutes(about, words)
     cut = _pieces(text)
-    lines = bullets(copying_lines(brief, words))
-    blocks: list[Block] = [which(brief, words), rich(paragraph(words.say(f"copy-intro{by_mail}")), lines)]
-    blocks.append(form.several(Field(name="recipients", label=words.say(f"copy-recipients{by_mail}")), recipients))
+    lines = copying_lines(brief, words)
+    blocks: list[Block] = [which(brief, words), *(rich(paragraph(due)) for due in lines[:1])]
+    blocks.append(form.several(question("recipients", f"copy-recipients{by_mail}", words), recipients))
     ways = [(way, words.say(f"copy-way-{way}{'-sent' if mails else ''}"), "") for way in WAYS]
     ways = [(SEND, words.say("copy-way-send"), ""), *ways] if mails else ways
-    blocks.append(form.picked(Field(name="way", label=words.say(f"copy-way{by_mail}")), ways, entered=ways[0][0]))
+    blocks.append(form.picked(question("way", f"copy-way{by_mail}", words), ways, entered=ways[0][0]))
+    blocks += [rich(bullets(lines[1:]))] if lines[1:] else []
     blocks.append(rich(paragraph(words.say("copy-text"), bold=True)))
     blocks += [_preformatted(piece) for piece in cut[:MAX_PIECES]]
     if len(cut) > MAX_PIECES:

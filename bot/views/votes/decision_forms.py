@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
@@ -60,20 +61,20 @@ def ratify(
         why = words.finding(asked.short, asked.terms, marked=True)
         return pages.page(words, "refusal", [words.say("ratify-too-few", decision=in_short(brief, words), why=why)])
     key = "ratified" if ratified else "refused"
-    intro = [words.say(f"ratify-intro-{key}", decision=in_short(brief, words))]
+    intro, facts = words.say(f"ratify-intro-{key}", decision=in_short(brief, words)), []
     questions = [] if asked is None else _meeting(brief, words, asked, ratified=ratified)
     if asked is not None and asked.noted:
-        intro.append(words.say("refused-vote", **heads(asked.vote, asked.terms)))
+        facts.append(words.say("refused-vote", **heads(asked.vote, asked.terms)))
     if asked is not None and asked.vote.recused:
         seats = words.listing(holder_of(asked.terms, seat, words) for seat in asked.vote.recused)
-        intro.append(words.say("ratify-recused", seats=seats))
+        facts.append(words.say("ratify-recused", seats=seats))
     if asked is not None and ratified:
-        intro += _describe_proxies_against(asked, words)
         questions += _ask_free_proxies(asked, words)
     field = question("note", "ratify-note", words, optional=True)
     questions.append(form.typed(field, lines=True, most=REASON))
     questions += asked_how(at, words) if at is not None else []
-    return about_decision(brief, words, (f"ratification.{key}", f"ratify-{key}"), " ".join(intro), questions)
+    questions += [rich(paragraph(" ".join(facts)))] if facts else []
+    return about_decision(brief, words, (f"ratification.{key}", f"ratify-{key}"), intro, questions)
 
 
 def _meeting(brief: DecisionBrief, words: Words, asked: MeetingAsked, *, ratified: bool) -> list[Block]:
@@ -87,14 +88,16 @@ def _meeting(brief: DecisionBrief, words: Words, asked: MeetingAsked, *, ratifie
     everybody = (EVERYBODY, words.say("ratify-everybody"))
     said = [] if asked.noted else [form.several(there, [everybody, *members], entered=asked.vote.present)]
     if ratified:
-        said += [form.several(question(name, f"ratify-{name}", words, optional=True), members) for name in NOT_AGREED]
+        against, abstained = (question(name, f"ratify-{name}", words, optional=True) for name in NOT_AGREED)
+        against = replace(against, hint=_describe_proxies_against(asked, words) or against.hint)
+        said += [form.several(against, members), form.several(abstained, members)]
     return said if members else []
 
 
-def _describe_proxies_against(asked: MeetingAsked, words: Words) -> list[str]:
+def _describe_proxies_against(asked: MeetingAsked, words: Words) -> str:
     """Say that a proxy is against, but not whose: instructions are secret until the vote is recorded."""
     choices = count_proxy_votes(asked.terms, asked.vote) if asked.noted else {}
-    return [words.say("ratify-proxy-against")] if Choice.AGAINST in choices.values() else []
+    return words.say("ratify-proxy-against") if Choice.AGAINST in choices.values() else ""
 
 
 def _ask_free_proxies(asked: MeetingAsked, words: Words) -> list[Block]:

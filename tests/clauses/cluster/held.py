@@ -109,8 +109,8 @@ async def what_the_plan_has_names_its_line(room):
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.put")
     facts = {"title": "Falls classes", "text": "That they go on as planned.", "class": "planned", "consensus": "agreed"}
-    assert "line of the agreed plan (clause 3.2.3)" in await room.wrong("LEAD", **facts, amount="4,000")
-    await room.sends("LEAD", **facts, amount="4,000", plan_line="3.4 Falls")
+    assert "line of the agreed plan (clause 3.2.3)" in await room.sends("LEAD", **facts, amount="4,000")
+    await room.sends("LEAD", plan_line="3.4 Falls")
     await room.said("Carried, not yet final: Falls classes")
 
 

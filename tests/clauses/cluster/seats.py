@@ -53,7 +53,7 @@ async def other_members_are_included(room):
     await room.types("SECRETARY", "/quorate terms")
     day = room.day(10).isoformat()
     await room.sends("SECRETARY", source="kept", holds_from=day, agreed="The meeting on the frost plan")
-    shown = await room.sends("SECRETARY", **{"fill.other_members": "Carers’ Champion, Carers Wales"})
+    shown = await room.sends_pages("SECRETARY", **{"fill.other_members": "Carers’ Champion, Carers Wales"})
     assert "New role: Carers’ Champion, Carers Wales" in shown
     assert "How many? 13" in shown
 
@@ -65,6 +65,6 @@ async def the_body_says_what_a_majority_is(room):
     await room.sends(
         "SECRETARY", source="kept", holds_from=room.day(10).isoformat(), agreed="The meeting on the frost plan"
     )
-    shown = await room.sends("SECRETARY", **{"fill.majority_of": "votes", "fill.majority": "6"})
+    shown = await room.sends_pages("SECRETARY", **{"fill.majority_of": "votes", "fill.majority": "6"})
     assert "Those who vote at a quorate meeting" in shown
     assert "6 (the clause works out at 7)" in shown

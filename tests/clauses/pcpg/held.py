@@ -36,6 +36,8 @@ async def _page(room):
 async def puts(room, **facts):
     await _page(room)
     await room.taps(CHAIR, "meeting.put")
+    if "consulted" in facts:
+        await room.taps(CHAIR, "put.more")
     return await room.sends(CHAIR, **facts)
 
 

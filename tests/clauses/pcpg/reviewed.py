@@ -68,7 +68,7 @@ async def the_terms_are_reviewed_each_year(room):
     await room.types(CHAIR, "/quorate terms")
     kept = room.choice(CHAIR, "Keep the current ones")
     await room.sends(CHAIR, source=kept, holds_from="2027-12-01", agreed="The meeting of 18 November 2027")
-    await room.sends(CHAIR, **{"fill.quorum": "8"})
+    await room.sends_pages(CHAIR, **{"fill.quorum": "8"})
     while "still being checked" in room.window(CHAIR):
         await room.sends(CHAIR)
     await room.sends(CHAIR)

@@ -130,6 +130,10 @@ ERASING = (
     ),
 )
 
+TO_THE_REVIEW = tuple(
+    Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=(text,))
+    for text in ("page 2 of 3", "page 3 of 3", "Applies from")
+)
 IN_CHARGE = (
     Step(who=SECRETARY, types="/quorate appoint", shows=("Rhydfelin Cluster",)),
     Step(who=SECRETARY, types="/quorate members", sees=("Members of Rhydfelin Cluster",)),
@@ -154,9 +158,9 @@ IN_CHARGE = (
         keeps=True,
         shows=("Complete the details",),
     ),
-    Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Applies from",)),
+    *TO_THE_REVIEW,
     Step(who=SECRETARY, at=OPEN, taps="setup.to.blanks", keeps=True, shows=("Complete the details",)),
-    Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Applies from",)),
+    *TO_THE_REVIEW,
     Step(who=SECRETARY, at=OPEN, taps="setup.drop", shows=("has been discarded",)),
 )
 
@@ -195,7 +199,8 @@ def founding() -> tuple[Step, ...]:
             keeps=True,
             shows=("Change any preset answer",),
         ),
-        Step(who=SECRETARY, at=OPEN, fills={"asked.money_from": "£500"}, shows=("Paste your membership list",)),
+        Step(who=SECRETARY, at=OPEN, fills={"asked.money_from": "£500"}, keeps=True, shows=("page 2 of 2",)),
+        Step(who=SECRETARY, at=OPEN, sends=True, shows=("Paste your membership list",)),
         Step(who=SECRETARY, **where, types="/quorate setup", keeps=True, shows=("Allotments",)),
         Step(who=SECRETARY, at=OPEN, taps="setup.resume", keeps=True, shows=("Step 1 of 6",)),
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Paste your YAML file",)),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.terms.bank_holidays import bank_holidays
+from tests.stories.forms import read_store
 from tests.stories.meetings.running import (
     GP,
     LEAD,
@@ -19,6 +20,7 @@ from tests.stories.meetings.running import (
     workspace,
 )
 from tests.stories.workspace import CHANNEL
+from tests.views.reading import controls
 
 __all__ = ["workspace"]
 
@@ -188,3 +190,19 @@ async def test_after_a_ratification_the_page_is_there_again_and_does_not_ask_for
     said = await fill_in(workspace, "ratification.ratified", {"declared": "asked"})
     assert "Recorded as ratified." in said
     assert "ratification.ratified" not in said
+
+
+async def test_a_motion_keeps_its_items_papers_while_more_options_is_closed(workspace):
+    link = "https://example.org/parking"
+    await begun(workspace)
+    await fill_in(workspace, "meeting.settle", {"outcome": "done", "note": "Nothing to declare."})
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate agenda")
+    await workspace.slack.press_view(LEAD, "agenda.add")
+    await workspace.slack.submit(LEAD, {"title": "Parking", "papers": link})
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate run")
+    options = (element.get("options", ()) for element in controls(workspace.slack.view(LEAD)["blocks"]))
+    parking = next(option for listed in options for option in listed if "Parking" in option["text"]["text"])
+    await workspace.slack.press_view(LEAD, "meeting.take", parking["value"])
+    await fill_in(workspace, "meeting.put", {"text": "That it is free.", "class": "ordinary", "consensus": "vote"})
+    decisions = await read_store(workspace, lambda tx: tx.decisions(limit=20))
+    assert [decision.papers for decision in decisions if decision.title == "Parking"] == [link]

@@ -8,16 +8,20 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.services.bodies.members import Held
+from bot.services.imports.reading import read_roster
 from bot.services.read_models.drafts import remarks_on
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.terms.reading import load_terms
 from bot.views.bodies import setup as founding
+from bot.views.bodies.listed import listed
+from bot.views.bodies.paging import read_page
 from bot.views.bodies.review import confirm_sent, review
 from bot.views.bodies.setup import first_days
 from bot.views.messages import RENDER
 from bot.views.people import contacts, members
 from storage.facts import PlaceKind
 from tests.views import briefs as b
+from tests.views.bodies import test_listed
 from tests.views.body_briefs import DATA, NOW, PEOPLE, SAY, SHIPPED, brief, draft, membership
 from tests.views.reading import buttons, read
 from tests.views.test_safe import SOME, _no_harm
@@ -30,6 +34,12 @@ def views(own):
             made = brief(own, source=source)
             drawn = founding.terms(made, SHIPPED, SAY) if step == "terms" else getattr(founding, step)(made, SAY)
             yield f"{step} ({source})", drawn
+        for number in range(2, read_page(founding.blanks(made, SAY)).count + 1):
+            yield f"blanks ({source}), page {number}", founding.blanks(made, SAY, number=number)
+        yield (
+            f"officers ({source}), in full",
+            founding.officers(brief(own, source=source, outside={}), SAY, is_short=False),
+        )
         yield f"first days ({source})", first_days(brief(own, source=source), SAY)
     change = brief(own, body="B0", holds_from="2026-12-01")
     yield "terms of a change", founding.terms(change, SHIPPED, SAY)
@@ -39,6 +49,10 @@ def views(own):
     yield "review while it is looked through", review(brief(own), None, SAY)
     yield "discarded", founding.render_discarded(SAY)
     yield "ten questions", founding.questions(brief(own), SAY)
+    yield "ten questions, page 2", founding.questions(brief(own), SAY, 2)
+    yield "all parts", founding.own_terms(brief(own), SAY, is_short=False)
+    yield "officers, all in Slack", founding.officers(brief(own, outside={}), SAY)
+    yield "list", listed("D1", read_roster(test_listed.LIST, b.terms(), test_listed.FOLK, {}), b.terms(), SAY)
     yield "short details", founding.blanks(brief(own), SAY, is_short=True)
     yield "short dates", first_days(brief(own), SAY, is_short=True)
     yield "appointing", members.appointing(membership(own), SAY)
@@ -133,7 +147,8 @@ def test_every_message_says_something_of_its_own():
 def test_blanks_are_asked_in_their_kind():
     kinds = {
         one["block_id"]: one["element"]["type"]
-        for one in founding.blanks(brief(source="pcpg"), SAY)["blocks"]
+        for number in (1, 2, 3)
+        for one in founding.blanks(brief(source="pcpg"), SAY, number=number)["blocks"]
         if one["type"] == "input"
     }
     assert kinds["fill.chair"] == kinds["fill.executive_sponsor_organisation"] == "static_select"

@@ -31,7 +31,7 @@ def test_a_review_with_problems_starts_with_them_cannot_be_sent_and_leads_back_t
     assert "submit" not in view
     assert read(view["blocks"])[:2] == ["Blaenau Cluster", "Fix these before you send"]
     assert [button["action_id"] for button in buttons(view["blocks"])] == [
-        "setup.to.blanks", "setup.to.people", "setup.to.officers", "setup.to.days", "setup.to.terms", "setup.drop",
+        "setup.back", "setup.to.blanks", "setup.to.people", "setup.to.officers", "setup.to.days", "setup.to.terms", "setup.drop",
     ]  # fmt: skip
 
 

@@ -9,7 +9,7 @@ from tests.views.reading import buttons
 
 def test_a_number_that_the_terms_work_out_is_filled_in_to_be_confirmed():
     def field(**fill):
-        blocks = founding.blanks(brief(fill=fill), SAY)["blocks"]
+        blocks = founding.blanks(brief(fill=fill), SAY, number=2)["blocks"]
         return next(one for one in blocks if one.get("block_id") == "fill.three_quarters")
 
     assert field()["element"]["initial_value"] == "9"

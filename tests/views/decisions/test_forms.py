@@ -12,6 +12,7 @@ from bot.rules.facts.record import Channel
 from bot.services.decisions.decision_types import infer_type
 from bot.services.decisions.proposal import OpeningBrief
 from bot.text import words
+from bot.views.components.form import MORE
 from bot.views.decisions import opening_form
 from bot.views.votes import decision_forms
 from tests.views import briefs as b
@@ -137,7 +138,7 @@ def test_the_cost_chooses_the_type_only_where_the_rules_leave_no_doubt(types, in
 def test_rarely_used_fields_wait_behind_a_button_unless_one_has_a_value():
     several = [_opening(), _opening(body=b.body(id="B1", name="Another"))]
     assert _names(opening_form.opening(several, SAY)) == ["body", "title", "text", "amount", "class", "date", "time"]
-    for entered in ({opening_form.MORE: "yes"}, {"confidential": "It names staff"}):
+    for entered in ({MORE: "yes"}, {"confidential": "It names staff"}):
         assert _names(opening_form.opening(several, SAY, entered))[7:] == [
             "papers",
             "confidential",
@@ -170,7 +171,7 @@ def test_who_was_at_a_meeting_is_asked_where_no_record_says_so():
     there = _field(view, "present")["element"]
     assert "initial_options" not in there
     assert "dental" not in [one["value"] for one in there["options"]]
-    assert "Not counted because of an interest: Dental Collaborative Lead." in read(view["blocks"])[0]
+    assert "Not counted because of an interest: Dental Collaborative Lead." in read(view["blocks"])[-2]
     assert _names(decision_forms.ratify(b.closed(), SAY, ratified=False, asked=b.asked())) == ["present", "note"]
 
 
@@ -188,7 +189,7 @@ def test_too_few_to_ratify_are_told_so_before_they_fill_anything_in():
 def test_where_the_record_says_who_was_there_the_form_can_be_sent_off_as_it_is():
     view = decision_forms.ratify(b.closed(), SAY, ratified=True, asked=b.asked(noted=True))
     assert _names(view) == ["against", "abstained", "note"]
-    assert "9 of 11 members were present." in read(view["blocks"])[0]
+    assert "9 of 11 members were present." in read(view["blocks"])[-2]
     assert all(_field(view, name)["optional"] for name in _names(view))
     assert _names(decision_forms.ratify(b.closed(), SAY, ratified=False, asked=b.asked(noted=True))) == ["note"]
 

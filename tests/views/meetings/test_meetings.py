@@ -52,6 +52,9 @@ def views(own):
             yield f"{page.__name__} {state}", page(made, SAY)
         yield f"invite {state}", inviting.inviting(made, SAY)
         yield f"put {state}", meeting_forms.put(made, made.items[1], SAY)
+        put = meeting_forms.put(made, made.items[1], SAY)
+        options = meeting_forms.render_put_options(made, made.items[1], SAY, is_open=True)
+        yield f"put {state}, more options", {**put, "blocks": [*put["blocks"][:-1], *options]}
         yield f"settle {state}", meeting_forms.settle(made, made.items[1], SAY)
     for at, one in enumerate(brief(own).items):
         sitting = dataclasses.replace(SITTING, item=one.item.id)
@@ -178,7 +181,7 @@ def test_the_form_that_opens_a_vote_asks_how_declarations_were_asked_for_while_s
     fields = [block.get("block_id") for block in meeting_forms.put(at, at.items[1], SAY)["blocks"]]
     assert "declared" not in fields
     wanting = brief(around=dataclasses.replace(at.around, undeclared=("lead", "gp")))
-    field = meeting_forms.put(wanting, at.items[1], SAY)["blocks"][-1]
+    field = meeting_forms.put(wanting, at.items[1], SAY)["blocks"][-2]
     assert (field["block_id"], field["optional"]) == ("declared", False)
     assert "(clause 3.2.7)" in field["label"]["text"]
     assert "Cluster Lead and General Practice" in field["hint"]["text"]

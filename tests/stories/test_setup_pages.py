@@ -1,0 +1,134 @@
+"""Long set-up steps are split into pages, and moving between them loses nothing."""
+
+from __future__ import annotations
+
+from bot.views.bodies import setup
+from tests.stories.body_set_up import GENERAL, send_for_activation, shown, workspace
+from tests.stories.forms import list_fields, read_page, read_store, submit_pages
+from tests.views.body_briefs import SAY, brief
+
+__all__ = ["workspace"]
+
+USER = "U0SECRETARY"
+DATES = {"fill.agreed_on": "2026-04-14", "fill.review_on": "2027-04-14"}
+
+
+async def start(workspace, source):
+    world = workspace.slack.stage.world
+    world.join(world.channels[GENERAL], world.app.bot_user)
+    await workspace.slack.command(USER, GENERAL, "/quorate setup")
+    assert (await workspace.slack.submit(USER, {"source": source, "name": "Blaenau"})).result == "update"
+
+
+def enter(workspace, values):
+    """Type into the open form without submitting it."""
+    view = workspace.slack.stage.modals.top(USER)
+    for name, value in values.items():
+        view.raw[name] = {name: value}
+
+
+def read_value(workspace, name):
+    element = list_fields(workspace, USER)[name]["element"]
+    return element.get("initial_value") or element.get("initial_date") or element["initial_option"]["value"]
+
+
+async def read_draft(workspace):
+    return next(draft for draft in await read_store(workspace, lambda tx: tx.drafts()) if draft.name == "Blaenau")
+
+
+async def test_a_button_saves_the_page_and_stays_on_it_if_an_answer_is_wrong(workspace):
+    slack = workspace.slack
+    await start(workspace, "cluster")
+    assert read_page(workspace, USER).startswith("Step 2 of 6\n")
+    enter(workspace, DATES)
+    await slack.press_view(USER, "setup.defaults")
+    assert read_page(workspace, USER).startswith("Step 2 of 6, page 2 of 3\n")
+    enter(workspace, {"fill.majority": "13"})
+    await slack.press_view(USER, "setup.back")
+    assert "It must be from 1 to 12" in read_page(workspace, USER)
+    assert read_value(workspace, "fill.majority") == "13"
+    enter(workspace, {"fill.majority": "8"})
+    await slack.press_view(USER, "setup.back")
+    assert read_page(workspace, USER).startswith("Step 2 of 6, page 1 of 3\n")
+    assert read_value(workspace, "fill.review_on") == "2027-04-14"
+    await slack.submit(USER, {})
+    assert read_value(workspace, "fill.majority") == "8"
+
+
+async def test_an_answer_that_makes_one_on_another_page_wrong_brings_that_field_here(workspace):
+    slack = workspace.slack
+    await start(workspace, "cluster")
+    enter(workspace, {**DATES, "fill.other_members": "Carers’ Champion"})
+    await slack.press_view(USER, "setup.defaults")
+    enter(workspace, {"fill.majority": "13"})
+    await slack.press_view(USER, "setup.back")
+    await slack.submit(USER, {"fill.other_members": ""})
+    assert "It must be from 1 to 12" in read_page(workspace, USER)
+    assert (await slack.submit(USER, {"fill.majority": "12"})).errors == {}
+    fill = (await read_draft(workspace)).fill
+    assert (fill["majority"], fill.get("other_members")) == (12, None)
+
+
+async def test_complete_later_lasts_for_every_page_and_back_leaves_the_review(workspace):
+    slack = workspace.slack
+    await start(workspace, "pcpg")
+    enter(workspace, {"fill.county": "Gwynedd"})
+    await slack.press_view(USER, "setup.later")
+    assert (await submit_pages(workspace, USER, {"fill.meeting_day": "Thursday"})).errors == {}
+    fill = (await read_draft(workspace)).fill
+    assert (fill["county"], fill["meeting_day"]) == ("Gwynedd", "Thursday")
+    for step in ("people", "officers", "days"):
+        assert shown(workspace, USER)[0] == f"setup.{step}"
+        await slack.submit(USER, {})
+    await slack.press_view(USER, "setup.back")
+    assert shown(workspace, USER)[0] == "setup.days"
+
+
+async def test_both_pages_of_questions_keep_the_answers_of_the_other(workspace):
+    slack = workspace.slack
+    await start(workspace, "questions")
+    await slack.submit(USER, {"asked.members": "Lead, North\nLead, South\nTreasurer", "asked.quorum": "2"})
+    enter(workspace, {"asked.notice": "14"})
+    await slack.press_view(USER, "setup.back")
+    assert read_value(workspace, "asked.quorum") == "2"
+    assert (await slack.submit(USER, {})).errors == {}
+    assert read_value(workspace, "asked.notice") == "14"
+    assert (await slack.submit(USER, {})).errors == {}
+    assert {"seats.lead-north", "seats.lead-south"} <= list_fields(workspace, USER).keys()
+
+
+async def test_a_form_from_before_there_were_pages_saves_everything_and_ends_the_step(workspace):
+    await start(workspace, "cluster")
+    modals = workspace.slack.stage.modals
+    pages = (setup.blanks(brief(), SAY, number=number)["blocks"] for number in (1, 2, 3))
+    fields = [block for page in pages for block in page if block["type"] == "input"]
+    modals.update(modals.top(USER), {**modals.top(USER).given, "blocks": fields})
+    await workspace.slack.submit(USER, {**DATES, "fill.majority": "8", "fill.majority_of": "votes"})
+    assert shown(workspace, USER)[0] == "setup.people"
+    fill = (await read_draft(workspace)).fill
+    assert (fill["agreed_on"], fill["majority"], fill["majority_of"]) == ("2026-04-14", 8, "votes")
+
+
+async def test_more_parts_keeps_the_parts_that_were_pasted(workspace):
+    await start(workspace, "own")
+    enter(workspace, {"own.1": "id: hall"})
+    await workspace.slack.press_view(USER, "setup.more")
+    assert len(list_fields(workspace, USER)) == setup.OWN_PARTS
+    error = (await workspace.slack.submit(USER, {})).errors["own.1"]
+    assert "terms of reference. Line 1: title is missing." in error
+
+
+async def test_a_role_that_was_filled_and_then_removed_does_not_stop_the_approval(workspace):
+    slack = workspace.slack
+    await start(workspace, "questions")
+    await submit_pages(workspace, USER, {"asked.members": "Chair, Treasurer, Warden"})
+    await slack.submit(USER, {"seats.chair": "U0LEAD", "seats.warden": "U0GP"})
+    await slack.submit(USER, {})
+    await slack.submit(USER, {})
+    await slack.press_view(USER, "setup.to.questions")
+    await submit_pages(workspace, USER, {"asked.members": "Chair, Treasurer"})
+    while shown(workspace, USER)[0] != "setup.review":
+        assert (await slack.submit(USER, {})).errors == {}
+    await send_for_activation(workspace, USER)
+    await workspace.answer("U0LEAD", "Approve the rules for Blaenau", "setup.activate")
+    await workspace.told(USER, "approved the rules for Blaenau")
