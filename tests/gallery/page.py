@@ -45,6 +45,9 @@ def _render_block(block: dict) -> str:
     match block["type"]:
         case "header":
             return f"<h3>{_render_text(block['text'])}</h3>"
+        case "section" if "fields" in block:
+            cells = [_render_text(cell) for cell in block["fields"]]
+            return "".join(f"<p>{left}: {right}</p>" for left, right in zip(cells[::2], cells[1::2], strict=True))
         case "section":
             accessory = _render_control(block["accessory"]) if "accessory" in block else ""
             return f'<div class="row"><p>{_render_text(block["text"])}</p>{accessory}</div>'

@@ -1,4 +1,4 @@
-"""Every screen keeps to the glossary and to its budget of words, buttons and fields."""
+"""Every form and message is in the gallery, and keeps to the glossary and to its budget of words, buttons and fields."""
 
 from __future__ import annotations
 
@@ -6,9 +6,13 @@ import re
 
 import pytest
 
+from bot.handlers import VIEWS
+from bot.views.components.form import MORE
+from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from tests.gallery.page import render_page
 from tests.gallery.screens import TITLE, Screen, list_samples
 from tests.gallery.tour import take_tour
+from tests.stories.coverage_map import RETIRED
 from tests.text.glossary import find_banned
 from tests.views.reading import controls, read
 
@@ -28,27 +32,16 @@ VOTES = frozenset(
     }
 )
 LISTS = frozenset({"members", "meetings", "register", "activation-request", "setup.review"})
-OVER_BUDGET = {
-    "decision.open": {"fields": 10},
-    "meeting.close": {"words": 37},
-    "meeting.put": {"words": 19, "fields": 9},
-    "minutes.copy": {"words": 38},
-    "ratification.ratified": {"words": 25},
-    "ratification.refused": {"words": 27},
-    "setup.blanks": {"fields": 20},
-    "setup.officers": {"fields": 11},
-    "setup.own": {"fields": 10},
-    "setup.people": {"fields": 26},
-    "setup.questions": {"fields": 10},
-}
-"""Forms that exceed their budget, with what they use now. Lower these as the forms are shortened."""
 TITLES = re.compile(
-    rf"“[^”]*”|^Clause .*|^[\w ]+ meeting, \w+ \d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
+    rf"“[^”]*”|^Clause .*|^[\w ]+ meeting, (?:\w+ )?\d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
     r"|Rhydfelin (?:Pan Cluster Planning Group|Cluster)|Partnership Management Group"
 )
 """Quotations, and the names of proposals, meetings, committees and the sample members."""
 WORD = re.compile(r"[^\W_][\w’'.,:/-]*")
 BLOCK_TYPES = frozenset({"header", "section", "context", "actions", "input", "divider", "rich_text"})
+RETIRED_FORMS = {act.removesuffix("+") for act in RETIRED if act.endswith("+")}
+RETIRED_FORMS |= {"conflict.declare", "interest.declare", "item.declare"}
+"""Forms of earlier releases, which can still be submitted but are never rendered."""
 NEVER_HIGHLIGHTED = (
     "vote.for",
     "vote.against",
@@ -72,13 +65,31 @@ def count_leading_words(blocks) -> int:
     return len(WORD.findall(" ".join(list_own_lines(leading))))
 
 
+def count_fields(blocks) -> int:
+    """Count the fields. A list with one control per row, such as a person for each role, counts as one.
+
+    Its rows are optional, have no hints, use the same control, and are named `list.row`.
+    """
+    fields = set()
+    for block in (block for block in blocks if block["type"] == "input"):
+        name, is_row, _ = block["block_id"].partition(".")
+        is_row = is_row and block["optional"] and "hint" not in block
+        fields.add((name, block["element"]["type"]) if is_row else block["block_id"])
+    return len(fields)
+
+
 def find_excess(screen: Screen) -> list[str]:
-    """List what is over budget. Pages and the answers to commands are lists, and have no limit on words."""
+    """List what is over budget. Pages and the answers to commands are lists, and have no limit on words.
+
+    A form without fields is a prompt. The fields that "More options" reveals are counted apart from the others.
+    """
     rows = [element for block in screen.blocks if block["type"] == "actions" for element in block["elements"]]
+    more = next((at for at, block in enumerate(screen.blocks) if block.get("block_id") == MORE), len(screen.blocks))
     used = {
         "words": count_leading_words(screen.blocks),
         "buttons": sum(element["type"] == "button" and element["action_id"] != "consensus.block" for element in rows),
-        "fields": sum(block["type"] == "input" for block in screen.blocks),
+        "fields": count_fields(screen.blocks[:more]),
+        "revealed fields": count_fields(screen.blocks[more:]),
         "highlights": sum(element.get("style") == "primary" for element in controls(screen.blocks)),
     }
     limits = {"highlights": 1}
@@ -90,8 +101,15 @@ def find_excess(screen: Screen) -> list[str]:
         has_vote = screen.kind in VOTES or any(element["action_id"] == "vote.for" for element in rows)
         limits |= {"words": 35, "buttons": 5} if has_vote else {"words": 40, "buttons": 3}
     elif screen.submit and screen.kind not in LISTS:
-        limits |= {"words": 15, "fields": 7} | OVER_BUDGET.get(screen.kind, {})
+        limits |= {"words": 15 if used["fields"] else 40, "fields": 7, "revealed fields": 7}
     return [f"{used[name]} {name} (limit {limit})" for name, limit in limits.items() if used[name] > limit]
+
+
+def list_missing(screens) -> list[str]:
+    """List the forms that Quorate accepts, and the kinds of message that it sends, that have no screen."""
+    forms = VIEWS.keys() - RETIRED_FORMS - {screen.kind for screen in screens if screen.submit}
+    kinds = {*RENDER, *AT_MEETINGS, *RENDER_DAILY} - {screen.kind for screen in screens if screen.surface == "message"}
+    return sorted([*(f"form {name}" for name in forms), *(f"message {kind}" for kind in kinds)])
 
 
 @pytest.fixture(scope="module")
@@ -105,9 +123,24 @@ def test_words_are_counted_without_titles(count, excess):
     assert find_excess(Screen(kind="result", note="", surface="message", blocks=blocks)) == excess
 
 
+@pytest.mark.parametrize(
+    ("name", "changes", "excess"),
+    [
+        ("seats.{}", {}, []),
+        ("seats.{}", {"optional": False}, ["8 fields (limit 7)"]),
+        ("seats.{}", {"hint": {"text": "Choose someone."}}, ["8 fields (limit 7)"]),
+        ("seat{}", {}, ["8 fields (limit 7)"]),
+    ],
+)
+def test_only_a_list_may_have_more_than_seven_fields(name, changes, excess):
+    field = {"type": "input", "label": {"text": "Role"}, "optional": True, "element": {"type": "users_select"}}
+    blocks = [{**field, **changes, "block_id": name.format(row)} for row in range(8)]
+    assert find_excess(Screen(kind="form", note="", surface="modal", blocks=blocks, submit="Save")) == excess
+
+
 async def test_every_screen_keeps_to_the_style(screens):
     """This is one test, so that the tour is taken once however the tests are shared between workers."""
-    faults = []
+    faults = [f"{name}: not in the gallery" for name in list_missing(screens)]
     for screen in screens:
         labels = [element["text"]["text"] for element in controls(screen.blocks) if element["type"] == "button"]
         text = "\n".join([screen.title, screen.submit, *labels, *list_own_lines(screen.blocks)])
@@ -120,4 +153,5 @@ async def test_every_screen_keeps_to_the_style(screens):
         ]
         faults += [f"{screen.name}: {problem}" for problem in problems]
     assert not faults, "\n".join(faults)
+    assert not RETIRED_FORMS & {screen.kind for screen in screens}
     assert render_page(screens).count("<figure>") == len(screens)

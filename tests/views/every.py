@@ -12,6 +12,7 @@ from bot.services.read_models.explanation import Explanation
 from bot.services.record.signatories import Naming
 from bot.text import words
 from bot.views.components import pages as pages_views
+from bot.views.components.form import MORE
 from bot.views.decisions import opening_form
 from bot.views.decisions.plain import explanation_lines
 from bot.views.decisions.register import register
@@ -24,6 +25,7 @@ from tests.views import (
     away_briefs,
     decision_briefs,
     duty_briefs,
+    form_briefs,
     interest_briefs,
     result_briefs,
     vote_briefs,
@@ -247,9 +249,10 @@ def views(own: str):
     entered = {"class": "planned", "title": own, "text": own, "amount": own, "plan_line": own, "body": "B1"}
     past = Finding(code="deadline-past", met=False, facts={"now": b.OPENED.isoformat()})
     yield "opening, half filled in", opening_form.opening([opening, other], SAY, entered=entered, errors={"date": past})
-    yield "opening, more options", opening_form.opening([opening], SAY, entered={opening_form.MORE: "yes"})
+    yield "opening, more options", opening_form.opening([opening], SAY, entered={MORE: "yes"})
     yield "chair's action", opening_form.opening([opening], SAY, form_of="urgent")
     yield from decision_briefs.views(opening, own)
+    yield from form_briefs.views(opening, own)
     yield "opening, not allowed", opening_form.opening([other], SAY)
     yield "receipt", pages_views.receipt(SAY.say("disclosed-done"), SAY)
     yield "refusal", pages_views.refusal(NO_VOTE, b.terms(), SAY)

@@ -1,0 +1,97 @@
+"""Sample data for the forms that only some committees, roles or moments lead to."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Ruling
+from bot.services.bodies.matters import MattersBrief
+from bot.services.bodies.sub_groups import SubGroupsBrief
+from bot.services.conflicts.changed_rulings import RulingToChange
+from bot.services.decisions.budgets import BudgetsBrief
+from bot.services.meetings.closing_checks import Unheard
+from bot.services.petitions.meeting_requests import AskingBrief
+from bot.services.record.budgets import BudgetBrief
+from bot.text import words
+from bot.views.bodies import budgets, guidance, matters
+from bot.views.decisions import opening_form
+from bot.views.meetings import before_vote, confidences, papers
+from bot.views.minutes import corrections, notes
+from bot.views.votes import abstaining, committed, earlier_rulings, petitions, proposals, statement_forms
+from storage.facts import Budget
+from tests.views import briefs as b
+from tests.views.body_briefs import membership
+from tests.views.meetings import meeting_briefs
+
+SAY = words()
+
+
+def budget(own, ident="G1"):
+    made = Budget(
+        team="T0", id=ident, body="B0", name=own, source=own, begins=date(2026, 4, 1), ends=date(2027, 3, 31),
+        amount_pence=2_000_000, adds_to=None, entered_by="U0LEAD", entered_at=b.OPENED,
+    )  # fmt: skip
+    return BudgetBrief(budget=made, changes=(), used=())
+
+
+def views(opening, own):
+    """Yield (name, view) for each form. `own` stands wherever people's own words do."""
+    yield from _about_a_vote(opening, own)
+    yield from _about_a_meeting(own)
+    yield from _about_a_committee(own)
+
+
+def _about_a_vote(opening, own):
+    vote = b.opened(title=own, reader=b.reader())
+    yield "vote again", opening_form.opening([opening], SAY, {"title": own}, form_of="again", after=vote.id)
+    yield "correct a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="mistake", after=vote.id)
+    refusal = Finding(
+        code="may-not-open", clause="3.2.6", met=False, facts={"by": "gp", "who": ("chair",), "channel": "remote"}
+    )
+    yield "propose", proposals.proposing(replace(opening, may_open=refusal, proposes=True), SAY)
+    yield "decline a proposal", proposals.declining("P1", SAY)
+    yield "ask to abstain", abstaining.asking(vote.id, own, ("gp", "dental"), b.terms(), SAY)
+    yield "block", statement_forms.concern(vote, SAY, block=True)
+    partner = b.opened(title=own, terms=b.terms("pmg"), reader=b.reader(seats=("chief-operating-officer",)))
+    yield "position", statement_forms.position(partner, SAY)
+    for seat, person in (("dental", "U0DENTAL"), ("lead", "U0LEAD")):
+        money = replace(b.money_said(words=own), takes_back=frozenset({person}))
+        queried = replace(vote, money=money, opened_as="ordinary", reader=b.reader(seat))
+        yield f"no spending, {seat}", statement_forms.money_back(queried, SAY)
+    yield "already committed", committed.render_form(vote, SAY)
+    ruling = RulingToChange(
+        conflict="C1", title=own, person="U0DENTAL", nature=own, ruling=Ruling.SPEAK, terms=b.terms(), is_member=True,
+        needs_reason=True,
+    )  # fmt: skip
+    yield "change a ruling", earlier_rulings.render_form(ruling, SAY)
+
+
+def _about_a_meeting(own):
+    sitting, closed = meeting_briefs.brief(own), meeting_briefs.closed(own)
+    yield "confidential item", confidences.marking(sitting, SAY)
+    mine = replace(sitting.around.papers, mine=frozenset({"I2"}))
+    yield "add a paper", papers.adding(replace(sitting, around=replace(sitting.around, papers=mine)), SAY)
+    silent = Finding(code="not-all-voted", clause="5.1", met=False, facts={"seats": ("gp",)})
+    yield "close a vote", before_vote.unheard(Unheard(findings=(silent,), terms=b.terms()), "D1", SAY)
+    bilingual = replace(closed, body=replace(closed.body, language="both"))
+    for name, brief in (("one language", closed), ("two languages", bilingual)):
+        yield f"notes, {name}", notes.notes(brief, SAY)
+        yield f"answer a correction, {name}", corrections.answering(brief, SAY, asked="C1")
+    yield (
+        "request a meeting",
+        petitions.asking(AskingBrief(body=b.body(name=own), terms=b.terms(), needed=3, days=7), SAY),
+    )
+
+
+def _about_a_committee(own):
+    body = b.body(name=own)
+    money = BudgetsBrief(body=body, terms=b.terms(), budgets=(budget(own),), may_enter=True)
+    yield "add a budget", budgets.entering(money, SAY)
+    yield "change a budget", budgets.changing(money, SAY)
+    yield "guidance", guidance.entering(membership(own), SAY)
+    items = (meeting_briefs.item("I2", own=own),)
+    yield "raise a risk", matters.marking(MattersBrief(body=body, marks=(), items=items, may_close=True), SAY)
+    yield "close a risk", matters.closing("K1", SAY)
+    yield "sub-group", matters.keeping(SubGroupsBrief(body=body, groups=(), chosen=None, may_keep=True), SAY)
