@@ -231,7 +231,7 @@ def amend(view: Mapping[str, Any], errors: Mapping[str, str], more: Sequence[Blo
     shown = []
     for block in blocks:
         shown.append(block)
-        if (name := block.get("block_id")) in errors:
+        if (name := block.get("block_id", "")) in errors:
             shown.append({**render_error(errors[name]), "block_id": f"{_ERROR}{name}"})
     return replace_blocks(view, shown)
 
