@@ -51,6 +51,8 @@ class _Outcome(NamedTuple):
 class SqliteEngine:
     def __init__(self, url: str) -> None:
         self.database = open_database(url)
+        self._read_only = open_database(url, read_only=True)
+        """Readers have their own pool, because changing `query_only` discards a connection's compiled statements."""
         self.host: Callable[[], datetime] = lambda: datetime.now(UTC)
         self._journal = WalCheckpointer(self.database)
         self._queue: list[_Job] = []
@@ -80,6 +82,7 @@ class SqliteEngine:
             if threads is not None:
                 await asyncio.to_thread(threads.shutdown, wait=True, cancel_futures=True)
         self._discard_connection()
+        self._read_only.dispose()
         self.database.dispose()
 
     async def write(self, work: Work[R], *, repeatable: bool) -> R:  # noqa: ARG002 - a SQLite commit is never in doubt
@@ -113,16 +116,14 @@ class SqliteEngine:
             return self._latest
 
     def _read(self, work: Work[R]) -> R:
-        pooled = self.database.raw_connection()
+        pooled = self._read_only.raw_connection()
         connection: Any = pooled.driver_connection
         try:
-            connection.execute("PRAGMA query_only = ON")
             connection.execute("BEGIN")
             return work(BatchReadConnection(connection, self.database.dialect, self._known))
         finally:
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
-            connection.execute("PRAGMA query_only = OFF")
             pooled.close()
 
     async def _drain_queue(self) -> None:

@@ -13,6 +13,7 @@ from storage.database.failures import ForgetfulError
 
 _MAX_WAL_ATTEMPTS = 200
 BUSY_TIMEOUT_MS = 2000
+_CACHED_STATEMENTS = 512
 _PRAGMAS = (
     *("synchronous = FULL", "foreign_keys = ON", "recursive_triggers = ON", "temp_store = MEMORY"),
     "cache_size = -65536",  # KiB: ballots, keys and events are scattered across the file
@@ -29,14 +30,15 @@ def may_lose_pages(version: tuple[int, ...] = sqlite3.sqlite_version_info) -> bo
     )
 
 
-def open_database(url: str) -> Database:
+def open_database(url: str, *, read_only: bool = False) -> Database:
     """Create an engine whose connections need an explicit BEGIN and COMMIT.
 
     Raises ValueError if the URL has no file.
     """
     if not make_url(url).database or make_url(url).database == ":memory:":
         raise ValueError("SQLite needs a file: sqlite:///path; what is kept in memory is not kept")
-    database = create_engine(url, connect_args={"isolation_level": None, "check_same_thread": False}, pool_size=4)
+    options = {"isolation_level": None, "check_same_thread": False, "cached_statements": _CACHED_STATEMENTS}
+    database = create_engine(url, connect_args=options, pool_size=4)
 
     @event.listens_for(database, "connect")
     def _prepare(connection: Any, _record: Any) -> None:
@@ -44,6 +46,8 @@ def open_database(url: str) -> Database:
         _enable_wal(connection)
         for pragma in _PRAGMAS:
             connection.execute(f"PRAGMA {pragma}")
+        if read_only:
+            connection.execute("PRAGMA query_only = ON")
 
     return database
 
