@@ -40,6 +40,7 @@ KINDS = {
     "again_of": "decisions",
     "meeting": "meetings",
     "body": "bodies",
+    "matter": "matters",
     "round": "rounds",
     "origin": "heads",
     "sha": "terms",

@@ -164,7 +164,7 @@ class DecisionQueries(PeopleQueries):
 
     def unsettled(self, body: str) -> tuple[Decision, ...]:
         """List a body's decisions that may still need follow-up, however old they are, newest first."""
-        return self._in_languages(self._all(DECISIONS, _UNSETTLED, body=body))
+        return self._in_languages(self._remember(DECISIONS, self._all(DECISIONS, _UNSETTLED, body=body)))
 
     def settle(self, decision: str) -> None:
         """Mark a decision as needing no follow-up. It is left out of `unsettled` until something happens to it."""
@@ -209,8 +209,8 @@ class DecisionQueries(PeopleQueries):
 
     def _in_languages(self, decisions: tuple[Decision, ...]) -> tuple[Decision, ...]:
         """Return the decisions with their translations attached to `title` and `text`."""
-        translations = self._translations(ident for each in decisions for ident in _translation_ids(each.translated))
-        if not translations:
+        ids = [ident for each in decisions if each.translated for ident in _translation_ids(each.translated)]
+        if not (ids and (translations := self._translations(ids))):
             return decisions
 
         def translate(decision: Decision, name: str) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -12,7 +13,7 @@ from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import ActionPoint, AgendaItem, Agreement, Correction, Invitation, Meeting, Presence, Sitting, Tabled
-from storage.facts.meetings import PresenceState
+from storage.facts.meetings import PresenceState, SittingState
 from storage.queries.outcomes import MEETINGS, OutcomeQueries
 from storage.queries.row_mapper import RowMapper
 
@@ -48,10 +49,18 @@ _ours = (_m.body == bindparam("body"), _m.earlier.is_(None))
 _its = (_s.team == _m.team) & (_s.meeting == _m.id)
 _stands = or_(_s.state.is_(None), text("sittings.state <> 'stood-down'"))
 _standing = MEETINGS.select().outerjoin(SITTINGS.table, _its).where(*_ours, _stands).order_by(_m.held_at, _m.id)
-_at_hand = or_(_m.held_at > bindparam("after"), text("sittings.minutes <> 'approved'"))
 _STANDING, _STANDING_AFTER = Prepared(_standing), Prepared(_standing.where(_m.held_at > bindparam("after")))
-_MEETINGS_AT_HAND = Prepared(_standing.where(_at_hand))
-_SITTINGS_AT_HAND = Prepared(SITTINGS.select().join(MEETINGS.table, _its).where(*_ours, _at_hand))
+_with_sitting = MEETINGS.select().add_columns(*SITTINGS.columns).order_by(_m.held_at, _m.id)
+# These are two queries because an OR across the two tables would join every meeting that was ever held.
+_RECENT = Prepared(_with_sitting.outerjoin(SITTINGS.table, _its).where(*_ours, _m.held_at > bindparam("after")))
+_OLD_UNAPPROVED = Prepared(
+    _with_sitting.join(SITTINGS.table, _its).where(
+        _s.body == bindparam("body"),
+        text("sittings.minutes <> 'approved'"),
+        _m.earlier.is_(None),
+        _m.held_at <= bindparam("after"),
+    )
+)
 _LOCK = Prepared(MEETINGS.select().where(MEETINGS.table.c.id == bindparam("by")).with_for_update())
 
 
@@ -69,11 +78,25 @@ class MeetingQueries(OutcomeQueries):
 
     def meetings_at_hand(self, body: str) -> tuple[Meeting, ...]:
         """Those of `LATELY` and to come, and older ones whose minutes were never approved; the earliest first."""
-        return self._all(MEETINGS, _MEETINGS_AT_HAND, body=body, after=self.now() - LATELY)
+        return tuple(
+            meeting
+            for meeting, sitting in self._list_at_hand(body)
+            if sitting is None or sitting.state is not SittingState.STOOD_DOWN
+        )
 
     def sittings_at_hand(self, body: str) -> tuple[Sitting, ...]:
         """How those stand."""
-        return self._all(SITTINGS, _SITTINGS_AT_HAND, body=body, after=self.now() - LATELY)
+        return tuple(sitting for _, sitting in self._list_at_hand(body) if sitting is not None)
+
+    def _list_at_hand(self, body: str) -> tuple[tuple[Meeting, Sitting | None], ...]:
+        values = {"team": self.team, "body": body, "after": self.now() - LATELY}
+        old = self._link.facts(_OLD_UNAPPROVED, self._read_with_sitting, **values)
+        return old + self._link.facts(_RECENT, self._read_with_sitting, **values)
+
+    def _read_with_sitting(self, row: Sequence[Any]) -> tuple[Meeting, Sitting | None]:
+        split = len(MEETINGS.names)
+        (meeting,) = self._remember(MEETINGS, (MEETINGS.read(row[:split]),))
+        return meeting, None if row[split] is None else self._remember(SITTINGS, (SITTINGS.read(row[split:]),))[0]
 
     def lock_meeting(self, meeting: str) -> Meeting | None:
         """As it is, while nobody else acts upon it: lock it before the decisions that are put to it."""

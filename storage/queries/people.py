@@ -142,7 +142,7 @@ class PeopleQueries(TransactionScope):
 
     def bodies(self) -> tuple[Body, ...]:
         """All bodies of the workspace, by key."""
-        return self._all(BODIES, _ALL_BODIES)
+        return self._remember(BODIES, self._all(BODIES, _ALL_BODIES))
 
     def update_body(self, body: str, **changes: Any) -> None:
         BODIES.update(self._link, self.team, body, changes)

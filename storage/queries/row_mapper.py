@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import fields
-from functools import lru_cache
+from dataclasses import fields, make_dataclass
+from functools import cached_property, lru_cache
 from typing import Any, Generic, TypeVar
 
 from sqlalchemy import Select, Table, bindparam, insert, select, update
@@ -25,9 +25,6 @@ class RowMapper(Generic[F]):
         self.table: Table = table_of(row)
         self.by = by
         self.names = tuple(f.name for f in fields(fact))  # type: ignore[arg-type]  # facts are dataclasses
-        plain = hasattr(fact, "__slots__") and not hasattr(fact, "__post_init__")
-        self._setters = tuple(getattr(fact, name).__set__ for name in self.names) if plain else None
-        """Setting slots directly builds a frozen dataclass in half the time, and one page can read thousands."""
         self.columns = tuple(self.table.c[name] for name in self.names)
         self.insert = Prepared(insert(self.table).values({n: bindparam(n) for n in self.names}).inline())
         self.find = Prepared(self.select().where(self.table.c[by] == bindparam("by")))
@@ -38,12 +35,25 @@ class RowMapper(Generic[F]):
 
     def read(self, row: Sequence[Any]) -> F:
         """Convert a row from `select` to a fact."""
-        if self._setters is None:
+        if self._unfrozen is None:
             return self.fact(**dict(zip(self.names, row, strict=True)))
-        fact = object.__new__(self.fact)
-        for set_field, value in zip(self._setters, row, strict=True):
-            set_field(fact, value)
+        fact: F = self._unfrozen(*row)
+        fact.__class__ = self.fact
         return fact
+
+    @cached_property
+    def _unfrozen(self) -> type[Any] | None:
+        """A mutable class with the fact's slots, or None if the fact has to be built by its own constructor.
+
+        A frozen dataclass sets each field with a function call, which is slow, and one page can read thousands.
+        """
+        if (
+            self.fact.__base__ is not object
+            or "__slots__" not in vars(self.fact)
+            or hasattr(self.fact, "__post_init__")
+        ):
+            return None
+        return make_dataclass(self.fact.__name__, self.names, slots=True, repr=False, eq=False)
 
     def one(self, link: DbConnection, statement: Prepared, **values: Any) -> F | None:
         """Return the first fact that the statement finds, or None."""

@@ -55,6 +55,7 @@ class TransactionScope:
         self._clock = clock
         self._writing = writing
         self._asked: datetime | None = None
+        self._listed: dict[tuple[RowMapper[Any], str], Any] = {}
 
     def now(self) -> datetime:
         """Return the database's time in UTC, plus the demo's offset.
@@ -91,10 +92,17 @@ class TransactionScope:
         return mapper.one(self._link, statement, team=self.team, **values)
 
     def _all(self, mapper: RowMapper[F], statement: Prepared, **values: Any) -> tuple[F, ...]:
-        return mapper.all(self._link, statement, team=self.team, **values)
+        return self._link.facts(statement, mapper.read, team=self.team, **values)
 
     def _find(self, mapper: RowMapper[F], by: str) -> F | None:
-        return mapper.one(self._link, mapper.find, team=self.team, by=by)
+        return self._listed.get((mapper, by)) or mapper.one(self._link, mapper.find, team=self.team, by=by)
+
+    def _remember(self, mapper: RowMapper[F], facts: tuple[F, ...]) -> tuple[F, ...]:
+        """Return the facts. While reads are batched, `_find` then returns each of them without another query."""
+        if self._link.remembers:
+            for fact in facts:
+                self._listed[mapper, getattr(fact, mapper.by)] = fact
+        return facts
 
     def _add(self, mapper: RowMapper[F], fact: Any) -> None:
         self._own(fact.team)

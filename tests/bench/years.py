@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import tempfile
-from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
 from statistics import median
 from time import perf_counter
-from unittest.mock import patch
 from urllib.parse import parse_qs, urlsplit
 
 from sqlalchemy import select
@@ -40,17 +38,8 @@ BODIES = 20
 READERS = 1_000
 LINE = 1.0
 MEMBER = "U0ONECOMMITTEE"
-_HOME_TAB = partial(HomeQuery, tab_only=True)
-
-
-def _home_without_cache(tx, query):
-    with patch("bot.services.duties.task_cache._is_valid", lambda *_: False):
-        return home_of(tx, replace(query, tab_only=True))
-
-
 ASKED = {
-    "Home, first visit": (_home_without_cache, HomeQuery),
-    "Home": (home_of, _HOME_TAB),
+    "Home": (home_of, partial(HomeQuery, tab_only=True)),
     "/quorate duties": (duties_of, DutiesQuery),
     "/quorate decisions": (register, RegisterQuery),
 }
@@ -131,9 +120,8 @@ def _spread(world: World) -> None:
 async def _waits(world: World, said: str) -> None:
     tune_python()
     found = [f"{name} {await _middle(world, *asked):.0f}" for name, asked in ASKED.items()]
+    found.append(f"Home for a member of one committee {await _middle(world, *ASKED['Home'], MEMBER):.0f}")
     print(f"  {said:<34}{'   '.join(found)}", flush=True)
-    member = [f"{name} {await _middle(world, *ASKED[name], MEMBER):.0f}" for name in ASKED if name.startswith("Home")]
-    print(f"  {'  a member of one committee':<34}{'   '.join(member)}", flush=True)
 
 
 async def _middle(world: World, query, kind, person: str = SECRETARY) -> float:

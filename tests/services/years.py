@@ -19,10 +19,11 @@ if TYPE_CHECKING:
 IDS = frozenset(
     {
         *("id", "ref", "decision", "meeting", "item", "ballot", "proxy", "mandate", "again_of", "round", "replaces"),
-        "invitation",
+        *("invitation", "matter", "interest"),
     }
 )
 """Columns that hold the id of something that is made once more."""
+IDS_BY_TABLE = {"bodies": {"key", "channel"}, "matterquestions": {"earlier", "later"}}
 APART = frozenset(
     {"inbox", "outbox", "instance", "installations", "installstates", "people", "terms", "texts", "drafts", "feeds"}
 )
@@ -44,9 +45,7 @@ def _copy(connection: Connection, end: str, *, bodies: bool) -> None:
         happened = table.name in {"decisions", "meetings"} or {"decision", "meeting"} & set(table.c.keys())
         if table.name in APART or not (bodies or (happened and table.name not in LOG)):
             continue
-        other = (
-            IDS | ({"body", "origin"} if bodies else set()) | ({"key", "channel"} if table.name == "bodies" else set())
-        )
+        other = IDS | ({"body", "origin"} if bodies else set()) | IDS_BY_TABLE.get(table.name, set())
         columns = [column for column in table.c if column.name != "number"]
         chosen = [column.concat(literal(end)) if column.name in other else column for column in columns]
         made = select(*chosen).where(table.c.team == TEAM)
@@ -65,6 +64,8 @@ def _double(world: World, times: int, *, bodies: bool) -> None:
 
 def _lifted(connection: Connection) -> Iterator[str]:
     if connection.dialect.name == "postgresql":
+        connection.connection.driver_connection.patient = True  # One copy can take longer than the usual timeout.
+        connection.detach()
         connection.execute(text("SET LOCAL session_replication_role = replica"))
         return
     for name, made in connection.execute(text("SELECT name, sql FROM sqlite_master WHERE type = 'trigger'")).all():

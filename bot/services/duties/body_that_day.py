@@ -21,7 +21,7 @@ from bot.services.people.parents import goes_up
 from storage.facts import Sitting, SittingState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from bot.rules.calendar.duties import Due
     from bot.rules.schema.duty_slots import DutyForm
@@ -47,6 +47,10 @@ class BodyThatDay(BodyPeople):
     """The keys of duties of which somebody said that they are done."""
     aside: str = ""
     """Whose duties alone are wanted, if they neither have a seat nor preside: those of seats may be left out."""
+    reader: str = ""
+    """If set, duties that do not concern this person may be left out."""
+    with_overdue: bool = False
+    """Whether everyone's overdue duties are needed, as well as the reader's own."""
     zone: ZoneInfo = field(init=False)
 
     def __post_init__(self) -> None:
@@ -72,6 +76,10 @@ class BodyThatDay(BodyPeople):
         """Meetings that were held and closed."""
         closed = {ident for ident, one in self.sittings.items() if one.state is SittingState.CLOSED}
         return tuple(one for one in self.meetings if one.id in closed)
+
+    def can_skip(self, people: Iterable[str | None]) -> bool:
+        """Return whether duties that can only concern these people may be left out."""
+        return bool(self.reader) and not self.with_overdue and self.reader not in people
 
     def day(self, at: datetime) -> date:
         """The local day of a moment."""

@@ -11,15 +11,17 @@ from bot.rules.facts.record import Channel
 from bot.services.decisions.casting_vote import confirmation_of, wants_confirmation
 from bot.services.decisions.signature import signatories
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
+from bot.services.people.places import in_charge
 from bot.services.people.presiding import presider, presiding_over
+from bot.services.people.seats import seated_under
 from bot.services.record.approvals import APPROVAL, approvals_missing
 from bot.services.record.awaited_rulings import answered, awaited, to_rule, unanswered
 from bot.services.record.dispute_stage import END, NOTICE, goes_to_dispute
 from bot.services.record.disputes import waits_for
 from bot.services.record.first_asked import find_first_asked
-from bot.services.record.ratification_meetings import list_free_recorders, passed_over
+from bot.services.record.ratification_meetings import list_free_recorders, passed_over, recorders
 from bot.services.record.rules_input import apply_denials, load_facts
-from bot.services.record.signatories import naming_of
+from bot.services.record.signatories import naming_body, naming_of
 from bot.services.record.spending import is_committed_amount_due, with_cost
 from bot.services.record.ties import find_casting_end, find_casting_voter
 from storage.facts import DecisionState
@@ -51,8 +53,25 @@ _REQUESTS = {"sign": "signature-request", "casting": "casting-request", "confirm
 def on_closed(here: BodyThatDay) -> Iterator[Duty]:
     """What every closed decision of the body still waits for, however long ago it closed."""
     for decision in here.tx.unsettled(here.body.id):
-        if decision.state is DecisionState.CLOSED:
+        if decision.state is DecisionState.CLOSED and not _can_skip(here, decision):
             yield from _of_decision(here, here.tx.terms_on(decision), load_facts(here.tx, decision))
+
+
+def _can_skip(here: BodyThatDay, decision: Decision) -> bool:
+    """Return whether the reader can have no task on a closed decision.
+
+    Outside a meeting, such tasks fall only to deputies and to people who hold an office or may preside, in this body or
+    in the one that names its signatories.
+    """
+    tx = here.tx
+    if not here.can_skip(()) or decision.channel is Channel.MEETING or tx.offices_of(here.reader):
+        return False
+    terms = tx.terms_on(decision)
+    holders, naming = seated_under(tx, decision.body, terms), naming_body(tx, here.body, terms)
+    chairs, _ = in_charge(tx, naming.id, tx.terms(naming.terms))
+    deputies = (nomination.person for nomination in tx.nominations(decision=decision.id))
+    officers = (*map(holders.get, terms.may_preside), *here.presiding, *recorders(tx, decision, terms))
+    return here.can_skip((*officers, *chairs, *deputies))
 
 
 def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:

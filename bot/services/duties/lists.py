@@ -181,6 +181,7 @@ def list_task_bodies(tx: Transaction, person: str) -> tuple[Body, ...]:
 
     These are their own, any that awaits their answer, and the sub-committees of those that they help to run.
     """
+    tx.together("people", [person])  # This turns batching on, so that the bodies are read only once.
     everywhere = tx.bodies()
     read_places(tx, everywhere, person)
     own = bodies_of(tx, person)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.calendar.duties import from_meeting
-from bot.services.agenda.items import names_matters
+from bot.services.agenda.items import is_limited_to_notice
 from bot.services.duties.around_meetings import (
     after,
     apologies_cover,
@@ -72,7 +72,8 @@ def _followers(here: BodyThatDay) -> list[Meeting | None]:
     for meeting in reversed(here.meetings):
         sitting = here.sittings.get(meeting.id)
         is_open = meeting.held_at > here.now if sitting is None else sitting.state is not SittingState.CLOSED
-        found.append(meeting if is_open and not names_matters(here.house(meeting)) else found[-1])
+        is_limited = is_open and sitting is not None and is_limited_to_notice(here.terms, meeting, sitting)
+        found.append(meeting if is_open and not is_limited else found[-1])
     return found[::-1]
 
 

@@ -34,12 +34,22 @@ def on_open(here: BodyThatDay) -> Iterator[Duty]:
         if over or decision.state is not DecisionState.OPEN:
             continue
         terms = here.tx.terms_on(decision)
-        if here.aside and here.aside not in _concerned(here.tx, terms, decision):
+        is_chased = here.aside and here.with_overdue and _has_overdue_answer(here, decision)
+        if here.aside and not is_chased and here.aside not in _concerned(here.tx, terms, decision):
             continue
         facts = load_facts(here.tx, decision)
         yield from _votes(here, terms, facts)
         yield from _rulings(here, terms, facts)
         yield from _offers(here, terms, facts)
+
+
+def _has_overdue_answer(here: BodyThatDay, decision: Decision) -> bool:
+    """Return whether a ruling, or the answer to an offer, is overdue. Nothing else can be while a vote is open."""
+    tx = here.tx
+    asked = [conflict.declared_at for conflict in tx.conflicts(decision.id) if conflict.ruling is None]
+    asked += [offer.nominated_at for offer in tx.nominations(decision=decision.id) if offer.state is OfferState.OFFERED]
+    asked += [offer.lodged_at for offer in tx.proxies(decision.id) if offer.state is OfferState.OFFERED]
+    return bool(asked) and here.end(here.within(min(asked))) <= here.now
 
 
 def _concerned(tx: Transaction, terms: Terms, decision: Decision) -> Iterator[str | None]:

@@ -46,18 +46,22 @@ def owed_by(tx: Transaction, body: Body, now: datetime, until: datetime) -> tupl
     return tuple(duty for duty in _in_order(body_that_day(tx, body, now, until), _SOURCES) if duty.due <= until)
 
 
-def to_do(tx: Transaction, body: Body, now: datetime, until: datetime, *, only: str = "") -> tuple[Duty, ...]:
+def to_do(
+    tx: Transaction, body: Body, now: datetime, until: datetime, *, only: str = "", with_overdue: bool = False
+) -> tuple[Duty, ...]:
     """Return the body's duties that are due by `until` or can already be done.
 
-    If `only` names a person, other people's duties may be left out.
+    If `only` names a person, other people's duties may be left out. `with_overdue` keeps those that are overdue.
     """
     here = body_that_day(tx, body, now, until)
-    if only and is_bystander(tx, body, only):
-        here = replace(here, aside=only)
+    if only:
+        here = replace(
+            here, reader=only, with_overdue=with_overdue, aside=only if _is_bystander(tx, body, only) else ""
+        )
     return tuple(duty for duty in _in_order(here, _SOURCES) if duty.due <= until or duty.can_be_done(now))
 
 
-def is_bystander(tx: Transaction, body: Body, person: str) -> bool:
+def _is_bystander(tx: Transaction, body: Body, person: str) -> bool:
     """Return whether a person is neither a member nor in the chair, so that members' votes need not be worked out."""
     return person not in (*tx.holders(body.id).values(), *those_presiding(tx, body))
 

@@ -178,11 +178,14 @@ def _members(here: BodyThatDay) -> Iterator[Duty]:
     if len(noted) < count:
         return
     last = [meeting for meeting, _ in noted]
-    for seat, person in here.holders.items():
-        states = [one.get(seat) for _, one in noted]
-        if person is None or not set(states) <= {Came.APOLOGIES, Came.NEITHER}:
-            continue
-        key, since = f"{seat}:{last[-1].id}", seated_since(tx, here.body.id, here.zone)
+    absent = {
+        seat: person
+        for seat, person in here.holders.items()
+        if person is not None and all(states.get(seat) in (Came.APOLOGIES, Came.NEITHER) for _, states in noted)
+    }
+    since = seated_since(tx, here.body.id, here.zone) if absent else {}
+    for seat, person in absent.items():
+        key = f"{seat}:{last[-1].id}"
         if f"{ASK_AFTER}:{key}" in here.done or since.get(seat, date.min) > here.day(last[0].held_at):
             continue
         others = tuple(one for one in here.presiding if one != person)

@@ -7,13 +7,17 @@ from typing import TYPE_CHECKING
 from bot.rules.terms.interests import Confirms
 from bot.services.common.batch_reads import read_bodies, read_decisions
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.record.matter_questions import list_possible_reviewers
+from bot.services.record.similar_matters import find_occasion
 from storage.facts import DecisionState, MinutesState, SittingState
 from storage.queries.meetings import LATELY
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Collection, Iterable, Iterator
 
-    from storage.facts import Body, Meeting, Sitting
+    from bot.services.record.similar_matters import Occasion
+    from storage.facts import Body, Decision, Meeting, Sitting
+    from storage.facts.matter_questions import MatterQuestion
     from storage.transaction import Transaction
 
 LATEST = 2
@@ -26,7 +30,6 @@ def read_places(tx: Transaction, bodies: Collection[Body], person: str) -> None:
     tx.at_once(
         (body.id for body in bodies),
         tx.attendees,
-        lambda _: tx.bodies(),
         lambda _: tx.seats_of(person),
         lambda _: tx.offices_of(person),
         lambda _: tx.mandates_of(person),
@@ -35,20 +38,41 @@ def read_places(tx: Transaction, bodies: Collection[Body], person: str) -> None:
     )
 
 
-def read_ahead(tx: Transaction, bodies: Collection[Body]) -> None:
-    """From now on one question to any of these bodies, or to what is open in them, is one to all."""
+def read_ahead(tx: Transaction, bodies: Collection[Body], reader: str = "") -> None:
+    """Batch the reads that the duties of these bodies need. With a `reader`, leave out what cannot concern them."""
     read_bodies(tx, bodies)
     _of_bodies(tx, [one.id for one in bodies])
     unsettled = [one for body in bodies for one in tx.unsettled(body.id)]
     meetings = [one for body in bodies for one in _meetings(tx, body)]
+    _read_matters(tx, bodies, unsettled, reader)
     read_decisions(tx, unsettled, meetings)
 
     said = (tx.conflicts, tx.proxies, tx.statements, tx.steps, tx.ballots)
     tx.at_once((one.id for one in unsettled), tx.electorate, *said, tx.ratification, tx.signature)
-    tx.at_once(meetings, tx.meeting, tx.sitting, tx.presences, tx.chairings, tx.sendings, tx.item_conflicts, tx.items)
+    tx.at_once(meetings, tx.presences, tx.chairings, tx.sendings, tx.item_conflicts, tx.items)
     declared = (one.declared_by for decision in unsettled for one in tx.conflicts(decision.id))
     seated = (who for body in bodies for who in tx.holders(body.id).values() if who is not None)
     tx.together("people", [tx.act.person, *seated, *declared])
+
+
+def _read_matters(tx: Transaction, bodies: Collection[Body], unsettled: Collection[Decision], reader: str) -> None:
+    """Batch the reads of the decisions and agenda items that open questions name, and of the interests in them."""
+    asking = [body for body in bodies if tx.open_matter_questions(body.id)]
+    asking = [body for body in asking if not reader or reader in list_possible_reviewers(tx, body)]
+    questions = [question for body in asking for question in tx.open_matter_questions(body.id)]
+    already_read = {decision.id for decision in unsettled}
+    for table in ("decisions", "agendaitems"):
+        tx.together(table, [ident for ident in _list_occasion_ids(questions) if ident not in already_read])
+    tx.together("matters", [occasion.matter for occasion in (*unsettled, *find_occasions(tx, questions).values())])
+
+
+def find_occasions(tx: Transaction, questions: Iterable[MatterQuestion]) -> dict[str, Occasion]:
+    """Return the decisions and agenda items that these questions are about, by ID."""
+    return {ident: occasion for ident in _list_occasion_ids(questions) if (occasion := find_occasion(tx, ident))}
+
+
+def _list_occasion_ids(questions: Iterable[MatterQuestion]) -> list[str]:
+    return sorted({ident for question in questions for ident in (question.earlier, question.later) if ident})
 
 
 def _of_bodies(tx: Transaction, bodies: Collection[str]) -> None:
@@ -56,7 +80,7 @@ def _of_bodies(tx: Transaction, bodies: Collection[str]) -> None:
         bodies,
         *(tx.unsettled, tx.holders, tx.attendees, tx.mandates, tx.parent_named),
         lambda body: tx.officers(body, SECRETARIAT),
-        *(tx.body, tx.versions, tx.meetings_at_hand, tx.sittings_at_hand, tx.sitting_now, tx.duties_said),
+        *(tx.versions, tx.meetings_at_hand, tx.sitting_now, tx.duties_said),
         *(tx.proposals_open, tx.handovers, tx.actions_open, tx.sub_groups, tx.earlier_meetings),
         *(tx.interests, tx.confirmations, tx.appointments, tx.open_matter_questions),
         lambda body: tx.latest_round(body, Confirms.DECLARATIONS),

@@ -69,18 +69,21 @@ def list_reviewers(tx: Transaction, body: Body, earlier: Occasion, later: Occasi
 
     They must be free of any conflict in either matter, and able to read both.
     """
-    terms = tx.terms(body.terms)
-    holders = seated_under(tx, body.id, terms)
-    people = (*(holders.get(seat) for seat in terms.may_preside), *tx.officers(body.id, SECRETARIAT))
     occasions = (earlier, later) if later else (earlier,)
     interests = [interest for occasion in occasions for interest in list_interests(tx, occasion.matter)]
     return [
         person
-        for person in dict.fromkeys(people)
-        if person
-        and not has_conflict(interests, person)
-        and all(can_read(tx, occasion, person) for occasion in occasions)
+        for person in list_possible_reviewers(tx, body)
+        if not has_conflict(interests, person) and all(can_read(tx, occasion, person) for occasion in occasions)
     ]
+
+
+def list_possible_reviewers(tx: Transaction, body: Body) -> list[str]:
+    """Return the people who may preside, and then the secretariat."""
+    terms = tx.terms(body.terms)
+    holders = seated_under(tx, body.id, terms)
+    people = (*(holders.get(seat) for seat in terms.may_preside), *tx.officers(body.id, SECRETARIAT))
+    return [person for person in dict.fromkeys(people) if person]
 
 
 def send_question(tx: Transaction, body: Body, question: MatterQuestion, person: str, *, outcome: str = "") -> None:

@@ -1,76 +1,90 @@
-"""Home works out the tasks only of the reader's committees, and only of those in which something has changed."""
+"""Home works out only what its reader can be shown, and shows the same as if it had worked out everything."""
 
 from __future__ import annotations
 
 from datetime import timedelta
+from unittest.mock import patch
 
-import pytest
-
-from bot.services.duties import task_cache
+from bot.services.duties import closed_decisions, home
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.duties.owed import to_do
 from bot.services.meetings.beginning import Begin, begin
+from storage.database.batch_reads import BatchReadConnection
+from tests.services.alternates.test_alternates import answer, nominate
+from tests.services.conflicts.test_conflicts import declare
+from tests.services.duties.test_years import busy, carried
 from tests.services.meeting_world import HELD, called
-from tests.services.reminded import done, give
-from tests.services.world import DEADLINE, PEOPLE, SECRETARY
+from tests.services.votes.test_proxies import give
+from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY
 
-GP, SECOND = PEOPLE["gp"], timedelta(seconds=1)
-
-
-@pytest.fixture
-def worked_out(monkeypatch):
-    """The ID of each committee whose tasks are worked out, in order."""
-    bodies, to_do = [], task_cache.to_do
-
-    def record(tx, body, *args, **kwargs):
-        bodies.append(body.id)
-        return to_do(tx, body, *args, **kwargs)
-
-    monkeypatch.setattr(task_cache, "to_do", record)
-    return bodies
+GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
 
 
-async def load(world, person, *, cached=True):
-    return await world.ask(home_of, HomeQuery, person, tab_only=cached)
+async def load(world, person):
+    return await world.ask(home_of, HomeQuery, person, tab_only=True)
 
 
-async def list_tasks(world, person, *, cached=True):
-    return [(line.owed.key, line.owed.act, line.late) for line in (await load(world, person, cached=cached)).duties]
+async def compare(world, person):
+    """Return a person's Home, after checking it against one that skips no task and batches no query."""
+    brief = await load(world, person)
+    with (
+        patch.object(home, "to_do", lambda tx, body, now, until, **_: to_do(tx, body, now, until)),
+        patch.object(BatchReadConnection, "together", lambda *_: None),
+    ):
+        assert brief == await load(world, person), person
+    return brief
 
 
-async def test_only_a_committee_that_has_changed_is_worked_out_again(either, worked_out):
-    other = (await either.adopt(key="north", channel="C0NORTH", name="North", meetings=())).body
-    await load(either, SECRETARY)
-    assert sorted(worked_out) == sorted([either.body, other])
-    await load(either, SECRETARY)
-    assert len(worked_out) == 2
-    key = await give(either, SECRETARY)
-    assert key in str(await list_tasks(either, SECRETARY))
-    await done(either)
-    assert key not in str(await list_tasks(either, SECRETARY))
-    assert worked_out[2:] == [either.body] * 2
+def names(lines):
+    return {line.owed.name for line in lines}
 
 
-async def test_members_share_the_work_and_other_committees_cost_them_nothing(world, worked_out):
-    await world.adopt(
-        key="north", channel="C0NORTH", name="North", meetings=(), seats={**PEOPLE, "gp": "U77", "ahp": "U78"}
-    )
-    await world.votes(await world.opened(), ("ahp",))
-    voter, other = await load(world, PEOPLE["ahp"]), await load(world, GP)
-    assert worked_out == [world.body]
-    assert (voter.vote, len(voter.open_votes), other.vote.id) == (None, 1, voter.open_votes[0].id)
+async def test_everyone_sees_the_same_as_if_every_task_were_worked_out(either):
+    await busy(either)
+    own, overdue = set(), set()
+    for days in (0, 12):
+        either.now += timedelta(days=days)
+        for person in (LEAD, GP, PEOPLE["pharmacy"], PEOPLE["dental"], SECRETARY, SIGNATORY, COLLEAGUE):
+            brief = await compare(either, person)
+            own, overdue = own | names(brief.duties), overdue | names(brief.overdue)
+    assert own >= {"vote", "signature", "ratification", "same-matter", "rule-on-conflict", "answer-nomination"}
+    assert overdue >= {"signature", "ratification", "same-matter"}
 
 
-async def test_the_cache_never_outlives_a_deadline_a_day_or_the_start_of_a_meeting(world):
-    await called(world)
-    await world.opened()
-    midnight = HELD.replace(hour=0)
-    for moment in sorted((DEADLINE, midnight, HELD, midnight + timedelta(days=1))):
-        world.now = moment - SECOND
-        before = await list_tasks(world, PEOPLE["lead"])
-        world.now = moment
-        assert (
-            before != await list_tasks(world, PEOPLE["lead"]) == await list_tasks(world, PEOPLE["lead"], cached=False)
-        )
+async def test_a_secretary_sees_each_overdue_answer_that_holds_up_an_open_vote(world):
+    for title, ask in (("Dressings", declare), ("Parking", nominate), ("Training", give)):
+        await ask(world, await world.opened(title=title, text=title, date="2026-12-20"))
+    awaited = {"rule-on-conflict", "answer-nomination", "answer-proxy"}
+    assert not names((await compare(world, SECRETARY)).overdue) & awaited
+    world.now += timedelta(days=20)
+    assert names((await compare(world, SECRETARY)).overdue) >= awaited
+
+
+async def test_a_member_who_deputised_for_the_chair_is_asked_to_rule_after_the_close(world):
+    await world.adopt(key="north", channel="C0NORTH", name="North", seats={**PEOPLE, "gp": COLLEAGUE})
+    decision = await world.opened()
+    await answer(world, await nominate(world, decision, by="lead"))
+    await world.votes(decision, SEATS[:9])
+    await declare(world, decision, "lead")
+    await world.close(decision)
+
+    def list_own(tx):
+        return {duty.name for duty in to_do(tx, tx.body(world.body), DEADLINE, HELD, only=COLLEAGUE)}
+
+    assert "rule-on-conflict" in await world.look(list_own)
+
+
+async def test_a_member_pays_for_neither_other_committees_nor_the_tasks_of_officers(world):
+    await world.adopt(key="north", channel="C0NORTH", name="North", seats={**PEOPLE, "gp": "U77"})
+    await carried(world)
+    with (
+        patch.object(home, "to_do", wraps=to_do) as bodies,
+        patch.object(closed_decisions, "load_facts", wraps=closed_decisions.load_facts) as closed,
+    ):
+        await load(world, GP)
+        assert (bodies.call_count, closed.call_count) == (1, 0)
+        await load(world, LEAD)
+        assert (bodies.call_count, closed.call_count) == (3, 1)
 
 
 async def test_a_meeting_becomes_the_first_task_an_hour_before_it_starts(world):

@@ -31,7 +31,7 @@ from tests.services.years import double_bodies, double_years
 
 pytestmark = pytest.mark.e2e
 
-MAX_STATEMENTS = 75
+MAX_STATEMENTS = 60
 """Statements, whatever there is on record."""
 
 
