@@ -23,12 +23,15 @@ _LOCK_TABLES = "SET idle_in_transaction_session_timeout = 0; LOCK TABLE heads, o
 @asynccontextmanager
 async def _on_checkout(engine: Engine, inject: Callable[[Any, Any, Any], None]) -> AsyncIterator[None]:
     """Call `inject` on each connection that is checked out of the pool while the context is open."""
-    event.listen(engine.database, "checkout", inject)
+    pools = (engine.database, engine.read_only) if isinstance(engine, SqliteEngine) else (engine.database,)
+    for pool in pools:
+        event.listen(pool, "checkout", inject)
     try:
         await _reconnect(engine)
         yield
     finally:
-        event.remove(engine.database, "checkout", inject)
+        for pool in pools:
+            event.remove(pool, "checkout", inject)
         await _reconnect(engine)
 
 

@@ -51,7 +51,7 @@ class _Outcome(NamedTuple):
 class SqliteEngine:
     def __init__(self, url: str) -> None:
         self.database = open_database(url)
-        self._read_only = open_database(url, read_only=True)
+        self.read_only = open_database(url, read_only=True)
         """Readers have their own pool, because changing `query_only` discards a connection's compiled statements."""
         self.host: Callable[[], datetime] = lambda: datetime.now(UTC)
         self._journal = WalCheckpointer(self.database)
@@ -82,7 +82,7 @@ class SqliteEngine:
             if threads is not None:
                 await asyncio.to_thread(threads.shutdown, wait=True, cancel_futures=True)
         self._discard_connection()
-        self._read_only.dispose()
+        self.read_only.dispose()
         self.database.dispose()
 
     async def write(self, work: Work[R], *, repeatable: bool) -> R:  # noqa: ARG002 - a SQLite commit is never in doubt
@@ -116,7 +116,7 @@ class SqliteEngine:
             return self._latest
 
     def _read(self, work: Work[R]) -> R:
-        pooled = self._read_only.raw_connection()
+        pooled = self.read_only.raw_connection()
         connection: Any = pooled.driver_connection
         try:
             connection.execute("BEGIN")

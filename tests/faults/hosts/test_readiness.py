@@ -66,7 +66,8 @@ async def _gone(path, bot):
     """The disk was unmounted: the file is not there for whoever connects, and every connection is lost."""
     _swap(Path(path), away=True)
     bot.store._engine._discard_connection()
-    bot.store._engine.database.dispose()  # else the next one to write is given a reader's, on the file that is away
+    bot.store._engine.database.dispose()
+    bot.store._engine.read_only.dispose()
     yield
     _swap(Path(path), away=False)
 
