@@ -22,6 +22,7 @@ F = TypeVar("F")
 Converter = Callable[[Any], Any]
 Place = tuple[str, ...]
 """Identifies a row that many transactions write, such as `("log", team, origin)`."""
+_MANY_ROWS = 16
 
 
 class Cursor(Protocol):
@@ -63,6 +64,15 @@ class _Compiled:
             if converted[index] is not None:
                 converted[index] = convert(converted[index])
         return tuple(converted)
+
+    def read_all(self, rows: list[Any]) -> list[tuple[Any, ...]]:
+        """Convert many rows a column at a time, which is quicker than `read` on each."""
+        if len(rows) < _MANY_ROWS:
+            return [*map(self.read, rows)]
+        columns: list[Sequence[Any]] = [*zip(*rows, strict=True)]
+        for index, convert in self.results:
+            columns[index] = [None if value is None else convert(value) for value in columns[index]]
+        return [*zip(*columns, strict=True)]
 
 
 class Prepared:
@@ -192,7 +202,7 @@ class DbConnection:
 
     def _fetch(self, statement: Prepared, cursor: Cursor) -> list[tuple[Any, ...]]:
         rows, ready = cursor.fetchall(), statement.ready(self.dialect)
-        return [*map(ready.read, rows)] if ready.results else rows
+        return ready.read_all(rows) if ready.results else rows
 
     def facts(self, statement: Prepared, make: Callable[[Sequence[Any]], F], **values: Any) -> tuple[F, ...]:
         """Run a query and convert each row with `make`."""

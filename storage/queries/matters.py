@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from sqlalchemy import bindparam, update
+from sqlalchemy import bindparam, select, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
@@ -19,6 +19,11 @@ _conflicts, _item_conflicts = CONFLICTS.table, ITEM_CONFLICTS.table
 _matter = bindparam("matter", type_=_decisions.c.matter.type)
 
 _DECISIONS = Prepared(DECISIONS.select().where(_decisions.c.matter == _matter))
+_MATTER_OF = Prepared(
+    select(_decisions.c.matter).where(
+        _decisions.c.team == bindparam("team"), _decisions.c.id == bindparam("by"), _decisions.c.confidential.is_(None)
+    )
+)
 _ITEMS = Prepared(ITEMS.select().where(_items.c.matter == _matter).order_by(_items.c.proposed_at, _items.c.id))
 _CONFLICTS = Prepared(
     CONFLICTS.select()
@@ -50,6 +55,11 @@ class MatterQueries(MeetingQueries):
         """Return the votes and chair's actions of a matter, oldest first."""
         decisions = self._in_languages(self._all(DECISIONS, _DECISIONS, matter=matter))
         return tuple(sorted(decisions, key=lambda decision: (decision.opened_at, len(decision.ref), decision.ref)))
+
+    def matter_of_unrestricted(self, decision: str) -> str | None:
+        """Return a decision's matter without loading the decision. None if it is confidential or does not exist."""
+        row = self._link.row(_MATTER_OF, team=self.team, by=decision)
+        return None if row is None else row[0]
 
     def matter_items(self, matter: str) -> tuple[AgendaItem, ...]:
         """Return the agenda items of a matter, including ratifications, in the order they were added."""

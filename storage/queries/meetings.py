@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -34,6 +33,12 @@ def of_meeting(shelf: RowMapper[Any], *order: str) -> Prepared:
 
 _ITEMS = of_meeting(ITEMS, "place", "id")
 _AGREEMENTS, _PRESENCES = of_meeting(AGREEMENTS, "number"), of_meeting(PRESENCES, "number")
+_p = PRESENCES.table.c
+_ATTENDANCE = Prepared(
+    select(_p.seat, _p.person, _p.state)
+    .where(_p.team == bindparam("team"), _p.meeting == bindparam("meeting"))
+    .order_by(_p.number)
+)
 _INVITATIONS = of_meeting(INVITATIONS, "number")
 _TABLED, _CORRECTIONS = of_meeting(TABLED, "decision"), of_meeting(CORRECTIONS, "number")
 _a = ACTIONS.table.c
@@ -78,25 +83,27 @@ class MeetingQueries(OutcomeQueries):
 
     def meetings_at_hand(self, body: str) -> tuple[Meeting, ...]:
         """Those of `LATELY` and to come, and older ones whose minutes were never approved; the earliest first."""
-        return tuple(
-            meeting
-            for meeting, sitting in self._list_at_hand(body)
-            if sitting is None or sitting.state is not SittingState.STOOD_DOWN
-        )
+        return self._read_at_hand(body)[0]
 
     def sittings_at_hand(self, body: str) -> tuple[Sitting, ...]:
         """How those stand."""
-        return tuple(sitting for _, sitting in self._list_at_hand(body) if sitting is not None)
+        return self._read_at_hand(body)[1]
 
-    def _list_at_hand(self, body: str) -> tuple[tuple[Meeting, Sitting | None], ...]:
-        values = {"team": self.team, "body": body, "after": self.now() - LATELY}
-        old = self._link.facts(_OLD_UNAPPROVED, self._read_with_sitting, **values)
-        return old + self._link.facts(_RECENT, self._read_with_sitting, **values)
-
-    def _read_with_sitting(self, row: Sequence[Any]) -> tuple[Meeting, Sitting | None]:
-        split = len(MEETINGS.names)
-        (meeting,) = self._remember(MEETINGS, (MEETINGS.read(row[:split]),))
-        return meeting, None if row[split] is None else self._remember(SITTINGS, (SITTINGS.read(row[split:]),))[0]
+    def _read_at_hand(self, body: str) -> tuple[tuple[Meeting, ...], tuple[Sitting, ...]]:
+        if (known := self._listed.get((_RECENT, body))) is None:
+            values = {"team": self.team, "body": body, "after": self.now() - LATELY}
+            rows, split = (
+                self._link.rows(_OLD_UNAPPROVED, **values) + self._link.rows(_RECENT, **values),
+                len(MEETINGS.names),
+            )
+            sittings = tuple(SITTINGS.read(row[split:]) for row in rows if row[split] is not None)
+            cancelled = {sitting.meeting for sitting in sittings if sitting.state is SittingState.STOOD_DOWN}
+            meetings = (MEETINGS.read(row[:split]) for row in rows)
+            standing = tuple(meeting for meeting in meetings if meeting.id not in cancelled)
+            known = self._remember(MEETINGS, standing), self._remember(SITTINGS, sittings)
+            if self._link.remembers:
+                self._listed[_RECENT, body] = known
+        return known
 
     def lock_meeting(self, meeting: str) -> Meeting | None:
         """As it is, while nobody else acts upon it: lock it before the decisions that are put to it."""
@@ -166,6 +173,12 @@ class MeetingQueries(OutcomeQueries):
             if until is None or one.at <= until:
                 latest[one.seat or one.person] = one
         return tuple(latest.values())
+
+    def attendance(self, meeting: str) -> tuple[tuple[str, str, PresenceState], ...]:
+        """Return `(seat, person, state)` for each of `presences`. It is much quicker for meetings in bulk."""
+        return tuple(
+            {row[0] or row[1]: row for row in self._link.rows(_ATTENDANCE, team=self.team, meeting=meeting)}.values()
+        )
 
     def comings(self, meeting: str) -> tuple[Presence, ...]:
         """All that was noted of who came and left, in its order."""

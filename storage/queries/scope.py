@@ -55,7 +55,8 @@ class TransactionScope:
         self._clock = clock
         self._writing = writing
         self._asked: datetime | None = None
-        self._listed: dict[tuple[RowMapper[Any], str], Any] = {}
+        self._listed: dict[tuple[object, str], Any] = {}
+        """What a batched read has already found, by its mapper or query and an ID."""
 
     def now(self) -> datetime:
         """Return the database's time in UTC, plus the demo's offset.

@@ -120,7 +120,7 @@ def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Ite
     if release is not None and sitting.minutes_approved_at is not None and sitting.released_at is None:
         on = here.day(sitting.minutes_approved_at) + timedelta(days=release.due.days_after or 0)
         yield here.about(meeting, RELEASE, on, here.who(release.owner), RELEASE, clause=release.clause)
-    copying = copying_of(here.tx, here.house(meeting))
+    copying = copying_of(here.tx, here.house(meeting, with_attendance=False))
     if copying is not None and copying.due is not None and (copying.missing or not copying.recipients):
         fields = {"clause": copying.clause}
         yield here.about(meeting, "minutes-copies", copying.due, here.secretariat, "minutes-copies", **fields)

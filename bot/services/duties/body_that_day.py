@@ -141,8 +141,8 @@ class BodyThatDay(BodyPeople):
         found = (house.presider, chair, *self.tx.officers(self.body.id, SECRETARIAT))
         return tuple(dict.fromkeys(one for one in found if one))
 
-    def house(self, meeting: Meeting) -> MeetingFacts:
-        """A meeting as those who act upon it find it."""
+    def house(self, meeting: Meeting, *, with_attendance: bool = True) -> MeetingFacts:
+        """Return the facts of a meeting. Leaving out the attendance saves reading it."""
         sitting = self.sittings.get(meeting.id)
         unknown = Sitting(
             team=meeting.team, meeting=meeting.id, body=self.body.id, called_by="", called_at=meeting.held_at
@@ -154,7 +154,7 @@ class BodyThatDay(BodyPeople):
             sitting=sitting or unknown,
             holders=self.holders,
             in_post=self.holders,
-            there=self.tx.present_seats(meeting.id),
+            there=self.tx.present_seats(meeting.id) if with_attendance else {},
             stored=sitting is not None,
         )
 

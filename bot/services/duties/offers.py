@@ -11,11 +11,11 @@ from bot.services.bodies.handovers import seconders
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
 from bot.services.duties.meetings import LAST
-from bot.services.duties.reading_ahead import find_occasions
+from bot.services.duties.reading_ahead import find_matter, list_occasion_ids
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.item_rulings import asked_to_rule
 from bot.services.people.unconfirmed_alternates import doubted
-from bot.services.record.matter_questions import list_possible_reviewers, list_reviewers
+from bot.services.record.matter_questions import list_possible_reviewers, select_reviewers
 from bot.services.setup.checks import others, terms_of
 from storage.facts import DraftState, ItemKind, MandateKind, OfferState, SittingState
 
@@ -45,17 +45,18 @@ def on_offers(here: BodyThatDay) -> Iterator[Duty]:
 
 def _list_matter_questions(here: BodyThatDay) -> Iterator[Duty]:
     """Yield the task of saying whether two matters are the same. It has no title, as either may be confidential."""
-    tx, body = here.tx, here.body
-    questions = tx.open_matter_questions(body.id)
-    if not questions or here.can_skip(list_possible_reviewers(tx, body)):
+    questions = here.tx.open_matter_questions(here.body.id)
+    if not questions or here.can_skip(people := list_possible_reviewers(here.tx, here.body)):
         return
-    occasions = find_occasions(tx, questions)
-    free = {occasion.id: list_reviewers(tx, body, occasion) for occasion in occasions.values()}
+    matters, free = {}, {}
+    for ident in list_occasion_ids(questions):
+        matter, occasion = find_matter(here.tx, ident)
+        if matter:
+            matters[ident], free[ident] = matter, select_reviewers(here.tx, people, matter, occasion)
     for question in questions:
-        earlier, later = occasions.get(question.earlier), occasions.get(question.later)
-        if earlier is None or (later is not None and later.matter == earlier.matter):
+        if question.earlier not in matters or matters.get(question.later) == matters[question.earlier]:
             continue
-        reviewers = [person for person in free[earlier.id] if later is None or person in free[later.id]]
+        reviewers = [person for person in free[question.earlier] if person in free.get(question.later, people)]
         reviewers = [person for person in reviewers if not (question.conflicted and person == question.typed_by)]
         if reviewers:
             owner = question.asked if question.asked in reviewers else reviewers[0]

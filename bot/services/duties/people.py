@@ -234,9 +234,9 @@ def _places_in_attendance(here: BodyThatDay) -> Iterator[Duty]:
     there = {
         who
         for meeting in last_ones
-        for one in here.tx.presences(meeting.id)
-        if one.state in THERE
-        for who in (one.seat, one.person)
+        for seat, person, state in here.tx.attendance(meeting.id)
+        if state in THERE
+        for who in (seat, person)
     }
     last = last_ones[-1]
     for place, person in here.tx.attendees(here.body.id).items():

@@ -13,7 +13,7 @@ from storage.facts import DecisionState, MinutesState, SittingState
 from storage.queries.meetings import LATELY
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator
+    from collections.abc import Collection, Iterable, Iterator, Sequence
 
     from bot.services.record.similar_matters import Occasion
     from storage.facts import Body, Decision, Meeting, Sitting
@@ -43,16 +43,27 @@ def read_ahead(tx: Transaction, bodies: Collection[Body], reader: str = "") -> N
     read_bodies(tx, bodies)
     _of_bodies(tx, [one.id for one in bodies])
     unsettled = [one for body in bodies for one in tx.unsettled(body.id)]
-    meetings = [one for body in bodies for one in _meetings(tx, body)]
+    meetings = [entry for body in bodies for entry in _meetings(tx, body)]
+    _read_attendance(tx, [meeting for meeting, _ in meetings])
+    active = [meeting for meeting, is_active in meetings if is_active]
     _read_matters(tx, bodies, unsettled, reader)
-    read_decisions(tx, unsettled, meetings)
+    read_decisions(tx, unsettled, active)
 
     said = (tx.conflicts, tx.proxies, tx.statements, tx.steps, tx.ballots)
     tx.at_once((one.id for one in unsettled), tx.electorate, *said, tx.ratification, tx.signature)
-    tx.at_once(meetings, tx.presences, tx.chairings, tx.sendings, tx.item_conflicts, tx.items)
+    tx.at_once(active, tx.presences, tx.chairings, tx.item_conflicts, tx.items)
     declared = (one.declared_by for decision in unsettled for one in tx.conflicts(decision.id))
     seated = (who for body in bodies for who in tx.holders(body.id).values() if who is not None)
     tx.together("people", [tx.act.person, *seated, *declared])
+
+
+def _read_attendance(tx: Transaction, meetings: Sequence[str]) -> None:
+    """Read the little that is needed of finished meetings too, so that they can be left out of later batches."""
+    tx.together("meetings", meetings)
+    tx.at_once(meetings, tx.attendance, tx.sendings)
+    for meeting in meetings[:1]:
+        tx.attendance(meeting)
+        tx.sendings(meeting)
 
 
 def _read_matters(tx: Transaction, bodies: Collection[Body], unsettled: Collection[Decision], reader: str) -> None:
@@ -60,18 +71,24 @@ def _read_matters(tx: Transaction, bodies: Collection[Body], unsettled: Collecti
     asking = [body for body in bodies if tx.open_matter_questions(body.id)]
     asking = [body for body in asking if not reader or reader in list_possible_reviewers(tx, body)]
     questions = [question for body in asking for question in tx.open_matter_questions(body.id)]
-    already_read = {decision.id for decision in unsettled}
+    ids = list_occasion_ids(questions)
+    tx.together("decisions", ids)
+    others = [ident for ident in ids if tx.matter_of_unrestricted(ident) is None]
     for table in ("decisions", "agendaitems"):
-        tx.together(table, [ident for ident in _list_occasion_ids(questions) if ident not in already_read])
-    tx.together("matters", [occasion.matter for occasion in (*unsettled, *find_occasions(tx, questions).values())])
+        tx.together(table, others)
+    matters = [matter for ident in ids if (matter := find_matter(tx, ident)[0])]
+    tx.together("matters", [*matters, *(decision.matter for decision in unsettled)])
 
 
-def find_occasions(tx: Transaction, questions: Iterable[MatterQuestion]) -> dict[str, Occasion]:
-    """Return the decisions and agenda items that these questions are about, by ID."""
-    return {ident: occasion for ident in _list_occasion_ids(questions) if (occasion := find_occasion(tx, ident))}
+def find_matter(tx: Transaction, occasion_id: str) -> tuple[str, Occasion | None]:
+    """Return an occasion's matter ("" if it does not exist), and the occasion itself if it may be confidential."""
+    if matter := tx.matter_of_unrestricted(occasion_id):
+        return matter, None
+    occasion = find_occasion(tx, occasion_id)
+    return (occasion.matter, occasion) if occasion else ("", None)
 
 
-def _list_occasion_ids(questions: Iterable[MatterQuestion]) -> list[str]:
+def list_occasion_ids(questions: Iterable[MatterQuestion]) -> list[str]:
     return sorted({ident for question in questions for ident in (question.earlier, question.later) if ident})
 
 
@@ -104,8 +121,11 @@ def meetings_that_matter(tx: Transaction, body: Body) -> tuple[tuple[Meeting, ..
     return tx.meetings(body.id), {one.meeting: one for one in tx.sittings(body.id)}
 
 
-def _meetings(tx: Transaction, body: Body) -> Iterator[str]:
-    """Meetings that may ask something of somebody: to come, latest, unfinished, or since a decision to be ratified."""
+def _meetings(tx: Transaction, body: Body) -> Iterator[tuple[str, bool]]:
+    """Yield each meeting that may lead to a task, and whether more than its attendance is needed.
+
+    More is needed if it is unfinished, or later than a decision that may await ratification.
+    """
     now = tx.now()
     closed = [one.closed_at for one in tx.unsettled(body.id) if one.state is DecisionState.CLOSED and one.closed_at]
     since = min(closed, default=now)
@@ -115,4 +135,4 @@ def _meetings(tx: Transaction, body: Body) -> Iterator[str]:
         sitting = sittings.get(meeting.id)
         unfinished = sitting is not None and sitting.minutes is not MinutesState.APPROVED
         if place >= past or unfinished or meeting.held_at > since:
-            yield meeting.id
+            yield meeting.id, sitting is None or unfinished or meeting.held_at > since

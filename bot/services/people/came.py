@@ -46,9 +46,9 @@ _AS = {
 def came(tx: Transaction, meeting: str) -> dict[str, Came]:
     """By seat, how it was filled in the end; whoever left had come. A seat of which nothing was noted is not there."""
     found = {}
-    for one in tx.presences(meeting):
-        if one.seat and one.state is not PresenceState.LEFT:
-            found[one.seat] = _AS.get(one.state, Came.NEITHER)
+    for seat, _, state in tx.attendance(meeting):
+        if seat and state is not PresenceState.LEFT:
+            found[seat] = _AS.get(state, Came.NEITHER)
     return found
 
 

@@ -13,7 +13,7 @@ from storage.facts import Decision
 from storage.facts.matter_questions import MatterQuestion
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from bot.services.record.matter_links import Doubt, Links
     from bot.services.record.similar_matters import Occasion
@@ -69,13 +69,15 @@ def list_reviewers(tx: Transaction, body: Body, earlier: Occasion, later: Occasi
 
     They must be free of any conflict in either matter, and able to read both.
     """
-    occasions = (earlier, later) if later else (earlier,)
-    interests = [interest for occasion in occasions for interest in list_interests(tx, occasion.matter)]
-    return [
-        person
-        for person in list_possible_reviewers(tx, body)
-        if not has_conflict(interests, person) and all(can_read(tx, occasion, person) for occasion in occasions)
-    ]
+    people = select_reviewers(tx, list_possible_reviewers(tx, body), earlier.matter, earlier)
+    return select_reviewers(tx, people, later.matter, later) if later else people
+
+
+def select_reviewers(tx: Transaction, people: Iterable[str], matter: str, occasion: Occasion | None) -> list[str]:
+    """Return those of `people` who have no conflict in a matter, and can read `occasion` if one is given."""
+    interests = list_interests(tx, matter)
+    free = (person for person in people if not has_conflict(interests, person))
+    return [person for person in free if occasion is None or can_read(tx, occasion, person)]
 
 
 def list_possible_reviewers(tx: Transaction, body: Body) -> list[str]:

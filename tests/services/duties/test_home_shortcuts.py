@@ -9,11 +9,13 @@ from bot.services.duties import closed_decisions, home
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import to_do
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.record.matter_questions import list_reviewers
+from bot.services.record.similar_matters import find_occasion
 from storage.database.batch_reads import BatchReadConnection
 from tests.services.alternates.test_alternates import answer, nominate
 from tests.services.conflicts.test_conflicts import declare
 from tests.services.duties.test_years import busy, carried
-from tests.services.meeting_world import HELD, called
+from tests.services.meeting_world import HELD, add, called
 from tests.services.votes.test_proxies import give
 from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY
 
@@ -72,6 +74,26 @@ async def test_a_member_who_deputised_for_the_chair_is_asked_to_rule_after_the_c
         return {duty.name for duty in to_do(tx, tx.body(world.body), DEADLINE, HELD, only=COLLEAGUE)}
 
     assert "rule-on-conflict" in await world.look(list_own)
+
+
+async def test_a_question_about_two_matters_falls_to_the_first_reviewer_of_both(world):
+    earlier = await world.opened()
+    await add(world, await called(world), title="Wound clinic at the hub")
+    await world.opened(title="Parking permits", text="That we buy parking permits.")
+    await world.opened(title="Parking permits again", text="That we buy more parking permits.")
+    await declare(world, earlier, "lead")
+
+    def list_expected(tx):
+        body = tx.body(world.body)
+        return {
+            question.id: list_reviewers(tx, body, *(find_occasion(tx, i) for i in (question.earlier, question.later)))
+            for question in tx.open_matter_questions(body.id)
+        }
+
+    expected = {question: people[0] for question, people in (await world.look(list_expected)).items()}
+    assert set(expected.values()) == {LEAD, SECRETARY}
+    tasks = [(line.owed, person) for person in (LEAD, SECRETARY) for line in (await compare(world, person)).duties]
+    assert {task.subject: person for task, person in tasks if task.name == "same-matter"} == expected
 
 
 async def test_a_member_pays_for_neither_other_committees_nor_the_tasks_of_officers(world):
