@@ -11,6 +11,7 @@ from bot.services.meetings.calling import CallingBrief, CallingQuery, calling
 from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.in_body import bodies_of, roles_in
 from bot.services.people.looking_at_meetings import MayQuery, why_not
+from bot.services.people.presets import rank_committees
 from bot.services.petitions.meeting_requests import AskingQuery, where_to_ask
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in, may_open_in
 
@@ -46,7 +47,7 @@ def list_openings(tx: Transaction, query: BodiesQuery) -> tuple[OpeningBrief, ..
     """List the person's committees, starting with the one that the query or its channel names."""
     return tuple(
         opening
-        for body in _list_committees(tx, query)
+        for body in _list_committees(tx, query, can_open_first=True)
         for opening in bodies_to_open_in(tx, BodiesQuery(act=query.act, body=body.id, way=query.way))
     )
 
@@ -78,12 +79,14 @@ def find_extra_meeting_kind(terms: Terms) -> str:
     return next((kind for kind in kinds if kind not in _SCHEDULED_KINDS), ORDINARY if ORDINARY in kinds else "")
 
 
-def _list_committees(tx: Transaction, query: BodiesQuery) -> list[Body]:
-    """Put the named committee first, and then those in which the person can start a decision."""
+def _list_committees(tx: Transaction, query: BodiesQuery, *, can_open_first: bool = False) -> list[Body]:
+    """Put the named committee first, and then the others in the order in which forms preset them."""
     person = query.act.person
     named = tx.body(query.body) or (tx.body_in_channel(query.channel) if query.channel else None)
     others = [body for body in bodies_of(tx, person) if named is None or body.id != named.id]
-    others.sort(key=lambda body: (not may_open_in(tx, body, person, query.way).met, body.key))
+    others = rank_committees(tx, person, others)
+    if can_open_first:
+        others.sort(key=lambda body: not may_open_in(tx, body, person, query.way).met)
     return [named, *others] if named else others
 
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.conflicts.items_ahead import ItemToDeclareOn, list_items
 from bot.services.interests.open_votes import OpenVote, OpenVotesQuery, check_can_declare, list_open_votes
 from bot.services.people.in_body import bodies_for, those_presiding
+from bot.services.people.presets import rank_committees
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -66,9 +67,7 @@ def read_declaration_options(tx: Transaction, query: DeclarationQuery) -> Declar
         meeting.body if meeting else "",
         query.body,
         here.id if here else "",
-        *(vote.body for vote in votes),
-        *(item.body_id for item in items),
-        *bodies,
+        *(body.id for body in rank_committees(tx, person, bodies.values())),
     )
     chosen = next((bodies[candidate] for candidate in candidates if candidate in bodies), None)
     if chosen is None:

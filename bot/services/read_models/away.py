@@ -24,6 +24,7 @@ from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import right_to_vote
+from bot.services.people.presets import rank_committees
 from bot.services.read_models.meeting import meeting_brief, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import Act, DecisionState, MandateKind, PresenceState, SittingState
@@ -138,8 +139,8 @@ def _choose_body(tx: Transaction, query: AwayQuery, options: Mapping[str, tuple[
     asked = (tx.body_by_key(query.key) if query.key else None) or body_asked(tx, query.body, query.channel)
     if asked is not None and (asked.id in options or query.body or not options):
         return asked
-    ranks = {body_id: min(_rank(a, query.target) for a in absences) for body_id, (_, absences) in options.items()}
-    return options[min(ranks, key=ranks.__getitem__)][0] if ranks else None
+    bodies = (body for body, _ in options.values())
+    return next(iter(rank_committees(tx, query.act.person, bodies, for_meeting=query.target == MEETING)), None)
 
 
 def _find_origin(tx: Transaction, query: AwayQuery) -> tuple[str, Absence] | None:
