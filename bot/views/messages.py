@@ -28,6 +28,7 @@ from bot.views.meetings import (
     standing_down,
     tomorrow,
 )
+from bot.views.meetings.confidences import redact_for_notification
 from bot.views.minutes import actions as points
 from bot.views.minutes import copy_forms, corrections, drafted, letters
 from bot.views.papers import files
@@ -66,10 +67,17 @@ Render = Callable[[Any, Mapping[str, object], "Words"], "Message | None"]
 
 
 def _require_meeting(renderer: Callable[[MeetingBrief, Mapping[str, object], Words], Message | None]) -> Render:
-    """Wrap the renderer of a message about a meeting, so that it renders nothing if the meeting is missing."""
+    """Wrap the renderer of a message about a meeting, so that it renders nothing if the meeting is missing.
+
+    The notification never has the words of a confidential item, even for a reader who may see them.
+    """
 
     def render_with_names(about: MeetingBrief | None, data: Mapping[str, object], words: Words) -> Message | None:
-        return None if about is None else renderer(about, data, words.naming(about.held))
+        if about is None or (shown := renderer(about, data, words.naming(about.held))) is None:
+            return None
+        redacted = redact_for_notification(about)
+        public = shown if redacted is None else renderer(redacted, data, words.naming(about.held))
+        return Message(public.text if public else words.say("card-confidential-title"), shown.blocks)
 
     return render_with_names
 
@@ -179,6 +187,7 @@ RENDER: Mapping[str, Render] = {
     "vote-objected": _require_decision(recorded_votes.vote_objected),
     "counted": _require_decision(presence_denied.counted),
     "count-denied": _require_decision(presence_denied.count_denied),
+    "cover-requested": mandates.render_own_request,
     "mandate-offer": mandates.offer,
     "mandate-answered": mandates.answered,
     "mandate-ended": mandates.ended,
@@ -195,9 +204,7 @@ RENDER: Mapping[str, Render] = {
     "person-alert": channels.person_alert,
     "message-alert": channels.message_alert,
     "body-moved": channels.body_moved,
-    "matter-told": _require_decision(
-        lambda brief, _data, words: None if brief.withheld else urgent.announced(brief, words)
-    ),
+    "matter-told": _require_decision(urgent.render_private_copy),
     "card-direct": _require_decision(requests.card_direct),
     "activation-request": changes.activation_request,
     "activation-answered": changes.activation_answered,
@@ -241,7 +248,7 @@ RENDER_DAILY: Mapping[str, Render] = {"digest": lambda brief, _data, words: dige
 """Messages that list a person's tasks for a day. The tasks are looked up when the message is sent."""
 
 RENDER_EXPIRED = dict.fromkeys(
-    ("reminder", "nudge", "card-direct", "proxy-reminder"), _require_decision(requests.spent)
+    ("reminder", "nudge", "card-direct", "proxy-reminder", "matter-told"), _require_decision(requests.spent)
 ) | {"meeting-tomorrow": _require_meeting(tomorrow.render_expired)}
 """Replacements for messages that have been sent and no longer ask anything of their reader."""
 

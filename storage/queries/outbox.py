@@ -142,15 +142,19 @@ _REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(REDRAW_
 _REDRAW_TO = Prepared(
     update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(REDRAW_VALUES)
 )
+_is_at_rest = TABLE.c.state == literal_column("'sent'")
+"""No sender is working on the message. One that was would attach it again, and later overwrite what replaced it."""
 _DETACH_REQUEST = Prepared(
     update(TABLE)
     .where(*_requests_about_decision, TABLE.c.to == bindparam("by_to"), TABLE.c.sent_ts == bindparam("by_ts"))
+    .where(_is_at_rest)
     .values(sent_channel="", sent_ts="", state="sent")
 )
 _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
 _REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
 _FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
 _DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
+_DETACH_AT_REST = Prepared(update(TABLE).where(*_of_key, _is_at_rest).values(sent_channel="", sent_ts=""))
 
 
 def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:
@@ -181,6 +185,14 @@ def detach_message(link: DbConnection, team: str, key: str) -> tuple[str, str] |
     if place is not None:
         link.change(_DETACH, by_team=team, by_key=key)
     return None if place is None else (place[0], place[1])
+
+
+def detach_if_at_rest(link: DbConnection, team: str, key: str) -> tuple[str, str] | None:
+    """Like `detach_message`, but return None and change nothing if an update of the message is due or in flight."""
+    place = link.row(_FIND_LOCATION, by_team=team, by_key=key)
+    if place is None or link.change(_DETACH_AT_REST, by_team=team, by_key=key) != 1:
+        return None
+    return place[0], place[1]
 
 
 def enqueue(

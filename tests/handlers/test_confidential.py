@@ -76,6 +76,20 @@ async def leaks(room, people=tuple(OUTSIDERS)):
     return readers
 
 
+async def list_revealing_previews(room):
+    """List the notifications and first blocks, in all that members and officers get or ask for, that reveal anything."""
+    await room.slack.settled()
+    await room.leaves()
+    previews = set()
+    for who in ("NURSING", "SECRETARY"):
+        async for _ in _browse(room, who):
+            await room.leaves(who)
+    for who in (*HERE, "SECRETARY", "SIGNATORY"):
+        for message in (*room.slack.messages(room.channel, f"U0{who}"), *room.slack.dms(f"U0{who}")):
+            previews |= {message["text"], str((message.get("blocks") or [""])[0])}
+    return sorted(preview for preview in previews if ZEBRA in preview or "77,000" in preview)
+
+
 async def called(room):
     """A meeting ahead with the confidential item, a guest for it, and a member who is to take no part in it."""
     await room.types("LEAD", "/quorate meeting new")
@@ -155,6 +169,7 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     await room.sends("NURSING", words=f"{ZEBRA} was not.")
     await room.wakes_on(room.day(1))
     assert await leaks(room) == {}
+    assert await list_revealing_previews(room) == []
 
 
 async def test_who_marks_it_by_mistake_takes_it_back_and_everybody_reads_it(room):

@@ -252,14 +252,15 @@ async def test_a_request_can_be_cancelled(away):
     for kind, cover in (("vote", "deputy"), ("vote", "proxy"), ("meeting", "deputy")):
         await away.enter(MEMBER, "/alternate")
         await away.choose(MEMBER, miss=away.targets[kind], cover=cover)
-        earlier = {message["ts"] for message in away.slack.messages(CHANNEL, MEMBER)}
+        earlier = {message["ts"] for message in away.slack.dms(MEMBER)}
         await away.send(MEMBER, **TASKS[kind, cover][0])
 
         def find(earlier=earlier):
-            messages = (m for m in away.slack.messages(CHANNEL, MEMBER) if m["ts"] not in earlier)
+            messages = (m for m in away.slack.dms(MEMBER) if m["ts"] not in earlier)
             return next((m for m in messages if "away.cancel" in away.slack.actions(m)), None)
 
-        await away.slack.press(MEMBER, CHANNEL, (await away.workspace.until(find, "Cancel"))["ts"], "away.cancel")
+        request = await away.workspace.until(find, "Cancel")
+        await away.slack.press(MEMBER, away.slack.dm_channel(MEMBER), request["ts"], "away.cancel")
     stored = await away.stored()
     assert [row[-1] for row in (*stored["deputies"], *stored["proxies"])] == ["ended", "ended"]
     assert "mandates" not in stored

@@ -71,7 +71,7 @@ async def test_two_windows_of_one_person_say_the_same(demo, visit):
     await one.tap(one.card(REF), "vote.for")
     for window in (one, other):
         await expect(window.card(REF)).to_contain_text("6 of 12")
-        await expect(window.page.locator("#apps")).to_contain_text("2 unread")  # The request and the receipt.
+        await expect(window.page.locator("#apps")).to_contain_text("1 unread")  # The receipt replaces the request.
     await other.tap(other.card(REF), "vote.against")
     await demo.told("U0DENTAL", "You have since changed this vote")
 

@@ -31,6 +31,16 @@ def test_a_notification_does_not_name_a_confidential_proposal(kind):
     assert SECRET not in RENDER[kind](replace(brief, confidential="Commercial"), data, every.SAY).text
 
 
+@pytest.mark.parametrize("state", [0, 1, 2], ids=["open", "closed", "withdrawn"])
+def test_no_message_about_a_confidential_proposal_previews_its_words_or_cost(state):
+    brief = every.decisions(SECRET)[state]
+    brief = replace(brief, confidential="Commercial", body=replace(brief.body, name="Cluster"))
+    messages = {kind: render(brief, every.data("x").get(kind, {}), every.SAY) for kind, render in RENDER.items()}
+    previews = {kind: f"{shown.text} {shown.blocks[0]}" for kind, shown in messages.items() if shown}
+    assert sum(SECRET in str(messages[kind].blocks) for kind in previews) > 30
+    assert [kind for kind, preview in previews.items() if SECRET in preview or "12,500" in preview] == []
+
+
 async def test_a_refused_vote_is_shown_where_it_was_tapped(demo):
     await demo.tap("U0FINANCE", "vote.for")
     await demo.until(lambda: "was not recorded" in demo.slack.messages(CHANNEL, "U0FINANCE")[-1]["text"], "the refusal")

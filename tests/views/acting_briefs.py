@@ -84,6 +84,7 @@ def told(own: str, **changes):
 def data(own: str):
     """The data of each kind of parcel of this slice."""
     return {
+        "cover-requested": told(own),
         "mandate-offer": told(own),
         "mandate-answered": told(own, state="accepted"),
         "mandate-ended": told(own, state="ended", why="ended"),

@@ -127,9 +127,7 @@ def test_the_confirmation_says_that_a_request_is_not_yet_cover():
     asked = AbsenceRecorded(zone="UTC", asked="U0ALTERNATE1", asked_name="Dr Ffion Morris", request="nomination:N1")
     message = render_confirmation(asked, SAY)
     assert read(message.blocks) == ["Request sent to Dr Ffion Morris.", "You’re not covered until Ffion accepts."]
-    assert [(button["text"]["text"], button["value"]) for button in buttons(message.blocks)] == [
-        ("Cancel request", "nomination:N1")
-    ]
+    assert not buttons(message.blocks), "this message cannot be updated when the request is answered"
 
 
 @pytest.mark.parametrize(("name", "first"), [("Dr Ffion Morris", "Ffion"), ("Dr Pugh", "Dr Pugh"), ("Huw", "Huw")])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.handlers.core.answers import FIELD_BY_REFUSAL, respond_to_form
-from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.context import Answer, Handler, HandlerContext, find_origin
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import make_decision_command
 from bot.handlers.core.slack_people import fetch_person_if_unknown
@@ -111,6 +111,8 @@ async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
     except LaterStepRefusedError as error:
         result = error.result
     if isinstance(result, AbsenceRecorded):
+        if result.has_message and not find_origin(tap).startswith(("C", "G")):
+            return {"response_action": "clear"}  # The confirmation would sit beside that message, and go out of date.
         return await desk.confirm(tap, render_confirmation(result, await desk.words(tap)))
     about = target.removeprefix(f"{VOTE}:") if target.startswith(VOTE) else body
     return await respond_to_form(desk, replace(tap, value=about), _place_on_fields(result, tap), "")

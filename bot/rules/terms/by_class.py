@@ -18,6 +18,11 @@ def as_for(terms: Terms, *names: str) -> Terms:
     return _narrowed(terms, tuple(name for name in dict.fromkeys(names) if name))
 
 
+def has_secret_ballots(terms: Terms) -> bool:
+    """Return whether the votes on any class of decision are never shown."""
+    return any((kind.shown or terms.ballots.shown) == "never" for kind in terms.classes.values())
+
+
 @lru_cache(maxsize=256)
 def _narrowed(terms: Terms, names: tuple[str, ...]) -> Terms:
     kinds = [terms.decision_class(name) for name in names]

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
-from bot.services.alternates.mandate_messages import tell_mandate
+from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.mandate_spans import meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry
 from bot.services.alternates.offers import end_nomination, end_proxy
@@ -98,6 +98,7 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
     tx.log(body.id, f"slack:{_subject(mandate)}:answered", data | {"of_seat": mandate.seat})
     tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by)
     tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=True)
+    refresh_mandate_messages(tx, body, mandate)
     if command.accept:
         join_open_votes(tx, body.id)
         send_missed_notices(tx, body.id, mandate.person)
@@ -143,7 +144,8 @@ def end_for_later(tx: Transaction, body: Body, mandate: Mandate, why: str) -> No
     data = {"mandate": mandate.id, "of_seat": mandate.seat, "why": why}
     tx.log(body.id, f"slack:{_subject(mandate)}:ended", data)
     for person in sorted({mandate.person, mandate.given_by, tx.act.person} - {""}):
-        tell_mandate(tx, "mandate-ended", body, ended, person, why=why)
+        tell_mandate(tx, "mandate-ended", body, ended, person, why=why, was=mandate.state.value)
+    refresh_mandate_messages(tx, body, ended)
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)
     if mandate.state is OfferState.ACCEPTED:
         tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)

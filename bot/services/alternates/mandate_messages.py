@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from bot.services.people.at_meeting import lasts
+from bot.services.people.meeting_notices import refresh_apologies
 from storage.facts import MandateKind
 
 if TYPE_CHECKING:
@@ -61,6 +64,15 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
 def _called(tx: Transaction, person: str) -> str:
     known = tx.person(person)
     return known.name if known is not None else ""
+
+
+def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> None:
+    """Update the member's copy of their request, and the messages about any apologies that it covers."""
+    if tx.posted_at(f"cover-requested:{mandate.id}:{mandate.given_by}") is not None:
+        tell_mandate(tx, "cover-requested", body, mandate, mandate.given_by, anew=True)
+    for meeting in tx.meetings_at_hand(body.id):
+        if meeting.held_at > tx.now() - timedelta(days=1) and lasts(mandate, meeting.held_at, meeting.id):
+            refresh_apologies(tx, body, meeting.id, mandate.given_by)
 
 
 def tell_mandate(

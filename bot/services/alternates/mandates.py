@@ -10,7 +10,8 @@ from bot.rules.conduct.actors import outsider
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.alternates.mandate_messages import on_record, tell_mandate
+from bot.rules.terms.by_class import has_secret_ballots
+from bot.services.alternates.mandate_messages import on_record, refresh_mandate_messages, tell_mandate
 from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
 from bot.services.common.fields import FieldErrors
@@ -155,7 +156,10 @@ def give_standing_proxy(tx: Transaction, command: GiveStandingProxy) -> MandateG
 def _give(tx: Transaction, body: Body, mandate: Mandate, event: str) -> MandateGiven:
     tx.add_mandate(mandate)
     tx.log(body.id, event, on_record(tx, mandate))
-    tell_mandate(tx, "mandate-offer", body, mandate, mandate.person)
+    is_secret = has_secret_ballots(tx.terms(body.terms))  # The instruction applies to motions of every class.
+    choice = {} if mandate.instruction is None or is_secret else {"choice": mandate.instruction.value}
+    tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=False, **choice)
+    refresh_mandate_messages(tx, body, mandate)
     return MandateGiven(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, person=mandate.person)
 
 

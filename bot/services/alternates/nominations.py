@@ -9,9 +9,9 @@ from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
-from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
+from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for, refresh_nomination_messages
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, refresh_card, refresh_notification
+from bot.services.common.messages import notify, refresh_card
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -205,8 +205,9 @@ def _answered(tx: Transaction, decision: Decision, nomination: Nomination, *, ac
         "accepted": accept,
     }
     notify(tx, "alternate-answered", decision, nomination.nominated_by, nomination.id, data=data)
-    refresh_notification(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
+    refresh_nomination_messages(tx, nomination)
     if accept:
+        tx.redraw(decision=decision.id, to=nomination.nominated_by)
         end_proxies(tx, decision, nomination.seat, "alternate-acts")
         notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         suggest_to_alternate(tx, decision, nomination.person, tx.now())

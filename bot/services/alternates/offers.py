@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, refresh_notification
+from bot.services.common.messages import notify
 from storage.facts import OfferState
 
 if TYPE_CHECKING:
@@ -23,6 +23,33 @@ def proxies_of(tx: Transaction, decision: Decision, seat: str) -> tuple[LodgedPr
     return tuple(p for p in tx.proxies(decision.id) if p.grantor == seat and p.state in LIVE_OFFER_STATES)
 
 
+def refresh_cover_messages(tx: Transaction, decision: Decision, seat: str = "") -> None:
+    """Update what members, deputies and proxies were told about cover on a vote, for one seat or for all."""
+    for nomination in tx.nominations(decision=decision.id):
+        if seat in ("", nomination.seat):
+            refresh_nomination_messages(tx, nomination)
+    for proxy in tx.proxies(decision.id):
+        if seat in ("", proxy.grantor):
+            refresh_proxy_messages(tx, proxy)
+
+
+def refresh_nomination_messages(tx: Transaction, nomination: Nomination) -> None:
+    """Update the messages that both people already have about a request to deputise. This sends nothing new."""
+    _redraw(tx, nomination.id, nomination.person, "alternate-offer", "alternate-answered")
+    _redraw(tx, nomination.id, nomination.nominated_by, "cover-requested", "alternate-answered")
+
+
+def refresh_proxy_messages(tx: Transaction, proxy: LodgedProxy) -> None:
+    """Update the messages that both people already have about a proxy. This sends nothing new."""
+    _redraw(tx, proxy.id, proxy.holder_person, "proxy-offer", "proxy-ballot")
+    _redraw(tx, proxy.id, proxy.lodged_by, "cover-requested", "proxy-answered")
+
+
+def _redraw(tx: Transaction, request: str, person: str, *kinds: str) -> None:
+    for kind in kinds:
+        tx.redraw(key=f"{kind}:{request}:{person}")
+
+
 def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, why: str) -> None:
     """End one nomination, and tell whoever was to act."""
     tx.answer_nomination(nomination.id, OfferState.ENDED, tx.now())
@@ -31,8 +58,9 @@ def end_nomination(tx: Transaction, decision: Decision, nomination: Nomination, 
     tx.log(decision.body, "slack:alternate:ended", on_record, decision=decision.id)
     told = {**data, "seat": nomination.seat, "was": nomination.state.value}
     notify(tx, "alternate-ended", decision, nomination.person, nomination.id, data=told)
-    if nomination.mandate is None:
-        refresh_notification(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
+    refresh_nomination_messages(tx, nomination)
+    for person in sorted({nomination.person, nomination.nominated_by}):  # The vote passes back to the member.
+        tx.redraw(decision=decision.id, to=person)
 
 
 def end_proxies(tx: Transaction, decision: Decision, seat: str, why: str) -> None:
@@ -67,13 +95,9 @@ def end_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, why: str)
         tx.end_proxy_votes(proxy.id, why)
     data = {"proxy": proxy.id, "why": why}
     tx.log(decision.body, "slack:proxy:ended", {**data, "grantor": proxy.grantor}, decision=decision.id)
+    told = {**data, "seat": proxy.grantor, "was": proxy.state.value}
     for person in sorted({proxy.holder_person, proxy.lodged_by} - {tx.act.person}):
-        notify(tx, "proxy-void", decision, person, proxy.id, data={**data, "seat": proxy.grantor})
-    if proxy.state is OfferState.ACCEPTED and proxy.instruction is None:
-        refresh_notification(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
-    if proxy.mandate is not None:
-        return
-    refresh_notification(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
-    if proxy.state is OfferState.ACCEPTED:
-        said = {"proxy": proxy.id, "accepted": True}
-        refresh_notification(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data=said)
+        notify(tx, "proxy-void", decision, person, proxy.id, data=told)
+    refresh_proxy_messages(tx, proxy)
+    for person in sorted({proxy.holder_person, proxy.lodged_by}):  # The vote passes back to the member.
+        tx.redraw(decision=decision.id, to=person)

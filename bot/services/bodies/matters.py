@@ -10,7 +10,7 @@ from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, c
 from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.confidence import item_told, marks_told
+from bot.services.people.confidence import is_item_hidden, item_told, marks_told
 from bot.services.people.in_body import bodies_for, body_asked, roles_in
 from storage.facts import Act, ItemKind
 from storage.facts.matters import Calls, Marked
@@ -126,7 +126,8 @@ def mark_matter(tx: Transaction, command: MarkMatter) -> MatterKept | Refusal | 
     if mark.person and mark.person != command.act.person:
         told = marks_told(tx, (mark,), mark.person)[0].title
         data = {"title": told, "calls": mark.calls.value, "by": command.act.person, "body": body.name}
-        notify_about_body(tx, "matter-marked", body, mark.person, mark.id, data=data)
+        confidential = {"confidential": True} if is_item_hidden(tx, mark.item, "") else {}
+        notify_about_body(tx, "matter-marked", body, mark.person, mark.id, data={**data, **confidential})
     return MatterKept(mark=mark.id, title=title, closed=False)
 
 

@@ -312,6 +312,7 @@ CODES: Mapping[str, str] = {
     "not-the-mandate": "Only the member who gave it, or whoever was given it, may end it.",
     "other-alternate-has-voted": "Another alternate of the seat has voted first. Facts: seat, person.",
     "predecessor-has-voted": "Whoever held the seat before has voted; that ballot stands. Facts: seat.",
+    "cover-not-started": "The person is a deputy for a period or meeting that has not started. Facts: seat, day.",
     "seat-left": "The person held the seat when the decision was opened and holds it no more. Facts: seat.",
     "no-meeting-now": "No meeting of the body is being held.",
     "nobody-in-your-seat": "Nobody is noted as acting in the member's seat at the meeting. Facts: seat.",

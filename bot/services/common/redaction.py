@@ -75,13 +75,13 @@ _PUBLIC_FIELDS = {
     "Periods": "discussed_until extended veto_until unopposed sent_above",
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
-        counted reminds corrects voted_at voted_for
+        counted reminds corrects voted_at voted_for not_yet
     """,
     "Replaced": "ref halted disputed in_force",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item",
     "SeatBrief": """
         seat title person alternate answered recused voted via cast_by since doubled not_counted organisations
-        awaits_alternate
+        awaits_alternate proxied
     """,
     "TooFew": "decision_class votes needed",
 }

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.alternates.applied_mandates import is_asked_to_vote
+from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import refresh_notification
 from bot.services.record.awaited_rulings import redraw_rulings
-from storage.facts import OfferState
 
 if TYPE_CHECKING:
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import CastBallotFact, Decision, Nomination
+    from storage.facts import CastBallotFact
     from storage.transaction import Transaction
 
 
@@ -26,31 +25,10 @@ def retire(tx: Transaction, facts: DecisionFacts) -> None:
     if not is_crowd(facts.ballots):
         _receipts(tx, facts)
     redraw_rulings(tx, facts)
-    for nomination in facts.nominations:
-        data = {"nomination": nomination.id}
-        if nomination.state is OfferState.OFFERED:
-            refresh_notification(tx, "alternate-offer", decision, nomination.person, nomination.id, data=data)
-        elif nomination.state is OfferState.ACCEPTED and _was_told(decision, nomination):
-            said = {**data, "accepted": True}
-            refresh_notification(tx, "alternate-answered", decision, nomination.person, nomination.id, data=said)
-    for proxy in facts.proxies:
-        data = {"proxy": proxy.id}
-        if proxy.state is OfferState.OFFERED:
-            refresh_notification(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
-        elif proxy.state is OfferState.ACCEPTED:
-            if proxy.mandate is None:
-                refresh_notification(
-                    tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "accepted": True}
-                )
-            if proxy.instruction is None:
-                refresh_notification(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data=data)
-
-
-def _was_told(decision: Decision, nomination: Nomination) -> bool:
-    """Return whether the deputy got a message with buttons when the nomination took effect."""
-    if nomination.mandate is not None:
-        return is_asked_to_vote(decision, nomination)
-    return nomination.answered_at != nomination.nominated_at
+    if decision.confidential is not None:  # Someone who has left since the opening has a private copy too.
+        for elector in facts.electorate:
+            tx.redraw(key=f"matter-told:{decision.id}:{elector.person}")
+    refresh_cover_messages(tx, decision)
 
 
 def _receipts(tx: Transaction, facts: DecisionFacts) -> None:

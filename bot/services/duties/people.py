@@ -11,9 +11,11 @@ from bot.rules.days.dates import months_after
 from bot.rules.decision.missed import find_triggered_rules
 from bot.rules.schema.basics import Actor
 from bot.rules.terms.interests import Confirms
+from bot.services.common.visibility import WITHHELD
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
 from bot.services.people.at_meeting import days_off
 from bot.services.people.came import Came, came, seated_since
+from bot.services.people.confidence import is_item_hidden
 from bot.services.people.missed import missed_by
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import owe_alternates
@@ -37,7 +39,8 @@ TAKEN_UP = "member-taken-up"
 def about_people(here: BodyThatDay) -> Iterator[Duty]:
     """Duties that the record of seats, alternates, attendance and meetings asks for; and the actions of people."""
     for one in here.tx.actions_open(here.body.id):
-        fields: DutyFields = {"subject": one.id, "title": one.words, "meeting": one.meeting, "since": one.entered_at}
+        title = WITHHELD if is_item_hidden(here.tx, one.item, "") else one.words  # Tasks reach digests and calendars.
+        fields: DutyFields = {"subject": one.id, "title": title, "meeting": one.meeting, "since": one.entered_at}
         on = date.fromisoformat(one.due) if one.due else date.max
         called = "action-earlier" if one.earlier else "action"
         fields["name"] = called

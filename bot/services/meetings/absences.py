@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
+from bot.services.alternates.mandate_messages import tell_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, Span, read_span
 from bot.services.alternates.mandates import (
     GiveStandingProxy,
@@ -21,6 +22,7 @@ from bot.services.alternates.nominations import AlternateNominated, NominateAlte
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
 from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.messages import notify
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
@@ -80,6 +82,8 @@ class AbsenceRecorded:
     chair_name: str = ""
     shared_views: bool = False
     apologies: tuple[datetime, ...] = ()
+    has_message: bool = False
+    """The member gets a direct message about the request or apologies, which is updated as they change."""
 
 
 class LaterStepRefusedError(Exception):
@@ -109,6 +113,7 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
         meetings = _lock_meetings(tx, body, span)
         apologies = tuple(meeting.meeting.held_at for meeting in meetings)
         outcome = AbsenceRecorded(zone=zone, apologies=apologies, is_standing=request.scope == STANDING)
+        outcome = replace(outcome, has_message=any(_will_confirm(tx, meeting) for meeting in meetings))
         deputy = _find_deputy_for_span(tx, command, span)
         steps = _run_meeting_steps(tx, command, request, meetings, is_new=deputy is None)
     if deputy is not None:
@@ -119,8 +124,28 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
                 raise LaterStepRefusedError(result)
             return result
         outcome = _add_result(outcome, result)
+        _confirm_request(tx, body, result)
     names = {person: known.name for person, known in tx.people([outcome.asked, outcome.chair]).items()}
+    outcome = replace(outcome, has_message=outcome.has_message or bool(outcome.request))
     return replace(outcome, asked_name=names.get(outcome.asked, ""), chair_name=names.get(outcome.chair, ""))
+
+
+def _will_confirm(tx: Transaction, meeting: MeetingFacts) -> bool:
+    """Return whether the person's apologies for this meeting will get a new direct message."""
+    is_member_ahead = meeting.sitting.state is SittingState.CALLED and tx.act.person in meeting.holders.values()
+    return is_member_ahead and tx.posted_at(f"absent-asked:{meeting.meeting.id}:{tx.act.person}") is None
+
+
+def _confirm_request(tx: Transaction, body: Body, result: object) -> None:
+    """Queue the member's copy of a new request for cover, from which they can cancel it."""
+    member = tx.act.person
+    if isinstance(result, MandateGiven) and (mandate := tx.mandate(result.mandate)) is not None:
+        tell_mandate(tx, "cover-requested", body, mandate, member)
+    elif isinstance(result, AlternateNominated) and (decision := tx.decision(result.decision)) is not None:
+        data = {"nomination": result.nomination, "signs": result.signs}
+        notify(tx, "cover-requested", decision, member, result.nomination, data=data)
+    elif isinstance(result, ProxyGiven) and (decision := tx.decision(result.decision)) is not None:
+        notify(tx, "cover-requested", decision, member, result.proxy, data={"proxy": result.proxy})
 
 
 def _run_vote_steps(tx: Transaction, command: ReportAbsence, decision: str, *, is_new: bool) -> Iterator[object]:

@@ -21,6 +21,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.looking_at_meetings import presides_or_will
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_notices import refresh_apologies
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, MandateKind, OfferState, PresenceState, SittingState
 from storage.facts.around_meetings import ViewShared
@@ -58,6 +59,8 @@ class Absent:
     accepted: bool
     proxy: bool
     view: bool
+    proxy_holder: str = ""
+    """The member who has accepted the proxy, if one has."""
 
 
 def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
@@ -69,10 +72,13 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
         if one.seat == seat and one.state in (OfferState.OFFERED, OfferState.ACCEPTED) and lasts(one, held, meeting)
     ]
     named = [one for one in alive if one.kind is MandateKind.ALTERNATE]
+    accepted = [one for one in named if one.state is OfferState.ACCEPTED]
+    holders = (one.person for one in alive if one.kind is MandateKind.PROXY and one.state is OfferState.ACCEPTED)
     return Absent(
         seat=seat,
-        alternates=tuple(one.person for one in named),
-        accepted=any(one.state is OfferState.ACCEPTED for one in named),
+        alternates=tuple(one.person for one in accepted or named),
+        accepted=bool(accepted),
+        proxy_holder=next(holders, ""),
         proxy=any(one.kind is MandateKind.PROXY for one in alive),
         view=any(one.seat == seat for one in tx.views_shared(meeting)),
     )
@@ -100,9 +106,7 @@ def welcome_back(tx: Transaction, house: MeetingFacts, seat: str, person: str) -
     if house.holders.get(seat) != person:
         return
     retell_at(tx, "absent-asked", house, person, seat=seat)
-    if house.terms.may_preside[:1] == (seat,) and not arranged(tx, house, seat).accepted:
-        for one in _who_else_sees_to_the_chair(tx, house, person):
-            retell_at(tx, "chair-absent", house, one, seat=seat)
+    refresh_apologies(tx, house.body, house.meeting.id, person)
 
 
 def _who_else_sees_to_the_chair(tx: Transaction, house: MeetingFacts, chair: str) -> tuple[str, ...]:

@@ -24,7 +24,7 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
-from bot.services.people.confidence import item_told
+from bot.services.people.confidence import is_item_hidden, item_told
 from storage.facts import Act, ActionPoint, SittingState
 from storage.queries.inbox import service_result
 
@@ -92,6 +92,7 @@ class ActionLine:
     body: Body
     late: bool
     mine: bool
+    is_confidential: bool = False
 
 
 def add_action(tx: Transaction, command: AddAction) -> ActionAdded | Refusal | FieldErrors:
@@ -196,7 +197,13 @@ def _lines(tx: Transaction, body: Body, person: str, now: datetime) -> list[Acti
     reads = can_see_in_body(tx, Shown.MINUTES, body.id, person)
     today = now.astimezone(ZoneInfo(tx.terms(body.terms).time_zone)).date().isoformat()
     return [
-        ActionLine(action=one, body=body, late=bool(one.due) and one.due < today, mine=one.owner == person)
+        ActionLine(
+            action=one,
+            body=body,
+            late=bool(one.due) and one.due < today,
+            mine=one.owner == person,
+            is_confidential=is_item_hidden(tx, one.item, ""),
+        )
         for one in tx.actions(body.id)
         if one.done_at is None and (one.owner == person or (reads and _open_to(tx, one, person)))
     ]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.meetings import sets_agenda
 from bot.services.common.crowds import told_alone
 from bot.services.people.at_meeting import (
     list_meeting_deputies,
@@ -19,6 +20,7 @@ from storage.facts import SittingState
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
+    from storage.facts import Body
     from storage.transaction import Transaction
 
 
@@ -68,6 +70,9 @@ def show_as_over(tx: Transaction, house: MeetingFacts) -> None:
     invited = [
         f"meeting-notice:{house.meeting.id}",
         f"declare-asked:{house.meeting.id}",
+        f"absent-asked:{house.meeting.id}",
+        f"chair-absent:{house.meeting.id}",
+        f"stand-in-named:{house.meeting.id}",
         day_before(tx, house),
         *(f"meeting-moved:{one.id}" for one in tx.movings(house.meeting.id)),
     ]
@@ -76,6 +81,16 @@ def show_as_over(tx: Transaction, house: MeetingFacts) -> None:
         for person in noticed(tx, house):
             tx.redraw(key=f"{key}:{person}")
     redraw_agenda(tx, house)
+
+
+def refresh_apologies(tx: Transaction, body: Body, meeting: str, member: str) -> None:
+    """Update a member's confirmation of their apologies and, if they could chair, the warning that no one will."""
+    tx.redraw(key=f"absent-asked:{meeting}:{member}")
+    terms, holders = tx.terms(body.terms), tx.holders(body.id)
+    if any(holders.get(seat) == member for seat in terms.may_preside):
+        officers = (holders.get(seat) for seat in (*terms.may_preside, *sets_agenda(terms)))
+        for person in sorted({*filter(None, officers), *tx.officers(body.id, SECRETARIAT)}):
+            tx.redraw(key=f"chair-absent:{meeting}:{person}")
 
 
 def redraw_invited(tx: Transaction, house: MeetingFacts, person: str) -> None:

@@ -4,18 +4,20 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.acting import may_act
 from bot.rules.conduct.actors import ATTENDEE
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Capacity, Channel
+from bot.services.common.looking import is_current
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Role
 from bot.services.people.room import room_of
 from bot.services.people.seats import judged_as_of, seated_under, signing_under, sitting_still
 from bot.services.people.unconfirmed_alternates import only_attends, unsent
-from storage.facts import DecisionState, OfferState
+from storage.facts import DecisionState, MandateKind, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -154,7 +156,25 @@ def _explain_no_seat(tx: Transaction, decision: Decision, terms: Terms, person: 
     former_seats = tx.elector_seats(decision.id, person)
     if former_seats:
         return not_met(terms, "seat-left", "membership", seat=former_seats[0])
-    return explain_non_voter(tx, decision, terms, person)
+    return check_cover_started(tx, decision, terms, person) or explain_non_voter(tx, decision, terms, person)
+
+
+def check_cover_started(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
+    """Return a `Finding` with the first day of a deputy whose period or meeting still lies ahead."""
+    if decision.state is not DecisionState.OPEN:
+        return None
+    starts = []
+    for mandate in tx.mandates(decision.body, MandateKind.ALTERNATE):
+        if mandate.person == person and mandate.state is OfferState.ACCEPTED:
+            meeting = tx.meeting(mandate.meeting) if mandate.meeting else None
+            start = meeting.held_at if meeting else mandate.begins_at
+            if start is not None and start > tx.now() and is_current(tx, mandate):
+                starts.append((start, mandate.seat))
+    if not starts:
+        return None
+    start, seat = min(starts)
+    day = start.astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
+    return not_met(terms, "cover-not-started", "alternates", seat=seat, day=day)
 
 
 def explain_non_voter(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding:

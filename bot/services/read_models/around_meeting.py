@@ -58,6 +58,8 @@ class Around:
     invitations: tuple[Invitation, ...] = ()
     absent: Mapping[str, Absent] = field(default_factory=dict)
     """By seat: what is arranged for those who sent apologies."""
+    own_cover: Absent | None = None
+    """What is still arranged for a reader who has said that they will attend."""
     chair_covered: bool = True
     copying: Copying | None = None
     may_move: bool = False
@@ -98,6 +100,8 @@ def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: Meeti
         for one in tx.presences(house.meeting.id)
         if one.state is PresenceState.APOLOGIES and house.holders.get(one.seat) == one.person
     ]
+    expected = (one.seat for one in tx.presences(house.meeting.id) if one.state is PresenceState.EXPECTED)
+    coming = mine.intersection(expected)
     return Around(
         moved=tx.movings(house.meeting.id),
         silent=silent,
@@ -107,6 +111,7 @@ def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: Meeti
         views=tx.views_shared(house.meeting.id),
         invitations=tx.invitations(house.meeting.id),
         absent={seat: arranged(tx, house, seat) for seat in apologies},
+        own_cover=arranged(tx, house, min(coming)) if coming else None,
         chair_covered=chair_is_covered(tx, house) if open_ else True,
         copying=copying_of(tx, house) if house.sitting.state is SittingState.CLOSED else None,
         marks=marks_told(tx, tx.marks_open(house.body.id), reader or "") if open_ else (),

@@ -77,6 +77,13 @@ class SeatBrief:
     organisations: tuple[str, ...] = ()
     awaits_alternate: bool = False
     """Its member may not vote, and an alternate who is free of the conflict still may."""
+    proxied: bool = False
+    """The vote is open, and one that counts has been cast for this seat by proxy."""
+
+    @property
+    def has_voted(self) -> bool:
+        """Whether the turnout counts this seat: it has voted or responded in person, by deputy or by proxy."""
+        return self.answered or self.proxied
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -265,3 +272,4 @@ class RegisterLine:
     closed_at: datetime | None = None
     dispute: Dispute | None = None
     corrected_as: str | None = None
+    is_confidential: bool = False

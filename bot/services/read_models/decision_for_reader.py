@@ -28,7 +28,7 @@ from bot.services.record.disputes import dispute_of, is_in_force, list_successor
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.outcomes import outcome_now
-from bot.services.record.owing_votes import list_outstanding_votes
+from bot.services.record.owing_votes import find_proxied_seats, list_outstanding_votes
 from bot.services.record.periods import periods_of
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.ratification_meetings import may_be_asked
@@ -36,7 +36,7 @@ from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, list_commitments, with_cost
 from bot.services.record.ties import find_casting_end, find_casting_voter, is_waiting_tie
-from storage.facts import DecisionState, ItemState
+from storage.facts import DecisionState, ItemState, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -249,7 +249,7 @@ def _proxies(facts: DecisionFacts, terms: Terms, reader: str | None) -> tuple[Lo
     """The proxies, with their instructions only when and where the terms show how people voted."""
     if facts.decision.state is DecisionState.CLOSED and terms.ballots.shown != "never":
         return facts.proxies
-    return tuple(_hidden(proxy, reader) for proxy in facts.proxies)
+    return tuple(_hidden(proxy, terms, reader) for proxy in facts.proxies)
 
 
 def _chosen(facts: DecisionFacts, reader: str | None) -> dict[str, tuple[Choice, str]]:
@@ -267,6 +267,7 @@ def _names(
     acted += [facts.decision.opened_by, *(one.declared_by for one in facts.conflicts)]
     acted += [one.recorded_by for one in (*recorded, facts.ratification) if one is not None]
     acted += [conflict.ruled_by for conflict in facts.conflicts if conflict.ruled_by]
+    acted += [nomination.person for nomination in facts.nominations]
     acted += [*facts.alternates.values(), *(proxy.holder_person for proxy in facts.proxies)]
     acted += signing["unsigned"].people if "unsigned" in signing else signing.get("signatories", ())
     acted += [link.reviewed_by for link in list_denied_links(tx, facts.decision) if link.reviewed_by]
@@ -280,15 +281,17 @@ def _recorded(tx: Transaction, facts: DecisionFacts, reader: str | None) -> tupl
     return tuple(vote if reader in {vote.person, vote.recorded_by} else replace(vote, evidence="") for vote in votes)
 
 
-def _hidden(proxy: LodgedProxy, reader: str | None) -> LodgedProxy:
-    """A proxy without its instruction, except for whoever gave it."""
-    return proxy if proxy.lodged_by == reader else replace(proxy, instruction=None)
+def _hidden(proxy: LodgedProxy, terms: Terms, reader: str | None) -> LodgedProxy:
+    """Remove a proxy's instruction, except for the member and, unless the ballot is secret, the person they asked."""
+    is_asked = proxy.holder_person == reader and proxy.state is OfferState.OFFERED and terms.ballots.shown != "never"
+    return proxy if is_asked or proxy.lodged_by == reader else replace(proxy, instruction=None)
 
 
 def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> tuple[SeatBrief, ...]:
     """Every seat of the electorate; how each voted only when and where the terms show it."""
     alternates, barred, responded = facts.alternates, facts.recused, facts.responded
     people, answered = facts.holders, facts.answered
+    proxied = find_proxied_seats(terms, facts) if facts.decision.state is DecisionState.OPEN else frozenset()
     plain = [
         SeatBrief(
             seat=seat.id,
@@ -296,6 +299,7 @@ def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> 
             person=people[seat.id],
             alternate=alternates.get(seat.id),
             answered=seat.id in responded,
+            proxied=seat.id in proxied,
             recused=seat.id in barred,
             awaits_alternate=seat.id in facts.ruled.for_alternates - responded,
             doubled=seat.id in facts.doubled,

@@ -14,6 +14,7 @@ from bot.services.record.budgets import funding_of
 from bot.services.record.dispute_stage import dispute_before
 from bot.services.record.disputes import dispute_of, dispute_on
 from bot.services.record.outcomes import ended, opened_again, put_before, settled_by
+from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
@@ -130,6 +131,13 @@ class ItemBrief:
         return settled_by(one.outcome for one in self.put)
 
 
+def _count_votes(tx: Transaction, decision: Decision) -> int:
+    """Count the ballots and, as the card of an open vote does, the votes cast by proxy."""
+    has_proxies = decision.state is DecisionState.OPEN and tx.proxies(decision.id)
+    proxied = find_proxied_seats(tx.terms_on(decision), load_facts(tx, decision)) if has_proxies else ()
+    return len({*proxied, *(ballot.seat for ballot in tx.ballots(decision.id))})
+
+
 def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
     """The agenda in its order, with what was put to the meeting under each item."""
     put: dict[str, list[PutBrief]] = {}
@@ -145,7 +153,7 @@ def items_of(tx: Transaction, house: MeetingFacts) -> tuple[ItemBrief, ...]:
             agreed=tabled.agreed,
             looked_at=tabled.looked_at or "",
             supported_by=tuple(tabled.supported_by.split(",")) if tabled.supported_by else (),
-            voted=len(tx.ballots(decision.id)),
+            voted=_count_votes(tx, decision),
             quorum=quorum_on(tx, house, decision) if running else None,
             outcome=ended(tx, decision),
             conflicts=tx.conflicts(decision.id),

@@ -14,13 +14,14 @@ from bot.services.decisions.presence_counted import counted_as
 from bot.services.decisions.reminding import may_remind
 from bot.services.people.at_meeting import roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.on_decision import offices
+from bot.services.people.on_decision import check_cover_started, offices
 from bot.services.record.owing_votes import list_asked
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
 
 if TYPE_CHECKING:
     from datetime import datetime
 
+    from bot.rules.facts.findings import Finding
     from bot.rules.facts.record import Choice
     from bot.rules.terms.parts import Terms
     from bot.services.decisions.presence_counted import Counted
@@ -59,6 +60,8 @@ class ReaderBrief:
     """When `my_ballot` was cast."""
     voted_for: str = ""
     """The seat in which the reader cast `my_ballot` as an alternate, if they did."""
+    not_yet: Finding | None = None
+    """When the reader starts deputising, if they have no part in the decision until then."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,6 +111,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         corrects=may_correct(tx, facts, terms, roles),
         voted_at=own.cast_at if own is not None else None,
         voted_for=own.seat if own is not None and own.capacity is Capacity.ALTERNATE else "",
+        not_yet=None if seats or acting else check_cover_started(tx, decision, terms, reader),
     )
 
 

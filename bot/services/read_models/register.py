@@ -180,6 +180,7 @@ def _lines(tx: Transaction, bodies: Iterable[Body], chosen: tuple[Decision, ...]
             closed_at=decision.closed_at,
             dispute=dispute_on(tx, decision),
             corrected_as=decision.corrected_as,
+            is_confidential=decision.confidential is not None,
         )
         for decision in (decision_told(tx, one) for one in chosen)
     )

@@ -34,6 +34,11 @@ def _good_for_a_vote(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
     return tuple(one for one in facts.proxies_in_force if one.instruction is not None or one.holder_person in sitting)
 
 
+def find_proxied_seats(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
+    """Return the seats whose vote has been cast by proxy and would count if the vote closed now."""
+    return frozenset(build_roll(terms, build_record(facts)).proxied if facts.proxies_in_force else ())
+
+
 def act_owed(terms: Terms, facts: DecisionFacts) -> str:
     """A vote, or while agreement is sought an answer, which may be a block where the terms know one."""
     if not facts.consenting:
@@ -109,7 +114,7 @@ def spoken_for(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
 
     Between meetings an answer also counts towards the quorum: while that is short, everybody's is wanted.
     """
-    if terms.ballots.unit != "organisation" or facts.consenting or not facts.ballots:
+    if terms.ballots.unit != "organisation" or facts.consenting or not (facts.ballots or facts.proxies):
         return frozenset()
     record = build_record(facts)
     counted = build_roll(terms, record)

@@ -70,6 +70,7 @@ def _notify(
     data = {
         "conflict": entry.id,
         "title": shown.title,
+        "confidential": occasion.confidential is not None,
         "person": entry.declared_by,
         "ruling": entry.ruling.value,
         "by": entry.ruled_by,

@@ -43,7 +43,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("alternate-offer", "mandate-offer", "return-asked", "alternate-noted"), (OWED, "alternates")),
     **dict.fromkeys(("alternate-answered", "alternate-ended", "mandate-answered"), (ACTED, "alternates")),
     **dict.fromkeys(("mandate-ended", "return-noted", "return-answered"), (ACTED, "alternates")),
-    "alternate-confirmed": (ACTED, "alternates"),
+    **dict.fromkeys(("alternate-confirmed", "cover-requested"), (ACTED, "alternates")),
     **dict.fromkeys(("proxy-offer", "proxy-ballot", "proxy-reminder"), (OWED, "proxies")),
     **dict.fromkeys(("proxy-answered", "proxy-void", "proxy-receipt"), (ACTED, "proxies")),
     **dict.fromkeys(("practice-card", "practice-receipt", "practice-result"), (ACTED, "")),

@@ -10,6 +10,7 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.stages import can_block
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
+from bot.services.alternates.offers import refresh_cover_messages
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, notify, refresh_card, refresh_notification
 from bot.services.common.permissions import check_permission, check_timing, not_met
@@ -141,6 +142,7 @@ def _answered(tx: Transaction, decision: Decision, terms: Terms, statement: Stat
     said = tx.text(statement.words) if statement.words else None
     tx.log(decision.body, "slack:consensus:answered", {**data, "words": said}, decision=decision.id)
     tx.redraw(decision=decision.id, to=statement.person)
+    refresh_cover_messages(tx, decision, statement.seat)
     refresh_card(tx, decision)
     notify(tx, "consensus-receipt", decision, statement.person, statement.id, data=data)
     presiding = presider(tx, decision, terms)
@@ -187,6 +189,7 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
     tx.add_step(step)
     tx.log(decision.body, "slack:vote:opened", {"seat": presiding.seat}, decision=decision.id)
     tx.redraw(decision=decision.id)
+    refresh_cover_messages(tx, decision)
 
     announce(tx, "vote-opened", decision, {"by": command.act.person})
     refresh_card(tx, decision)

@@ -116,6 +116,7 @@ def told_of(tx: Transaction, body: Body, petition: Petition, **more: object) -> 
         "body": body.name,
         "title": petition.title,
         "text": "" if petition.form is None else petition.form["text"],
+        "confidential": _is_confidential(tx, petition),
         "by": petition.asked_by,
         "people": people[:MAX_NAMED],
         "more": len(people[MAX_NAMED:]),
@@ -127,11 +128,15 @@ def told_of(tx: Transaction, body: Body, petition: Petition, **more: object) -> 
     }
 
 
+def _is_confidential(tx: Transaction, petition: Petition) -> bool:
+    about = tx.decision(petition.decision) if petition.decision else None
+    return bool((about is not None and about.confidential) or (petition.form and petition.form["confidential"]))
+
+
 def show(tx: Transaction, body: Body, petition: Petition, **more: object) -> None:
     """The message in the channel, drawn anew as more members join; each has it alone where it is confidential."""
     told = told_of(tx, body, petition, **more)
-    about = tx.decision(petition.decision) if petition.decision else None
-    if (about is not None and about.confidential) or (petition.form is not None and petition.form["confidential"]):
+    if told["confidential"]:
         for person in list_members(tx, body.id):
             notify_about_body(tx, "petition", body, person, petition.id, data=told, anew=True)
         return

@@ -9,9 +9,15 @@ from bot.rules.conduct.acting import may_be_free
 from bot.rules.conduct.votes import may_give_proxy
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.alternates.offers import end_proxies, end_proxies_by, nominations_for, proxies_of
+from bot.services.alternates.offers import (
+    end_proxies,
+    end_proxies_by,
+    nominations_for,
+    proxies_of,
+    refresh_proxy_messages,
+)
 from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, refresh_card, refresh_notification
+from bot.services.common.messages import notify, refresh_card
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
@@ -196,7 +202,8 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     tx.log(decision.body, "slack:proxy:answered", {**data, "grantor": proxy.grantor}, decision=decision.id)
 
     notify(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "seat": proxy.grantor})
-    refresh_notification(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
+    refresh_proxy_messages(tx, proxy)
+    tx.redraw(decision=decision.id, to=proxy.lodged_by)
     if command.accept and proxy.instruction is None:
         notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
     refresh_card(tx, decision)

@@ -40,7 +40,8 @@ away-proxy = Procsi
     .no-quorum = Nid yw procsi’n cyfrif tuag at y cworwm.
 proxy-holder-named = { $name }, { $seat }
 proxy-instruction = Sut dylid bwrw eich pleidlais?
-    .hint = Ni fydd neb yn gweld hyn nes i’r bleidlais gau, dim hyd yn oed eich procsi.
+    .hint = Bydd eich procsi yn gweld hyn.
+    .secret = Ni fydd eich procsi yn gweld hyn.
     .free = Gadael i’r procsi ddewis
 away-chair = Pwy fydd yn cadeirio?
     .hint = Nid yw aelod sy’n cadeirio yn colli pleidlais.
@@ -61,6 +62,9 @@ acting-nobody = Nid ydych ar bwyllgor eto. I ymuno, gofynnwch i’r ysgrifennydd
 
 away-requested = Mae { $who } wedi cael eich cais.
 away-not-covered = Nid oes neb yn eich lle nes bod { $first } yn derbyn.
+away-request-accepted = Derbyniodd { $first }.
+away-request-declined = Gwrthododd { $first }.
+away-request-ended = Mae’r cais hwn wedi dod i ben.
 away-covered = Mae { $who } eisoes wedi cytuno i fod yn eich lle.
 away-standing = Trefniant sefydlog yw hwn, heb ddyddiad gorffen.
 away-signatory = Os bydd { $first } yn pleidleisio, rhaid i lofnodwr arall lofnodi.
@@ -79,6 +83,7 @@ cover-ask-proxy = Fyddwch chi’n brocsi ar ran { $member }?
 cover-closes = Mae’r bleidlais yn cau { MEDDAL($moment) }
 cover-effect-deputy = Byddech yn cymryd lle { $first } ac yn penderfynu sut i bleidleisio.
 cover-effect-attend = Byddech yn mynychu ac yn siarad ar ran { $first }, ond nid yn pleidleisio.
+cover-effect-choice = Bydd derbyn yn bwrw pleidlais { $first }: { $choice }. Mae gennych eich pleidlais eich hun o hyd.
 cover-effect-set = Bydd derbyn yn bwrw’r bleidlais y mae { $first } wedi’i dewis. Mae gennych eich pleidlais eich hun o hyd.
 cover-effect-free = Chi fyddai’n penderfynu sut i fwrw pleidlais { $first }.
 cover-member-barred = Mae { $first } wedi datgan buddiant. Peidiwch â derbyn os ydych yn rhannu’r buddiant.
@@ -89,6 +94,7 @@ cover-accepted-alternate = Rydych yn dirprwyo ar ran { $member }.
 cover-accepted-proxy = Chi yw procsi { $member }.
 cover-declined = Rydych wedi gwrthod cais { $member }.
 cover-ended = Mae cais { $member } wedi dod i ben.
+cover-own-ended = Mae eich cais i { $who } wedi dod i ben.
 cover-closed = Mae’r bleidlais wedi cau.
 
 ## Cover for a meeting or a period
@@ -167,6 +173,7 @@ return-answered-no = Nid yw { $by } wedi cytuno, felly mae { $who } yn dal i ddi
 
 absent-sent = Rydych wedi anfon ymddiheuriadau.
 absent-comes = Rydych wedi tynnu eich ymddiheuriadau yn ôl.
+absent-cover-remains = Os nad oes angen neb yn eich lle mwyach, teipiwch /quorate acting i ddod â’r trefniant i ben.
 absent-uncovered = Nid oes neb yn eich lle.
 absent-deputy-by = Gallwch enwi { $alternate } cyn { $moment }.
 absent-deputy-too-late = Y dyddiad cau ar gyfer enwi { $alternate } oedd { $moment }.

@@ -62,6 +62,7 @@ finding-not-your-seat = Nid ydych yn dirprwyo ar ran { $seat }
     .next = Os dylech fod, gofynnwch i’r aelod ddewis “Rwy’n absennol”.
 finding-seat-left = Nid yw’r rôl hon gennych bellach: { $seat }
     .next = Os gwnaethoch bleidleisio cyn gadael y rôl, mae’r bleidlais honno’n dal i gyfrif.
+finding-cover-not-started = Ni fyddwch yn dechrau dirprwyo ar ran { $seat } tan { $day }
 finding-predecessor-has-voted = Mae eich rhagflaenydd ({ $seat }) eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif
     .next = Gallwch gymryd rhan ym mhob pleidlais sy’n dechrau o hyn ymlaen.
 finding-several-seats = Un bleidlais sydd gennych, yn y gyntaf o’ch rolau: { $seats }

@@ -238,6 +238,7 @@ details-quorum-count = { $count } { $stage ->
     [consensus] wedi ymateb
    *[vote] wedi pleidleisio
  }
+details-quorum-in-person = { $count } yn bersonol
 details-quorum-met = Mae cworwm: { $count }. Angen { $needed }{ $cited }
 details-quorum-not-met = Dim cworwm: { $count }. Angen { $needed }{ $cited }
 needed-lacking = Angen { $count } arall o blith y rhain: { $seats }{ $cited }

@@ -40,7 +40,8 @@ away-proxy = Proxy
     .no-quorum = A proxy does not count towards the quorum.
 proxy-holder-named = { $name }, { $seat }
 proxy-instruction = How should they vote?
-    .hint = No one sees this until voting closes, not even your proxy.
+    .hint = Your proxy will see this.
+    .secret = Your proxy will not see this.
     .free = Let them decide
 away-chair = Who will chair?
     .hint = A member who chairs keeps their own vote.
@@ -61,6 +62,9 @@ acting-nobody = You’re not on a committee yet. To join one, ask its secretary 
 
 away-requested = Request sent to { $who }.
 away-not-covered = You’re not covered until { $first } accepts.
+away-request-accepted = { $first } accepted.
+away-request-declined = { $first } declined.
+away-request-ended = This request has ended.
 away-covered = { $who } is already covering for you.
 away-standing = This is a standing arrangement, with no end date.
 away-signatory = If { $first } votes, another signatory must sign.
@@ -79,6 +83,7 @@ cover-ask-proxy = Will you be { $member }’s proxy?
 cover-closes = Voting closes { $moment }
 cover-effect-deputy = You would take { $first }’s place and decide how to vote.
 cover-effect-attend = You would attend and speak for { $first }, but not vote.
+cover-effect-choice = Accepting casts { $first }’s vote { $choice }. You still have your own vote.
 cover-effect-set = Accepting casts the vote { $first } has chosen. You still have your own vote.
 cover-effect-free = You would decide how to cast { $first }’s vote.
 cover-member-barred = { $first } has declared an interest. Accept only if you don’t share it.
@@ -89,6 +94,7 @@ cover-accepted-alternate = You’re deputising for { $member }.
 cover-accepted-proxy = You’re { $member }’s proxy.
 cover-declined = You declined { $member }’s request.
 cover-ended = { $member }’s request has ended.
+cover-own-ended = Your request to { $who } has ended.
 cover-closed = Voting has closed.
 
 ## Cover for a meeting or a period
@@ -167,6 +173,7 @@ return-answered-no = { $by } did not agree, so { $who } is still deputising.
 
 absent-sent = You’ve sent apologies.
 absent-comes = You’ve withdrawn your apologies.
+absent-cover-remains = If you no longer need cover, end it with /quorate acting.
 absent-uncovered = No one is covering for you.
 absent-deputy-by = Name any { $alternate } by { $moment }.
 absent-deputy-too-late = The deadline for naming { A($alternate) } was { $moment }.

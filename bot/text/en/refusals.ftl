@@ -62,6 +62,7 @@ finding-not-your-seat = You’re not deputising for { $seat }
     .next = If you should be, ask them to choose “I’m away”.
 finding-seat-left = You’re no longer { $seat }
     .next = If you voted before you left the role, that vote still counts.
+finding-cover-not-started = You don’t start deputising for { $seat } until { $day }
 finding-predecessor-has-voted = The previous { $seat } has already voted, and that vote counts
     .next = You can take part in any vote that starts from now on.
 finding-several-seats = You have one vote, in the first of your roles: { $seats }

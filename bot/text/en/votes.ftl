@@ -269,6 +269,7 @@ details-quorum-count = { $count } { $stage ->
        *[other] have voted
      }
  }
+details-quorum-in-person = { $count } in person
 details-quorum-met = Met: { $count }. { $needed } needed{ $cited }
 details-quorum-not-met = Not met: { $count }. { $needed } needed{ $cited }
 needed-lacking = Needs { $count } more from: { $seats }{ $cited }

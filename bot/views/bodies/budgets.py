@@ -48,7 +48,8 @@ def budgets(briefs: Sequence[BudgetsBrief], words: Words) -> Message:
             told = [_period(one, words), *_changes(one, words), *_used(one, words)]
             summed = words.say("budget-sum", **facts_of(one, words))
             blocks.append(rich(paragraph(summed, bold=True), bullets(told)))
-            lines += [summed, *told]
+            is_public = all(decision.confidential is None for decision in one.used)
+            lines += [summed, *told] if is_public else []
         blocks.append(_buttons(brief, at, words))
     if not briefs:
         lines.append(words.say("budgets-nowhere"))

@@ -75,7 +75,8 @@ def marked(_brief: object, data: Data, words: Words) -> Message | None:
         return None
     lead = words.say(f"matter-told-{calls}", by=person(text_of(data, "by")))
     title, committee = own(text_of(data, "title"), TITLE), own(text_of(data, "body"), NAME)
-    return message([lead, title, committee], [section(lead, strong(title))], footer=committee)
+    lines = [lead, "" if data.get("confidential") else title, committee]
+    return message(lines, [section(lead), section(strong(title))], footer=committee)
 
 
 def groups(brief: SubGroupsBrief, words: Words) -> Block:

@@ -25,14 +25,14 @@ def is_asked(brief: DecisionBrief, seat: SeatBrief) -> bool:
 def count_turnout(brief: DecisionBrief) -> tuple[int, int]:
     """Return how many have voted and how many are asked to, counting organisations where they are the voters.
 
-    At a meeting, those who voted and then left still count.
+    At a meeting, those who voted and then left still count, and so do those who vote by proxy.
     """
     if brief.room is None:
         asked = voters(brief)
     else:
         seats = (seat for seat in brief.seats if seat.seat in brief.terms.voters and not seat.recused)
-        asked = tuple(seat for seat in seats if seat.answered or is_asked(brief, seat))
-    return len(_units(brief, (seat for seat in asked if seat.answered))), len(_units(brief, asked))
+        asked = tuple(seat for seat in seats if seat.has_voted or is_asked(brief, seat))
+    return len(_units(brief, (seat for seat in asked if seat.has_voted))), len(_units(brief, asked))
 
 
 def has_everyone_voted(brief: DecisionBrief) -> bool:
@@ -75,7 +75,7 @@ def silent(brief: DecisionBrief) -> list[SeatBrief]:
     """
     if brief.needs_no_vote or (brief.outcome is not None and brief.outcome.present is None):
         return []
-    asked = [seat for seat in brief.seats if is_asked(brief, seat) and not seat.answered and seat.via is None]
+    asked = [seat for seat in brief.seats if is_asked(brief, seat) and not seat.has_voted and seat.via is None]
     short = brief.room is None and brief.outlook is not None and brief.outlook.quorate is False
     return asked if short else [seat for seat in asked if not spoken_for(brief, seat.seat)]
 
@@ -91,7 +91,7 @@ def spoken_for(brief: DecisionBrief, seat: str) -> bool:
     own = terms.seat(seat).organisation if terms.ballots.unit == "organisation" else None
     if own is None or terms.leads.get(own) == seat:
         return False
-    return any(one.answered and not one.recused and terms.seat(one.seat).organisation == own for one in brief.seats)
+    return any(one.has_voted and not one.recused and terms.seat(one.seat).organisation == own for one in brief.seats)
 
 
 def not_there(brief: DecisionBrief, words: Words) -> list[str]:

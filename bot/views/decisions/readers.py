@@ -34,6 +34,8 @@ def what_you_can_do(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def _explain_no_vote(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> str:
+    if reader.not_yet is not None:
+        return words.finding(reader.not_yet, brief.terms)
     key, rule = ("you-attend", "attendance") if reader.attendee else ("you-have-no-seat", "membership")
     return words.say(key, cited=words.cited(clause_of(brief, rule)))
 

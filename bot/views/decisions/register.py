@@ -55,9 +55,14 @@ def register(
     rows = [_render_row(line, words) for line in lines[:MAX_DECISIONS]]
     rows = fitted(rows, MAX_DECISIONS, TEXT_IN_MESSAGE - sum(map(weight, reserved)), "")
     more = [words.say("register-more", count=len(lines) - len(rows))] if len(lines) > len(rows) else []
-    entries = [entry(line, words) for line in lines[: len(rows)]]
+    entries = [_summarise(line, words) for line in lines[: len(rows)]]
     blocks = [header(title), *rows, *map(context, more), *closing]
     return Message(top_text([title, *entries, *more, *closing_lines]), blocks)
+
+
+def _summarise(line: RegisterLine, words: Words) -> str:
+    """Write a decision's line in the notification, which has only the reference and state of a confidential one."""
+    return words.say("colon", label=line.ref, said=state(line, words)) if line.is_confidential else entry(line, words)
 
 
 def _render_closing(
@@ -72,7 +77,7 @@ def _render_closing(
         said += [label, *before]
         blocks += [section(strong(label), *before)]
     if left := left_of(budgets, words):
-        said += left
+        said += [] if any(line.is_confidential for line in lines) else left  # A balance can reveal a cost.
         read = button("budgets.show", words.say("title-page-budgets"), "all")
         blocks += [section(strong(words.say("column-budget")), *left, accessory=read)]
     bodies = {line.body.id for line in lines}

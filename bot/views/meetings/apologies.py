@@ -24,6 +24,7 @@ from bot.views.meetings.items import item_title
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from bot.services.meetings.apologies import Absent
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from storage.facts.around_meetings import ViewShared
@@ -46,10 +47,12 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     if brief.sitting.state != "called":
         return render_about_meeting(brief, words, words.say("absent-sent"), [_describe_state(brief, words)])
     if seat not in brief.around.absent:
-        return render_about_meeting(brief, words, words.say("absent-comes"), [])
+        return render_about_meeting(brief, words, words.say("absent-comes"), _list_remaining_cover(brief, words))
     notes = _list_arrangements(brief, seat, words)
-    if brief.terms.alternates is not None and not notes:
-        notes = [_describe_deputy_deadline(brief, words)]
+    absent = brief.around.absent[seat]
+    has_stand_in = seat == brief.terms.chair and brief.stand_in
+    if brief.terms.alternates is not None and not (absent.alternates or absent.proxy or has_stand_in):
+        notes.append(_describe_deputy_deadline(brief, words))
     if brief.terms.may_preside[:1] == (seat,) and not brief.around.chair_covered:
         key = "chair-absent-yours" if brief.terms.stand_in is None else "chair-absent-name-member"
         notes = [*_list_arrangements(brief, seat, words), words.say(key, **own_words)]
@@ -65,6 +68,24 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_about_meeting(brief, words, words.say("absent-sent"), notes, row)
 
 
+def _list_remaining_cover(brief: MeetingBrief, words: Words) -> list[str]:
+    """Withdrawing apologies does not end cover, so say what is left and where to end it."""
+    cover = brief.around.own_cover
+    lines = _list_cover(cover, brief, words) if cover else []
+    return [*lines, words.say("absent-cover-remains")] if lines else []
+
+
+def _list_cover(absent: Absent, brief: MeetingBrief, words: Words) -> list[str]:
+    lines = []
+    if absent.alternates:
+        key = "absent-alternate-comes" if absent.accepted else "absent-alternate-asked"
+        names = words.listing([person(deputy) for deputy in absent.alternates])
+        lines.append(words.say(key, names=names, **body_words(brief.terms)))
+    if absent.proxy_holder:
+        return [*lines, words.say("acting-given-proxy", who=person(absent.proxy_holder))]
+    return [*lines, words.say("absent-proxy-given")] if absent.proxy else lines
+
+
 def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
     if brief.named_until is None:
         return words.say("absent-uncovered")
@@ -73,12 +94,8 @@ def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
 
 
 def _list_arrangements(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
-    absent, lines = brief.around.absent[seat], []
-    if absent.alternates:
-        key = "absent-alternate-comes" if absent.accepted else "absent-alternate-asked"
-        names = words.listing([person(deputy) for deputy in absent.alternates])
-        lines.append(words.say(key, names=names, **body_words(brief.terms)))
-    lines += [words.say("absent-proxy-given")] if absent.proxy else []
+    absent = brief.around.absent[seat]
+    lines = _list_cover(absent, brief, words)
     lines += [words.say("absent-view-shared")] if absent.view else []
     if seat == brief.terms.chair and brief.holders.get(brief.stand_in):
         lines.append(words.say("away-chair-named", who=holder_of(brief.terms, brief.stand_in, words)))

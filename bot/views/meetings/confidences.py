@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.services.common.redaction import redact
+from bot.services.common.visibility import WITHHELD
+from bot.services.people.confidence import to_everybody
 from bot.text import own
 from bot.views.components import form
 from bot.views.components.blocks import Block, button, paragraph, rich
@@ -17,6 +21,27 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 REASON = 500
+
+
+def redact_for_notification(brief: MeetingBrief) -> MeetingBrief | None:
+    """Return the meeting without its confidential words, to write a notification from. None if it has none."""
+    hidden = {entry.item.id for entry in brief.items if _is_confidential(entry)}
+    if not hidden:
+        return None
+    hanging = tuple(replace(wait, decision=to_everybody(wait.decision)) for wait in brief.around.hanging)
+    views = tuple(redact(view) if view.item in hidden else view for view in brief.around.views)
+    return replace(
+        brief,
+        items=tuple(redact(entry) if entry.item.id in hidden else entry for entry in brief.items),
+        actions=tuple(replace(a, words=WITHHELD) if a.item in hidden else a for a in brief.actions),
+        corrections=tuple(replace(correction, words=WITHHELD) for correction in brief.corrections),
+        around=replace(brief.around, views=views, hanging=hanging),
+    )
+
+
+def _is_confidential(entry: ItemBrief) -> bool:
+    subjects = (entry.item, entry.about, *(motion.decision for motion in entry.put))
+    return any(subject is not None and subject.confidential is not None for subject in subjects)
 
 
 def markable(brief: MeetingBrief) -> list[ItemBrief]:

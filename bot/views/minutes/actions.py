@@ -65,11 +65,11 @@ def action_list(lines: tuple[ActionLine, ...], words: Words) -> Message:
     if not lines:
         return note([words.say("actions-none")])
     blocks: list[Block] = [header(words.say("paper-actions"))]
-    said: list[str] = []
+    said = [words.say("paper-actions")]
     for at, line in enumerate(lines[:MAX_ACTIONS]):
         told = point(line.action, words)
         told = words.say("pair", first=words.say("action-late"), second=told) if line.late else told
-        said.append(told)
+        said.append("" if line.is_confidential else told)
         label = words.say("button-done")
         spoken = words.say("colon", label=label, said=own(line.action.words, ACTION))
         done = button("action.done", label, line.action.id, spoken) if line.mine else None

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, VOTE
 from bot.services.meetings.apologies import WORDS_LIMIT as MEETING_VIEWS_LIMIT
 from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
 from bot.text import Words, body_words, own, strong, title_of
 from bot.views.components import fields, form, pages
-from bot.views.components.blocks import Block, Message, actions, button, context, message, section
+from bot.views.components.blocks import Block, Message, context, message, section
 from bot.views.components.form import Field, question
 from bot.views.meetings.items import item_title
 from bot.views.people.names import name_both_ways
@@ -149,7 +150,8 @@ def _ask_proxy(away: AwayBrief, words: Words) -> list[Block]:
     holders = [(holder.person, fields.carrier(holder.name, holder.seat, words)) for holder in away.holders]
     blocks = [form.one_of(Field(name="holder", label=words.say("away-proxy"), hint=hint), holders)]
     if away.chosen.kind == VOTE or (rule is not None and rule.must_be_instructed):
-        blocks.append(fields.instruction(rule, words))
+        is_secret = away.terms.ballots.shown == "never" if away.chosen.kind == VOTE else has_secret_ballots(away.terms)
+        blocks.append(fields.instruction(rule, words, is_secret=is_secret))
     return blocks
 
 
@@ -175,7 +177,10 @@ def _ask_views(away: AwayBrief, cover: str, words: Words) -> list[Block]:
 
 
 def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
-    """Say what was recorded, one line for each part. It never repeats a proxy's instruction."""
+    """Say what was recorded, one line for each part. It never repeats a proxy's instruction.
+
+    This message cannot be updated, so Cancel request is on the member's direct message instead.
+    """
     lines = []
     if outcome.asked:
         name, first = name_both_ways(outcome.asked, outcome.asked_name)
@@ -192,5 +197,4 @@ def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     lines += [words.say("away-views-sent")] if outcome.shared_views else []
     lines = lines or [words.say("away-nothing-to-miss")]
     lines[0] = strong(lines[0])
-    cancel = button("away.cancel", words.say("button-cancel-request"), outcome.request)
-    return message(lines, [section(*lines), *([actions("away", cancel)] if outcome.request else [])])
+    return message(lines, [section(*lines)])

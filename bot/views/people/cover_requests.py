@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.text import Words, own, plainly, strong
+from bot.text import Words, own, plainly, stress, strong
 from bot.views.components.blocks import Block, Message, actions, button, header, message, primary, section
 from bot.views.components.message_data import text_of
 from bot.views.decisions.conflicts import member_barred
@@ -52,10 +52,19 @@ def render_heading(line: str) -> Block:
     return header(line) if plainly(line) == line else section(strong(line))
 
 
-def render_request(question: str, subject: Subject, effects: Sequence[str], answers: Block) -> Message:
-    return message(
-        [question, *subject.lines, *effects], [render_heading(question), subject.block, section(*effects), answers]
-    )
+def render_request(
+    question: str, subject: Subject, effects: Sequence[str], answers: Block, private: str = ""
+) -> Message:
+    """Render a request. `private` is an effect that the notification leaves out."""
+    blocks = [render_heading(question), subject.block, section(*effects, private), answers]
+    return message([question, *subject.lines, *effects], blocks)
+
+
+def describe_proxy(choice: str, first: str, words: Words, *, is_free: bool) -> tuple[list[str], str]:
+    """Return the public and private effects of accepting a proxy. In a secret ballot there is no `choice`."""
+    if choice:
+        return [], words.say("cover-effect-choice", first=first, choice=stress(words.say(f"choice-{choice}")))
+    return [words.say("cover-effect-free" if is_free else "cover-effect-set", first=first)], ""
 
 
 def render_outcome(outcome: str, subject: Subject, notes: Sequence[str] = (), *rows: Block) -> Message:
@@ -76,6 +85,16 @@ def describe_state(kind: str, state: str, member: str, words: Words) -> str:
     return words.say(f"cover-accepted-{kind}" if state == "accepted" else f"cover-{state}", member=member)
 
 
+def get_request_state(brief: DecisionBrief, seat: str, state: str) -> str:
+    """Return the state of a request for one vote. An unanswered one lapses at the close, or once the seat has voted."""
+    if state != "offered":
+        return state
+    if not running(brief):
+        return "closed"
+    has_voted = not brief.consenting and any(other.seat == seat and other.answered for other in brief.seats)
+    return "ended" if has_voted else state
+
+
 def alternate_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Ask someone to deputise on one vote."""
     offer = next((n for n in brief.nominations if n.id == text_of(data, "nomination")), None)
@@ -83,8 +102,7 @@ def alternate_offer(brief: DecisionBrief, data: Data, words: Words) -> Message |
         return None
     member, first = name_both_ways(offer.nominated_by, brief.names.get(offer.nominated_by, ""))
     subject = describe_vote(brief, words)
-    if offer.state != "offered" or not running(brief):
-        state = "closed" if offer.state == "offered" else offer.state
+    if (state := get_request_state(brief, offer.seat, offer.state)) != "offered":
         return render_outcome(describe_state("alternate", state, member, words), subject)
     effects = [words.say("cover-effect-attend" if offer.authority is False else "cover-effect-deputy", first=first)]
     if member_barred(brief, offer.seat):
@@ -96,15 +114,14 @@ def alternate_offer(brief: DecisionBrief, data: Data, words: Words) -> Message |
 
 
 def proxy_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """Ask a member to hold a proxy on one vote. The instruction is a vote, so it stays hidden until the close."""
+    """Ask a member to hold a proxy on one vote."""
     proxy = next((p for p in brief.proxies if p.id == text_of(data, "proxy")), None)
     if proxy is None:
         return None
     member, first = name_both_ways(proxy.lodged_by, brief.names.get(proxy.lodged_by, ""))
     subject = describe_vote(brief, words)
-    if proxy.state != "offered" or not running(brief):
-        state = "closed" if proxy.state == "offered" else proxy.state
+    if (state := get_request_state(brief, proxy.grantor, proxy.state)) != "offered":
         return render_outcome(describe_state("proxy", state, member, words), subject)
-    effect = words.say("cover-effect-free" if proxy.id in brief.free_proxies else "cover-effect-set", first=first)
+    effects, private = describe_proxy(proxy.instruction or "", first, words, is_free=proxy.id in brief.free_proxies)
     question = words.say("cover-ask-proxy", member=member)
-    return render_request(question, subject, [effect], render_answers("proxy", proxy.id, words))
+    return render_request(question, subject, effects, render_answers("proxy", proxy.id, words), private)

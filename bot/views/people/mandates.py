@@ -13,8 +13,10 @@ from bot.views.components.message_data import text_of
 from bot.views.decisions.wording import running
 from bot.views.people.cover_requests import (
     Subject,
+    describe_proxy,
     describe_state,
     describe_vote,
+    get_request_state,
     render_answers,
     render_heading,
     render_outcome,
@@ -49,16 +51,47 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
     subject = _describe_mandate(data, words)
     if kind == "proxy":
-        effect = "cover-effect-free" if data.get("free") else "cover-effect-set"
+        effects, private = describe_proxy(
+            text_of(data, "choice"), facts["first"], words, is_free=bool(data.get("free"))
+        )
     else:
         effect = "cover-effect-attend" if data.get("authority") is False else "cover-effect-deputy"
+        effects, private = [words.say(effect, **facts)], ""
     if state == "offered":
         answers = render_answers("mandate", text_of(data, "mandate"), words)
-        return render_request(words.say(f"cover-ask-{kind}", **facts), subject, [words.say(effect, **facts)], answers)
+        return render_request(words.say(f"cover-ask-{kind}", **facts), subject, effects, answers, private)
     outcome = describe_state(kind, state or "ended", facts["member"], words)
     if state != "accepted":
         return render_outcome(outcome, subject)
     return render_outcome(outcome, subject, _describe_authority(data, words), _render_end_row(data, "held", words))
+
+
+def render_own_request(brief: DecisionBrief | None, data: Data, words: Words) -> Message | None:
+    """Show a member the request for cover that they sent. They can cancel it here until it is answered."""
+    if text_of(data, "mandate"):
+        subject, request = _describe_mandate(data, words), f"mandate:{text_of(data, 'mandate')}"
+        state, (name, first) = text_of(data, "state"), name_both_ways(text_of(data, "person"), text_of(data, "name"))
+    elif brief is not None and (sent := _find_request(brief, data)) is not None:
+        (request, asked, state), subject = sent, describe_vote(brief, words)
+        name, first = name_both_ways(asked, brief.names.get(asked, ""))
+    else:
+        return None
+    lead = words.say("away-requested", who=name)
+    if state != "offered":
+        key = f"away-request-{state if state in ('accepted', 'declined') else 'ended'}"
+        return render_outcome(lead, subject, [words.say(key, first=first)])
+    notes = [words.say("away-not-covered", first=first)]
+    notes += [words.say("away-signatory", first=first)] if data.get("signs") else []
+    cancel = button("away.cancel", words.say("button-cancel-request"), request)
+    return render_outcome(lead, subject, notes, actions("away", cancel))
+
+
+def _find_request(brief: DecisionBrief, data: Data) -> tuple[str, str, str] | None:
+    """Return a request for cover on one vote: the value of its Cancel button, the person asked, and its state."""
+    if (proxy := _find_proxy(brief, data)) is not None:
+        return f"proxy:{proxy.id}", proxy.holder_person, get_request_state(brief, proxy.grantor, proxy.state)
+    offer = next((offer for offer in brief.nominations if offer.id == text_of(data, "nomination")), None)
+    return offer and (f"nomination:{offer.id}", offer.person, get_request_state(brief, offer.seat, offer.state))
 
 
 def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
@@ -83,6 +116,9 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     recipient = text_of(data, "to")
     sides = {text_of(data, "given_by"): "-given", text_of(data, "person"): "-held"}
     side = sides.get(recipient, "") if recipient else ""
+    if text_of(data, "was") == "offered":
+        key = "cover-own-ended" if side == "-given" else "cover-ended"
+        return render_outcome(words.say(key, **_read_facts(data)), _describe_mandate(data, words))
     outcome = words.say(f"mandate-{_get_kind(data)}-ended{side}", **_read_facts(data))
     notes = [words.say("mandate-votes-count")] if _get_kind(data) == "alternate" else []
     notes += [words.say("mandate-ended-replaced")] if text_of(data, "why") == "replaced" else []
@@ -122,10 +158,10 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
     lead = words.say("proxy-vote-for", member=member)
     status = [strong(_describe_choice(chosen[0], member, words))] if chosen else []
     footer = words.say("proxy-vote-receipt", receipt=chosen[1]) if chosen else ""
-    if proxy.state != "accepted" or not running(brief) or brief.needs_no_vote:
-        why = "proxy-ballot-ended" if proxy.state != "accepted" else "must-plan" if running(brief) else "cover-closed"
+    if why := _explain_no_proxy_vote(brief, proxy):
         blocks = [section(strong(lead)), subject.block, section(*status, words.say(why))]
         return message([lead, *subject.lines, words.say(why)], blocks, footer=footer)
+    public = subject
     if brief.amount_pence:
         subject = replace(subject, details=[*subject.details, words.money(brief.amount_pence)])
     blocks = [
@@ -136,7 +172,16 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
         actions("proxyvote", *proxy_choices(proxy.id, brief.ref, words, brief.names.get(proxy.lodged_by, ""))),
         actions("besides", button("decision.needed", words.say("button-details"), brief.id)),
     ]
-    return message([lead, *subject.lines], blocks, footer=footer)
+    return message([lead, *(subject if brief.confidential is None else public).lines], blocks, footer=footer)
+
+
+def _explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:
+    """Return the key that says why a free proxy cannot be cast, or "" if it can."""
+    if proxy.state != "accepted":
+        return "proxy-ballot-ended"
+    if not brief.consenting and any(seat.seat == proxy.grantor and seat.answered for seat in brief.seats):
+        return "proxy-void-voted"
+    return "cover-closed" if not running(brief) else "must-plan" if brief.needs_no_vote else ""
 
 
 def proxy_reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:

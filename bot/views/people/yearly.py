@@ -23,6 +23,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.form import Field
 from bot.views.components.message_data import text_of
+from bot.views.decisions.layout import compose_about
 from bot.views.decisions.wording import running, seat_title
 from bot.views.people.interests import NAME, ORGANISATION, own_entries
 
@@ -31,7 +32,6 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
 Data = Mapping[str, object]
-TITLE = 150
 
 
 def confirming(brief: InterestsBrief, words: Words) -> Block:
@@ -102,7 +102,6 @@ def stops(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
 
 def suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell a voter that a proposal names an organisation in the register, with a button that fills in the form."""
-    title = own(brief.title, TITLE)
     reason = words.say(
         "suggested-own" if data.get("own") is not False else "suggested-with-the-seat",
         organisation=own(text_of(data, "organisation"), ORGANISATION),
@@ -111,13 +110,11 @@ def suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None
     declared = brief.reader is not None and any(c.declared_by == brief.reader.person.id for c in brief.conflicts)
     if declared or not running(brief):
         outcome = words.say("suggested-declared" if declared else "suggested-closed")
-        return message([outcome, title], [section(strong(outcome), title)], footer=brief.ref)
+        return compose_about(brief, words, outcome)
     question, label = words.say("suggested-question"), words.say("button-declare-interest")
     value = f"{brief.id}:{text_of(data, 'interest')}"
     row = actions("suggested", button("interest.use", label, value, words.say("colon", label=label, said=brief.ref)))
-    advice = words.say("suggested-yours")
-    blocks = [section(strong(question), title), section(reason, advice), row]
-    return message([question, title, advice], blocks, footer=brief.ref)
+    return compose_about(brief, words, question, section(reason), words.say("suggested-yours"), row)
 
 
 def _format_due(data: Data, words: Words) -> str:

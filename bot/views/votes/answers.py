@@ -19,7 +19,7 @@ from bot.views.decisions.details import closing_time
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.periods import is_veto
-from bot.views.decisions.readers import proxy_quorum, signing
+from bot.views.decisions.readers import find_own_response, proxy_quorum, signing
 from bot.views.decisions.result import result
 from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.vote_blocks import render_notice
@@ -73,14 +73,38 @@ def alternate_answered(brief: DecisionBrief, data: Data, words: Words) -> Messag
         return _ask_deputy_to_vote(brief, offer, words)
     who = by_names(brief, [offer.person if offer else text_of(data, "person")], words)
     if accepted:
-        return render_notice(brief, words, [words.say("you-vote-by", who=who)])
+        return render_notice(brief, words, [_describe_deputy(brief, offer, who, words)])
     is_barred = offer is not None and member_barred(brief, offer.seat)
     advice = words.say("cover-ask-another" if is_barred else "cover-vote-or-ask")
-    return render_notice(brief, words, [words.say("cover-deputy-declined", who=who), advice if running(brief) else ""])
+    return render_notice(
+        brief, words, [words.say("cover-deputy-declined", who=who), advice if _is_unvoted(brief) else ""]
+    )
+
+
+def _is_unvoted(brief: DecisionBrief) -> bool:
+    """Return whether the vote is open and the reader's seat has not voted."""
+    return running(brief) and not any(seat.has_voted and seat.seat in brief.mine for seat in brief.seats)
+
+
+def _describe_deputy(brief: DecisionBrief, offer: Nomination | None, who: str, words: Words) -> str:
+    """Tell a member what has come of their deputy's acceptance."""
+    if offer is not None and offer.state == "ended":
+        return words.say("mandate-alternate-ended-given", who=who)
+    if brief.reader is not None and brief.reader.my_ballot is not None:
+        return words.say("request-voted")
+    if offer is not None and _has_answered(brief, offer.seat) and not find_own_response(brief):
+        return words.say("you-voted-by", who=who)
+    return words.say("you-vote-by" if running(brief) else "cover-closed", who=who)
+
+
+def _has_answered(brief: DecisionBrief, seat: str) -> bool:
+    return any(other.seat == seat and other.answered for other in brief.seats)
 
 
 def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
-    if not running(brief):
+    if offer.state == "ended":
+        return render_notice(brief, words, [words.say("alternate-ended", seat=sitting(brief, offer.seat, words))])
+    if not running(brief) or _has_answered(brief, offer.seat):
         return spent(brief, {}, words)
     on_behalf = words.say("request-as-deputy", seat=sitting(brief, offer.seat, words))
     warning = words.say("request-member-barred") if member_barred(brief, offer.seat) else ""
@@ -92,14 +116,20 @@ def proxy_answered(brief: DecisionBrief, data: Data, words: Words) -> Message:
     proxy = next((given for given in brief.proxies if given.id == text_of(data, "proxy")), None)
     who = by_names(brief, [proxy.holder_person if proxy else text_of(data, "holder")], words)
     if not _accepted(data, proxy.state if proxy else ""):
-        advice = words.say("cover-vote-or-ask") if running(brief) else ""
+        advice = words.say("cover-vote-or-ask") if _is_unvoted(brief) else ""
         return render_notice(brief, words, [words.say("cover-proxy-declined", who=who), advice])
     lines = [words.say("you-lodged", who=who), words.say(proxy_quorum(brief))]
     if proxy is None:
         return render_notice(brief, words, lines)
+    if proxy.state == "ended":
+        return render_notice(brief, words, [words.say("mandate-proxy-ended-given", who=who)])
+    if not brief.consenting and _has_answered(brief, proxy.grantor):
+        return render_notice(brief, words, [words.say("proxy-void-yours"), words.say("proxy-void-voted")])
+    if not running(brief):
+        return spent(brief, {}, words)
     is_known = proxy.instruction is not None or proxy.id in brief.free_proxies
     instructed = words.say("you-instructed", choice=instruction(proxy.instruction, words)) if is_known else ""
-    can_cancel = running(brief) and proxy.state == "accepted"
+    can_cancel = proxy.state == "accepted"
     rows = [buttons.answer(words, "proxy", proxy.id, ("proxy.revoke", "button-proxy-revoke"))] if can_cancel else []
     return render_notice(brief, words, [lines[0], instructed, lines[1]], *rows, summary=lines)
 

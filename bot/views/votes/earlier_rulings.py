@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Ruling
 from bot.text import HOME_ZONE, body_words, own, own_lines, person
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, actions, button, paragraph, quote, rich
+from bot.views.components.blocks import Block, Message, actions, button, discreetly, paragraph, quote, rich
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions.layout import Heading, compose
@@ -45,7 +45,8 @@ def render_notice(_brief: object, data: Data, words: Words) -> Message | None:
     if text_of(data, "ruling") == Ruling.SEND_ALTERNATE and not successor:
         lines.append(words.say("earlier-ruling-alternate", **facts))
     row = [change_button(text_of(data, "conflict") or "-", words)] if reader == "member" else []
-    return compose(Heading(heading), title, *lines, *row)
+    notice = compose(Heading(heading), title, *lines, *row)
+    return discreetly(notice, heading) if data.get("confidential") else notice
 
 
 def change_button(conflict: str, words: Words) -> Block:

@@ -58,6 +58,9 @@ def proxy_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
     seat = proxy.grantor if proxy else (text_of(data, "grantor") or text_of(data, "seat"))
     is_own = proxy is not None and brief.reader is not None and brief.reader.person.id == proxy.lodged_by
     lead = words.say("proxy-void-yours") if is_own else words.say("proxy-void-of", seat=sitting(brief, seat, words))
+    if proxy is not None and text_of(data, "was") == "offered":
+        people = {"who": by_names(brief, [proxy.holder_person], words), "member": sitting(brief, seat, words)}
+        lead = words.say("cover-own-ended" if is_own else "cover-ended", **people)
     parts: list[Part] = [_explain(f"proxy-void-{text_of(data, 'why')}", brief, words)]
     if text_of(data, "why") in {"holder-recused", "holder-left"} and is_own and running(brief):
         parts += [words.say("proxy-void-again", moment=until(brief, words)), *to_answer(brief, words)]

@@ -82,8 +82,8 @@ def _render(data: Data, words: Words, *controls: Block) -> Message:
     lead = words.say(f"petition-{text_of(data, 'wants') or 'meeting'}", who=who)
     title, text = own(text_of(data, "title"), TITLE), own_lines(text_of(data, "text"), TEXT)
     status = _describe_status(data, words)
-    blocks = [section(lead, strong(title)), *([rich(quote(text))] if text else []), section(*status), *controls]
-    return message([lead, title, *status], blocks)
+    blocks = [section(lead), section(strong(title)), *([rich(quote(text))] if text else []), section(*status)]
+    return message([lead, "" if data.get("confidential") else title, *status], [*blocks, *controls])
 
 
 def _describe_status(data: Data, words: Words) -> list[str]:

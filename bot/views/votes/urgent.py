@@ -12,8 +12,9 @@ from bot.views.decisions import buttons
 from bot.views.decisions.card import card, history
 from bot.views.decisions.details import to_read
 from bot.views.decisions.same_matter import describe_denied_links
-from bot.views.decisions.wording import reason_kept, what_follows
+from bot.views.decisions.wording import reason_kept, running, what_follows
 from bot.views.votes.naming import by_name
+from bot.views.votes.requests import render_request
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -28,6 +29,15 @@ TITLE = 150
 def announced(brief: DecisionBrief, words: Words) -> Message:
     """What the channel has of a decision: its card, or that one person has decided it alone."""
     return urgent(brief, {}, words) if _alone(brief) else card(brief, words)
+
+
+def render_private_copy(brief: DecisionBrief, _data: Mapping[str, object], words: Words) -> Message | None:
+    """Give a member the whole of a confidential decision. It has no turnout, since it is not updated on each vote."""
+    if brief.withheld:
+        return None
+    if not running(brief):
+        return announced(brief, words)
+    return render_request(brief, words, heading=words.say("card-confidential-title") if brief.confidential else "")
 
 
 def _alone(brief: DecisionBrief) -> bool:
@@ -49,6 +59,8 @@ def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Me
     blocks += [rich(*map(paragraph, spaced(notes)))] if notes else []
     why = f"{words.say('urgent-why')} {reason}" if reason else ""
     lines = [words.say("colon", label=heading.lstrip("⏳❌ "), said=title), facts, text, why, *notes, brief.ref]
+    if brief.confidential is not None:
+        lines = [words.say("colon", label=heading.lstrip("⏳❌ "), said=brief.ref), _kept(brief, words)]
     return message(lines, [*blocks, buttons.explain(brief, words)], footer=brief.ref)
 
 

@@ -103,6 +103,8 @@ def _describe_quorum(brief: DecisionBrief, words: Words) -> list[str]:
         names = words.listing(name_office(brief, office, words) for office in dict.fromkeys(offices))
         stage = "meeting" if brief.room is not None else "consensus" if brief.consenting else "vote"
         count = words.say("details-quorum-count", count=outlook.present, stage=stage)
+        if any(seat.proxied for seat in brief.seats) and proxy_quorum(brief) == "proxy-not-in-quorum":
+            count = count if stage == "meeting" else words.say("details-quorum-in-person", count=count)
         deciding = [finding for finding in findings if finding.facts.get("needed") == outlook.quorum]
         facts = {
             "count": words.say("rule-including", rule=count, who=names) if offices else count,
@@ -118,11 +120,14 @@ def _describe_quorum(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def _list_waiting(brief: DecisionBrief, words: Words) -> list[str]:
-    """Name the person who is to cast each outstanding vote, whether the member or their deputy."""
-    there, covered = brief.room.there if brief.room else {}, by_proxy(brief)
-    people = (there.get(s.seat) or s.alternate or s.person or "" for s in silent(brief) if s.seat not in covered)
+    """Name the person who is to cast each outstanding vote, whether the member or their deputy, then the proxies."""
+    there, waiting = brief.room.there if brief.room else {}, silent(brief)
+    covered = by_proxy(brief) if brief.room is None and not brief.consenting else frozenset()
+    uncast = [holder_of(brief.terms, s.seat, words) for s in waiting if s.seat in covered]
+    people = (there.get(s.seat) or s.alternate or s.person or "" for s in waiting if s.seat not in covered)
     names = listed([by_names(brief, [person], words) for person in people], words)
-    return [", ".join(names), *list_outstanding(brief, words)]
+    proxies = [words.say("card-proxies-outstanding", seats=words.listing(uncast))] if uncast else []
+    return [", ".join(names), *proxies, *list_outstanding(brief, words)]
 
 
 def _list_interests(brief: DecisionBrief, words: Words) -> list[str]:

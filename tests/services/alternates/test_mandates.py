@@ -102,7 +102,7 @@ async def test_what_was_opened_within_the_period_stays_open_to_the_alternate_aft
 async def test_an_alternate_for_a_meeting_acts_on_no_decision_outside_it(world):
     await answer(world, await name(world, scope="meeting", meeting=await meeting(world)))
     decision = await world.opened()
-    refused(await world.vote(decision, COLLEAGUE), "no-seat", "2.2")
+    refused(await world.vote(decision, COLLEAGUE), "cover-not-started", "3.2.2")
 
 
 @each(

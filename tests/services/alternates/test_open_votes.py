@@ -32,7 +32,7 @@ async def test_from_a_later_day_the_alternate_votes_once_that_day_has_come(world
     await sweep(world.store)
     await answer(world, await name(world, scope="period", first="2026-11-26", last="2026-12-10"))
     await sweep(world.store)
-    refused(await world.vote(decision, COLLEAGUE), "no-seat", "2.2")
+    refused(await world.vote(decision, COLLEAGUE), "cover-not-started", "3.2.2")
     world.now += timedelta(days=2)
     await sweep(world.store)
     await sweep(world.store)

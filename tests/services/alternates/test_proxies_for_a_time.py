@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.rules.facts.record import Choice
 from bot.services.votes.proxies import GiveProxy, give_proxy
+from storage import tables as t
 from storage.facts import OfferState
-from tests.services.alternates.naming import answer, end, lodge, name
+from tests.faults.slack_requests import rows
+from tests.services.alternates.naming import answer, end, lodge, meeting, name
+from tests.services.running.own_terms import where
 from tests.services.world import (
     PEOPLE,
     refused,
@@ -67,3 +72,11 @@ async def test_a_new_proxy_for_the_same_time_ends_the_one_before_once_it_is_acce
     await answer(world, second, "ahp")
     assert (await world.look(lambda tx: tx.mandate(first.mandate))).state is OfferState.ENDED
     assert PEOPLE["gp"] in [p["to"] for p in await world.parcels("mandate-ended")]
+
+
+@pytest.mark.parametrize(("shown", "choice"), [("after-the-close", "against"), ("never", None)])
+async def test_the_request_for_a_meeting_has_the_instruction_unless_any_ballot_is_secret(world, shown, choice):
+    await where(world, ordinary={"shown": shown})
+    await lodge(world, scope="meeting", meeting=await meeting(world), instruction=Choice.AGAINST)
+    (request,) = await rows(world.store, t.Outbox, "data", kind="mandate-offer")
+    assert request["data"].get("choice") == choice

@@ -1,4 +1,4 @@
-"""Whoever votes on the message that asked them finds the receipt in its place, and gets no second message."""
+"""The receipt replaces the request to vote, unless that could later overwrite it."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage import tables as t
 from tests.faults.slack_requests import rows
 from tests.services.votes.test_redrawing import delivered
-from tests.services.world import PEOPLE
+from tests.services.world import PEOPLE, Query
 
 GP, DENTAL = PEOPLE["gp"], PEOPLE["dental"]
 
@@ -41,8 +41,19 @@ async def test_the_receipt_takes_the_place_of_the_question(either):
 async def test_only_the_question_to_the_voter_gives_its_place_up(world, who):
     """A tap on the card in the channel has no place; another person's message is none of the voter's."""
     decision, place = await asked(world)
-    at = ("", "") if who == GP else place
+    at, own = ("", "") if who == GP else place, (await places(world, who))["reminder"][:2]
     await world.do(cast_ballot, CastBallot, who, decision=decision, choice=Choice.FOR, asked_at=at)
     found = await places(world, who)
-    assert found["receipt"] == ("", "", "pending")
-    assert found["reminder"][1]
+    assert found["receipt"] == (*own, "pending")
+    assert found["reminder"] == ("", "", "sent")
+    assert who == GP or (await places(world, GP))["reminder"] == (*place, "sent")
+
+
+@pytest.mark.parametrize("is_pressed", [True, False])
+async def test_a_request_that_is_being_updated_is_not_replaced(either, is_pressed):
+    decision, place = await asked(either)
+    await either.store.run(lambda tx, _: tx.redraw(decision=decision), Query(act=either.act("")))
+    at = place if is_pressed else ("", "")
+    await either.do(cast_ballot, CastBallot, GP, decision=decision, choice=Choice.FOR, asked_at=at)
+    found = await places(either, GP)
+    assert (found["receipt"], found["reminder"][:2]) == (("", "", "pending"), place)

@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+import pytest
+
 from bot.rules.facts.record import Choice
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.read_models.explanation import ExplainQuery, explain
@@ -8,6 +10,7 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from tests.services.alternates.test_alternates import answer as answers_nomination
 from tests.services.alternates.test_alternates import nominate
 from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.decisions.test_settings_of_the_vote import governed
 from tests.services.settled import settled
 from tests.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, World
 
@@ -86,9 +89,11 @@ async def test_after_the_close_each_seats_counted_choice_is_shown(world):
     assert {seat.via for seat in seats} == {"self"}
 
 
-async def test_a_grantor_sees_the_own_instruction_and_nobody_else_before_the_close(world):
-    decision = await world.opened()
+@pytest.mark.parametrize(("shown", "seats"), [("after-the-close", {"ahp", "gp"}), ("never", {"ahp"})])
+async def test_only_the_member_and_their_proxy_see_the_instruction_and_no_proxy_in_a_secret_ballot(world, shown, seats):
+    decision = await (await governed(world, {"shown": shown})).opened()
     facts = {"decision": decision, "holder_person": PEOPLE["gp"], "instruction": Choice.AGAINST}
     await world.do(give_proxy, GiveProxy, PEOPLE["ahp"], **facts)
-    seen = {reader: (await world.brief(decision, reader)).proxies[0].instruction for reader in READERS}
-    assert {reader for reader, instruction in seen.items() if instruction is not None} == {PEOPLE["ahp"]}
+    briefs = {reader: await world.brief(decision, reader) for reader in READERS}
+    readers = {reader for reader, brief in briefs.items() if brief and brief.proxies[0].instruction is not None}
+    assert readers == {PEOPLE[seat] for seat in seats}

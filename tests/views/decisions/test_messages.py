@@ -127,11 +127,12 @@ def test_a_proxy_request_says_who_asks_on_what_and_until_when():
     assert "Wound-care" not in confidential.text + str(confidential.blocks[0])
 
 
-def test_the_holder_of_a_proxy_is_not_told_how_it_votes():
+def test_a_proxys_instruction_is_never_in_the_notification_or_the_first_block():
     for instruction in (None, b.Choice.AGAINST):
         brief = b.opened(proxies=(b.proxy(instruction=instruction),))
         drawn = RENDER["proxy-offer"](brief, {"proxy": "P000000001"}, SAY)
-        assert "Against" not in drawn.text + str(drawn.blocks)
+        assert "Against" not in drawn.text + str(drawn.blocks[0])
+        assert ("Against" in str(drawn.blocks)) == (instruction is not None)
         assert [one["action_id"] for one in buttons(drawn.blocks)] == ["proxy.accept", "proxy.decline"]
 
 
@@ -207,7 +208,7 @@ def test_a_reminder_that_is_no_longer_owed_is_not_sent():
     assert RENDER["reminder"](b.closed(), {"seat": "dental"}, SAY) is None
 
 
-@pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED.keys() - AT_MEETINGS.keys()))
+@pytest.mark.parametrize("kind", sorted(RENDER_EXPIRED.keys() - AT_MEETINGS.keys() - {"matter-told"}))
 def test_what_was_sent_and_asks_for_nothing_more_says_so_without_a_voting_button(kind):
     answered, over = b.opened(reader=b.reader(owes=False)), b.closed()
     tongue = (SAY,)

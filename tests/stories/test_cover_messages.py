@@ -1,0 +1,235 @@
+"""What a member, their deputy or proxy and the officers read as cover is asked for, answered and ended."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+
+import pytest
+
+from tests.stories.deciding.talks import opens
+from tests.stories.test_away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
+from tests.stories.workspace import CHANNEL, shown
+from tests.views.reading import read
+
+__all__ = ["away"]
+pytestmark = pytest.mark.usefixtures("swift")
+
+ASKED = {"deputy": DEPUTY, "proxy": HOLDER}
+REQUESTS = [("vote", "deputy"), ("vote", "proxy"), ("meeting", "deputy"), ("meeting", "proxy")]
+ANSWERS = {f"{prefix}.{answer}" for prefix in ("alternate", "proxy", "mandate") for answer in ("accept", "decline")}
+ENDS = {"away.cancel", "proxy.revoke", "mandate.end"}
+CLAIMS = ("not covered until", "will vote on your behalf", "holds your proxy.", "will deputise", "will hold your")
+CLAIMS += (
+    "You’re deputising",
+    "You’re Siân Maddocks’s proxy",
+    "You’re voting on behalf",
+    "Your deputy:",
+    "Your proxy:",
+)
+
+
+def inbox(away, user):
+    """Return all that a person can read in their direct messages, and the buttons there."""
+    messages = away.slack.dms(user)
+    text = "\n".join(map(shown, messages)).replace("no longer holds your proxy", "")
+    return text, {action for message in messages for action in away.slack.actions(message)}
+
+
+async def wait_until_gone(away, users, claims=(), buttons=frozenset()):
+    def list_left():
+        inboxes = [inbox(away, user) for user in users]
+        return [left for text, actions in inboxes for left in (*(c for c in claims if c in text), *(actions & buttons))]
+
+    await away.workspace.until(lambda: not list_left(), f"an end to {list_left()}")
+
+
+async def tap(away, user, actions):
+    """Press the newest of these buttons in a person's direct messages, once there is one."""
+
+    def find():
+        messages = reversed(away.slack.dms(user))
+        return next(
+            ((m["ts"], action) for m in messages for action in away.slack.actions(m) if action in actions), None
+        )
+
+    ts, action = await away.workspace.until(find, f"one of {actions} for {user}")
+    await away.slack.press(user, away.slack.dm_channel(user), ts, action)
+
+
+async def ask(away, kind, cover, member=MEMBER, way="home", **values):
+    await away.enter(member, way)
+    await away.choose(member, miss=away.targets[kind], cover=cover)
+    defaults = {name: value for name, value in TASKS[kind, cover][0].items() if name != "words"}
+    assert (await away.send(member, **defaults | values)).result == "clear"
+    await away.workspace.until(lambda: "away.cancel" in inbox(away, member)[1], "Cancel request")
+
+
+async def answer(away, user, word="accept"):
+    await tap(away, user, {action for action in ANSWERS if action.endswith(word)})
+
+
+async def read_details(away, user):
+    await away.workspace.tap(user, "decision.needed")
+    lines = read(away.slack.view(user)["blocks"])
+    await away.slack.close(user)
+    return lines
+
+
+@pytest.mark.parametrize(("kind", "cover"), REQUESTS)
+async def test_nothing_stale_is_left_when_a_request_is_cancelled_declined_or_ended(away, kind, cover):
+    both = (MEMBER, ASKED[cover])
+    await ask(away, kind, cover)
+    await away.workspace.until(lambda: inbox(away, ASKED[cover])[1] & ANSWERS, "the request")
+    await tap(away, MEMBER, {"away.cancel"})
+    await wait_until_gone(away, both, CLAIMS, ANSWERS | ENDS)
+    await away.workspace.told(ASKED[cover], "Siân Maddocks’s request has ended.")
+
+    await ask(away, kind, cover)
+    await answer(away, ASKED[cover], "decline")
+    await wait_until_gone(away, both, CLAIMS, ANSWERS | ENDS)
+    never_covered = ("no longer deputising", "no longer hold", "no longer counts", "already cast")
+    assert not [claim for claim in never_covered for user in both if claim in str(away.slack.dms(user))]
+
+    await ask(away, kind, cover)
+    await answer(away, ASKED[cover])
+    await wait_until_gone(away, both, ["not covered until", "not accepted yet", "You’ve asked a member"], ANSWERS)
+    await away.workspace.until(lambda: any(claim in inbox(away, MEMBER)[0] for claim in CLAIMS), "the acceptance")
+    if (kind, cover) == ("vote", "deputy"):
+        await away.workspace.told(DEPUTY, "You’re voting on behalf")
+        await ask(away, kind, cover, person="U0ALTERNATE2")
+        await wait_until_gone(away, [DEPUTY], buttons={"vote.for"})
+    await tap(away, MEMBER, ENDS)
+    await wait_until_gone(away, both, CLAIMS, ANSWERS | ENDS)
+    await away.workspace.until(lambda: "vote.for" in inbox(away, MEMBER)[1], "the member's own request")
+
+
+@pytest.mark.parametrize("cover", ASKED)
+@pytest.mark.parametrize("ending", ["vote", "close"])
+async def test_an_unanswered_request_lapses_when_the_member_votes_or_voting_closes(away, cover, ending):
+    await ask(away, "vote", cover, way="card")
+    assert not away.slack.actions(await away.workspace.shown_privately(MEMBER, "Request sent to"))
+    await away.workspace.until(lambda: inbox(away, ASKED[cover])[1] & ANSWERS, "the request")
+    await (away.workspace.tap(MEMBER, "vote.for") if ending == "vote" else away.workspace.advance(timedelta(days=6)))
+    await wait_until_gone(away, (MEMBER, ASKED[cover]), CLAIMS, ANSWERS | ENDS)
+
+
+async def test_a_deputys_vote_replaces_their_request_and_the_member_is_shown_it(away):
+    await ask(away, "vote", "deputy")
+    await answer(away, DEPUTY)
+    request = await away.workspace.told(DEPUTY, "You’re voting on behalf")
+    await wait_until_gone(away, [MEMBER], buttons={"vote.for"})
+    await away.workspace.move(seconds=1)
+    await away.workspace.tap(DEPUTY, "vote.for")
+    assert (await away.workspace.told(DEPUTY, "You voted For on behalf of"))["ts"] == request["ts"]
+    await away.workspace.told(MEMBER, "Dr Ffion Morris has voted on your behalf.")
+    await away.workspace.advance(timedelta(days=6))
+    assert "You voted For on behalf of" in shown(await away.workspace.told(DEPUTY, "Voting has closed."))
+
+
+async def test_a_vote_on_the_card_turns_the_request_into_the_receipt(away):
+    request = await away.workspace.told(MEMBER, "Your vote is needed")
+    await away.workspace.move(seconds=1)
+    await away.workspace.tap(MEMBER, "vote.for")
+    await away.workspace.told(MEMBER, "You voted For.")
+    await away.workspace.advance(timedelta(days=6))
+    await away.workspace.told(MEMBER, "Voting has closed.")
+    receipts = [m for m in away.slack.dms(MEMBER) if "You voted" in shown(m) or "You’ve voted" in shown(m)]
+    assert [message["ts"] for message in receipts] == [request["ts"]]
+
+
+async def test_a_free_proxy_is_not_offered_once_the_member_has_voted(away):
+    await ask(away, "vote", "proxy", instruction="free")
+    await answer(away, HOLDER)
+    await away.workspace.told(HOLDER, "Proxy vote for")
+    await away.workspace.tap(MEMBER, "vote.for")
+    await wait_until_gone(away, (MEMBER, HOLDER), ["holds your proxy."], {"proxyvote.for", *ENDS})
+
+
+async def test_apologies_follow_the_chairs_deputy_and_their_withdrawal(away):
+    await ask(away, "meeting", "deputy", CHAIR)
+    await away.workspace.told(HOLDER, "No one is named to chair.")
+    await answer(away, DEPUTY)
+    await wait_until_gone(away, (CHAIR, HOLDER), ["No one is named to chair", "not accepted yet"])
+    await tap(away, CHAIR, {"meeting.come"})
+    withdrawn = shown(await away.workspace.told(CHAIR, "You’ve withdrawn your apologies."))
+    assert f"Your deputy: <@{DEPUTY}>" in withdrawn
+    assert "pologies sent" not in inbox(away, CHAIR)[0]
+    await tap(away, CHAIR, {"mandate.end"})
+    await wait_until_gone(away, [CHAIR], CLAIMS)
+
+
+async def test_the_request_shows_the_proxy_their_instruction_but_not_in_the_notification(away):
+    await ask(away, "vote", "proxy")
+    request = await away.workspace.told(HOLDER, "Will you be")
+    assert "Accepting casts Siân’s vote Against. You still have your own vote." in read(request["blocks"])
+    assert "Against" not in request["text"] + str(request["blocks"][0])
+
+
+@pytest.mark.parametrize("instruction", ["against", "free"])
+async def test_turnout_counts_a_proxy_once_it_is_cast_and_the_quorum_does_not(away, instruction):
+    await ask(away, "vote", "proxy", instruction=instruction)
+    await answer(away, HOLDER)
+    if instruction == "free":
+        assert "Yet to vote by proxy: Siân Maddocks" in await read_details(away, CHAIR)
+        assert "5 of 12 have voted" in str(await away.slack.home(CHAIR))
+        await tap(away, HOLDER, {"proxyvote.for"})
+    await away.workspace.card_says("6 of 12 have voted")
+    assert "6 of 12 have voted" in str(await away.slack.home(CHAIR))
+    details = await read_details(away, CHAIR)
+    waiting = details[details.index("Yet to vote") + 1]
+    assert len(waiting.split(", ")) == 6
+    assert "Siân" not in waiting
+    assert any(line.startswith("Not met: 5 have voted in person") for line in details)
+    await away.workspace.tap(MEMBER, "vote.for")
+    assert any(line.startswith("Met: 6 have voted,") for line in await read_details(away, CHAIR))
+    assert "6 of 12 have voted" in str(await away.slack.home(CHAIR))
+
+
+@pytest.mark.parametrize("kind", ["period", "meeting"])
+async def test_a_deputy_who_votes_too_early_is_told_when_they_start(away, kind):
+    first = date.fromisoformat(away.last_day) - timedelta(days=1)
+    await ask(away, kind, "deputy", **{"first": first.isoformat(), "last": away.last_day} if kind == "period" else {})
+    await answer(away, DEPUTY)
+    await away.workspace.tap(DEPUTY, "vote.for")
+    reason = f"You don’t start deputising for Siân Maddocks until {first:%a} {first.day} {first:%b}"
+    assert reason in shown(await away.workspace.told(DEPUTY, "Your vote was not recorded.")).replace("\xa0", " ")
+    assert reason in " ".join(await read_details(away, DEPUTY)).replace("\xa0", " ")
+
+
+async def test_the_three_forms_start_on_the_same_committee(away):
+    async def list_presets():
+        presets = []
+        for verb in ("away", "declare", "new"):
+            await away.slack.command(CHAIR, away.slack.dm_channel(CHAIR), f"/quorate {verb}")
+            controls = (
+                b.get("element") or b.get("accessory") or b.get("elements", [{}])[0]
+                for b in away.slack.view(CHAIR)["blocks"]
+            )
+            presets.append(next(c for c in controls if c.get("type") == "static_select")["initial_option"]["value"])
+            await away.slack.close(CHAIR)
+        return presets
+
+    await away.workspace.told(CHAIR, "You voted")
+    assert await list_presets() == [away.body.id] * 3, "the open vote, although she has voted on it"
+    await away.workspace.advance(timedelta(days=6))
+    planning_group = await away.query(lambda tx: tx.body_by_key("pcpg").id)
+    assert await list_presets() == [planning_group] * 3, "the next meeting"
+
+
+async def test_no_private_copy_of_a_confidential_vote_keeps_its_buttons_after_the_close(away):
+    await opens(away.workspace, CHANNEL, confidential="It names staff.")
+    copies = {user: await away.workspace.told(user, "That we open a second clinic.") for user in ("U0GP", MEMBER)}
+    assert "have voted" not in shown(copies["U0GP"]), "this copy is not updated on each vote"
+
+    def get_copy(user):
+        return next(message for message in away.slack.dms(user) if message["ts"] == copies[user]["ts"])
+
+    await away.slack.press(MEMBER, away.slack.dm_channel(MEMBER), copies[MEMBER]["ts"], "conflict.declare")
+    fields = away.fields(MEMBER)
+    await away.slack.submit(MEMBER, {fields["kind"]["block_id"]: "personal", fields["nature"]["block_id"]: "My sister"})
+    await tap(away, CHAIR, {"conflict.rule.withdraw"})
+    await away.workspace.until(lambda: "second clinic" not in str(get_copy(MEMBER)), "the copy to be withheld")
+    await away.workspace.advance(timedelta(days=4))
+    await away.workspace.until(
+        lambda: all(away.slack.actions(get_copy(user)) == ["decision.explain"] for user in copies), "closed copies"
+    )
