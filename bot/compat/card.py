@@ -10,8 +10,8 @@ from bot.views.components.blocks import Block, Message, actions, note, paragraph
 from bot.views.decisions import buttons
 from bot.views.decisions.details import TEXT, list_background
 from bot.views.decisions.hindrances import nobody_signs, objections
+from bot.views.decisions.layout import join_facts
 from bot.views.decisions.vote_blocks import format_title, name_proposer
-from bot.views.duties.naming import join_facts
 
 
 def further(brief: DecisionBrief, words: Words) -> tuple[Block, Block]:

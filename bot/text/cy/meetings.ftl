@@ -292,7 +292,7 @@ chair-handed-on = { $who } sydd yn y gadair nawr.
 chair-handed-on-item = { $who } sydd yn y gadair ar gyfer un eitem.
 chair-handed-you = Chi sydd yn y gadair
 chair-handed-you-item = Chi sydd yn y gadair ar gyfer un eitem
-chair-handed-by = Cofnodwyd gan { $who }
+recorded-by = Cofnodwyd gan { $who }
 chair-handed-votes = Chi sy’n cau’r pleidleisiau.
 
 ## Run meeting

@@ -287,7 +287,7 @@ chair-handed-on = { $who } is now in the chair.
 chair-handed-on-item = { $who } is in the chair for one item.
 chair-handed-you = You’re in the chair
 chair-handed-you-item = You’re in the chair for one item
-chair-handed-by = Recorded by { $who }
+recorded-by = Recorded by { $who }
 chair-handed-votes = You close the votes.
 
 ## Run meeting

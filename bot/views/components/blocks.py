@@ -233,6 +233,12 @@ def button(action_id: str, label: str, value: str, accessible: str = "") -> Bloc
     return made
 
 
+def row_button(action_id: str, key: str, value: str, subject: str, words: Words) -> Block:
+    """Return a button labelled with the sentence `key`. A screen reader also hears which `subject` it is for."""
+    label = words.say(key)
+    return button(action_id, label, value, words.say("colon", label=label, said=subject))
+
+
 def asking_first(made: Block, title: str, question: str, yes: str, no: str) -> Block:
     """A button that asks first: a tap on it counts only after a yes."""
     asked = {"title": plain(title, CONFIRM_TITLE), "text": plain(question, CONFIRM_TEXT)}

@@ -66,7 +66,11 @@ def needed(brief: DecisionBrief, words: Words) -> Block:
 
 
 def explain(brief: DecisionBrief, words: Words) -> Block:
-    return actions("explain", about(brief, "decision.explain", words.say("button-how-decided"), words))
+    return actions("explain", how_decided(brief, words))
+
+
+def how_decided(brief: DecisionBrief, words: Words) -> Block:
+    return about(brief, "decision.explain", words.say("button-how-decided"), words)
 
 
 def about(brief: DecisionBrief, action_id: str, label: str, words: Words) -> Block:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel
 from bot.text import Words, holder_of, own, title_of
-from bot.views.components.blocks import Block, actions, asking_first, button, menu
+from bot.views.components.blocks import Block, actions, asking_first, menu, row_button
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import in_dispute
 from bot.views.decisions.money import by_money, keyed, money_label, money_said
@@ -55,10 +55,9 @@ def render_choices(brief: DecisionBrief, words: Words) -> list[Block]:
 def consenting(decision: str, ref: str, words: Words, *, block: bool = False) -> list[Block]:
     """Return the buttons of the consensus stage. `ref` is what a screen reader calls the decision."""
     keys = {"agree": "button-agree", "concern": "button-concern", "block": "button-block"}
-    labels = {answer: words.say(key) for answer, key in keys.items()}
     return [
-        button(f"consensus.{answer}", label, decision, words.say("colon", label=label, said=ref))
-        for answer, label in labels.items()
+        row_button(f"consensus.{answer}", key, decision, ref, words)
+        for answer, key in keys.items()
         if block or answer != "block"
     ]
 

@@ -9,7 +9,7 @@ from bot.rules.facts.record import Channel
 from bot.services.decisions.decision_types import list_types
 from bot.text import body_words, kind_of_meeting, strong
 from bot.views.components import form
-from bot.views.components.blocks import button, context, divider, section
+from bot.views.components.blocks import button, context, divider, row_button, section
 from bot.views.components.committee_field import render_committee
 
 if TYPE_CHECKING:
@@ -40,11 +40,6 @@ def _render_route(heading: str, lines: list[str], action: Block | None) -> Block
     return section(strong(heading), " ".join(line for line in lines if line), accessory=action)
 
 
-def _make_button(action_id: str, key: str, value: str, heading: str, words: Words) -> Block:
-    label = words.say(key)
-    return button(action_id, label, value, words.say("colon", label=label, said=heading))
-
-
 def _render_votes(routes: DecisionRoutes, words: Words) -> list[Block]:
     vote, terms = routes.vote, routes.vote.terms
     rule = terms.channels[Channel.REMOTE]
@@ -55,12 +50,12 @@ def _render_votes(routes: DecisionRoutes, words: Words) -> list[Block]:
     if vote.proposes:
         lines.append(words.say("new-vote.proposed", **body_words(terms)))
         return [
-            _render_route(heading, lines, _make_button("decision.open", "submit-propose", vote.body.id, heading, words))
+            _render_route(heading, lines, row_button("decision.open", "submit-propose", vote.body.id, heading, words))
         ]
     if not vote.may_open.met:
         return [context(words.finding(vote.may_open, terms))]
     blocks = [
-        _render_route(heading, lines, _make_button("decision.open", "submit-opening", vote.body.id, heading, words))
+        _render_route(heading, lines, row_button("decision.open", "submit-opening", vote.body.id, heading, words))
     ]
     if routes.can_act_urgently and not terms.channels[Channel.URGENT].alone:
         return blocks  # The rules have an urgent vote of their own.
@@ -68,7 +63,7 @@ def _render_votes(routes: DecisionRoutes, words: Words) -> list[Block]:
     lines = [_describe_shortest_vote(vote, words), words.say("new-urgent.ratified") if rule.needs_ratification else ""]
     return [
         *blocks,
-        _render_route(heading, lines, _make_button(URGENT_VOTE, "submit-opening", vote.body.id, heading, words)),
+        _render_route(heading, lines, row_button(URGENT_VOTE, "submit-opening", vote.body.id, heading, words)),
     ]
 
 
@@ -103,7 +98,7 @@ def _render_urgent_route(routes: DecisionRoutes, words: Words) -> list[Block]:
         words.say("new-vote.ratified") if rule.needs_ratification else "",
     ]
     label = "submit-urgent" if rule.alone else "submit-opening"
-    return [_render_route(heading, lines, _make_button("decision.urgent", label, routes.vote.body.id, heading, words))]
+    return [_render_route(heading, lines, row_button("decision.urgent", label, routes.vote.body.id, heading, words))]
 
 
 def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
@@ -115,9 +110,9 @@ def _render_extra_meeting(routes: DecisionRoutes, words: Words) -> list[Block]:
     if routes.calling is not None:
         earliest = routes.calling.earliest
         lines.append(words.say("new-meeting.earliest", day=words.due(earliest)) if earliest else "")
-        action = _make_button("meeting.call-extra", "button-set-date", body, heading, words)
+        action = row_button("meeting.call-extra", "button-set-date", body, heading, words)
     elif routes.is_member:
-        action = _make_button(
+        action = row_button(
             "petition.ask" if routes.can_petition else "meeting.request", "submit-petition-ask", body, heading, words
         )
     else:

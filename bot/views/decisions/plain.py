@@ -55,7 +55,7 @@ def _closed(explanation: Explanation, words: Words) -> list[str]:
         ("result-declared", declared(brief, words)),
         ("result-uncounted", uncounted(brief, outcome, words)),
         ("column-silent", did_not_answer(brief, words)),
-        ("column-neither", not_there(brief, words)),
+        ("attendance-absent", not_there(brief, words)),
         ("result-next", list(following(brief, outcome, words))),
         ("explained-clauses", clauses(brief, outcome, words)),
         ("explained-readings", readings(brief, outcome, words)),

@@ -41,7 +41,7 @@ def result(brief: DecisionBrief, words: Words) -> Message:
     if outcome is None:
         return compose_about(brief, words, words.say("result-not-yet"))
     words, headline = words.naming(brief.held), get_headline(brief, outcome, words)
-    row = [buttons.about(brief, "decision.explain", words.say("button-how-decided"), words)]
+    row = [buttons.how_decided(brief, words)]
     if brief.withheld:
         return compose_about(brief, words, headline, kept(brief, words), actions("explain", *row))
     further = (*to_next_agenda(brief, words), *to_open_again(brief, words))

@@ -8,6 +8,7 @@ from bot.text import Words, body_words, holder_of
 from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.prospects import PLAIN
 from bot.views.decisions.readers import by_proxy
+from bot.views.decisions.wording import list_office_seats
 
 if TYPE_CHECKING:
     from bot.rules.forecast.standing import Outlook
@@ -54,7 +55,7 @@ def _lacks_a_group(outlook: Outlook) -> bool:
 
 def _find_office_state(brief: DecisionBrief, office: str) -> str:
     """Return whether the office can still take part itself, only through a deputy, or not at all."""
-    seats = [seat for seat in brief.seats if seat.seat in _list_office_seats(brief, office)]
+    seats = [seat for seat in brief.seats if seat.seat in list_office_seats(brief, office)]
     if not seats or not all(seat.recused for seat in seats):
         return "office"
     return "deputy" if any(seat.awaits_alternate for seat in seats) else "barred"
@@ -64,9 +65,5 @@ def name_office(brief: DecisionBrief, office: str, words: Words) -> str:
     """Name the chair by the committee's word for it, and any other officer by name."""
     if office == "chair":
         return words.say("actor-chair", **body_words(brief.terms))
-    names = (holder_of(brief.terms, seat, words) for seat in _list_office_seats(brief, office))
+    names = (holder_of(brief.terms, seat, words) for seat in list_office_seats(brief, office))
     return words.listing(names, of_choices=True)
-
-
-def _list_office_seats(brief: DecisionBrief, office: str) -> tuple[str, ...]:
-    return next((seats for name, seats in brief.terms.offices.items() if name == office), ()) or (office,)

@@ -118,14 +118,14 @@ def _short_of(brief: DecisionBrief, offices: tuple[str, ...], words: Words) -> d
     out |= {seat.seat: "-sent" for seat in brief.seats if seat.awaits_alternate}
     by: dict[str, list[str]] = {}
     for office in offices:
-        seats = _seats_of(brief, office)
+        seats = list_office_seats(brief, office)
         how = {out.get(seat, "") for seat in seats}
         said = words.listing((holder_of(brief.terms, seat, words) for seat in seats), of_choices=True)
         by.setdefault(how.pop() if len(how) == 1 else "", []).append(said)
     return by
 
 
-def _seats_of(brief: DecisionBrief, office: str) -> tuple[str, ...]:
+def list_office_seats(brief: DecisionBrief, office: str) -> tuple[str, ...]:
     """The seats that hold an office; the office's own name where its blank is still open."""
     return next((seats for name, seats in brief.terms.offices.items() if name == office), ()) or (office,)
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, own
 from bot.views.bodies.setup import waiting
-from bot.views.components.blocks import Block, asking_first, button
+from bot.views.components.blocks import Block, asking_first, button, row_button
 from bot.views.decisions.buttons import choosing
 from bot.views.decisions.consensus import consenting
 from bot.views.decisions.ties import CASTING_ANSWERS, confirm_casting
@@ -111,9 +111,8 @@ def render_remind_button(duty: Duty, words: Words) -> Block:
 
 
 def _render_task_button(action: str, key: str, duty: Duty, words: Words) -> Block:
-    label = words.say(key)
-    spoken = words.say("colon", label=label, said=words.called(own(duty.title, CALLED)) or duty_name(duty, words))
-    return button(action, label, f"{duty.body}:{duty.key}", spoken)
+    subject = words.called(own(duty.title, CALLED)) or duty_name(duty, words)
+    return row_button(action, key, f"{duty.body}:{duty.key}", subject, words)
 
 
 def duty_buttons(one: Duty, words: Words) -> list[Block]:

@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING
 from bot.services.duties.lists import DutyLine, merge_owners
 from bot.text import Words, own
 from bot.views.components.blocks import Block, Message, header, message, primary
+from bot.views.decisions.layout import join_facts
 from bot.views.duties.buttons import render_remind_button, render_row_button
-from bot.views.duties.naming import VOTES, join_facts
+from bot.views.duties.naming import VOTES
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
 
 if TYPE_CHECKING:

@@ -16,14 +16,16 @@ from bot.views.components.blocks import (
     divider,
     header,
     primary,
+    row_button,
     section,
     select_menu,
 )
+from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.vote_blocks import format_title, render_vote
 from bot.views.duties.buttons import render_remind_button, render_row_button
-from bot.views.duties.naming import MAX_NAME_LENGTH, VOTES, capital, join_facts
+from bot.views.duties.naming import MAX_NAME_LENGTH, VOTES, capital
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
 
 if TYPE_CHECKING:
@@ -120,7 +122,7 @@ def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
     has_turnout = not (vote.needs_no_vote or vote.periods.discussed_until)
     title = format_title(vote, words)
     lines = [title, closes, words.say(key, voted=voted, total=total) if has_turnout else ""]
-    return render_row(lines, _render_button("decision.needed", "button-details", vote.id, title, words))
+    return render_row(lines, row_button("decision.needed", "button-details", vote.id, title, words))
 
 
 def _render_meeting(entry: HomeMeeting, words: Words) -> Block:
@@ -130,7 +132,7 @@ def _render_meeting(entry: HomeMeeting, words: Words) -> Block:
         apologies = words.say("home-apologies", count=entry.apologies) if entry.apologies else ""
         to_ratify = words.say("home-to-ratify", count=entry.to_ratify) if entry.to_ratify else ""
         detail, key = join_facts(committee, apologies, to_ratify), "button-home-edit-agenda"
-    return render_row([when, detail], _render_button("agenda.show", key, entry.meeting.id, when, words))
+    return render_row([when, detail], row_button("agenda.show", key, entry.meeting.id, when, words))
 
 
 def _render_meeting_now(entry: HomeMeeting, words: Words) -> Block:
@@ -142,16 +144,11 @@ def _render_meeting_now(entry: HomeMeeting, words: Words) -> Block:
     else:
         action, key = "agenda.show", "button-agenda"
     detail = join_facts(_format_start(entry, words), words.say("home-present") if entry.is_present else "")
-    return render_row([name, detail], _render_button(action, key, entry.meeting.id, name, words))
+    return render_row([name, detail], row_button(action, key, entry.meeting.id, name, words))
 
 
 def _format_start(entry: HomeMeeting, words: Words) -> str:
     return capital(words.deadline(entry.meeting.held_at, entry.role.terms.time_zone))
-
-
-def _render_button(action: str, key: str, value: str, about: str, words: Words) -> Block:
-    label = words.say(key)
-    return button(action, label, value, words.say("colon", label=label, said=about))
 
 
 def render_footer(brief: HomeBrief, words: Words, visit: str = "") -> list[Block]:

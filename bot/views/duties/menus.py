@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.views.components import languages
-from bot.views.components.blocks import Block, actions, button, menu, section
+from bot.views.components.blocks import Block, actions, button, menu, row_button, section
 from bot.views.components.form import modal
 from bot.views.duties.home import ANY, GO
 from bot.views.duties.rows import render_row
@@ -36,7 +36,7 @@ def render_admin(words: Words, *, is_officer: bool) -> Block:
 def _render_admin_row(row: str, pages: tuple[str, ...], words: Words) -> Block:
     name = words.say(f"home-admin-{row}")
     if len(pages) == 1:
-        return render_row([name], _render_open(GO, pages[0], name, words))
+        return render_row([name], row_button(GO, "button-home-open", pages[0], name, words))
     return render_row([name], menu(*(button(GO, words.say(f"go-{page}"), page) for page in pages)))
 
 
@@ -44,10 +44,5 @@ def render_settings(words: Words) -> Block:
     blocks = [languages.choosing(words)]
     for page, action in _SETTINGS.items():
         name = words.say(f"go-{page}")
-        blocks.append(render_row([name], _render_open(action, page, name, words)))
+        blocks.append(render_row([name], row_button(action, "button-home-open", page, name, words)))
     return modal("page.settings", words.say("title-settings"), blocks, close=words.say("close-page"))
-
-
-def _render_open(action: str, page: str, name: str, words: Words) -> Block:
-    label = words.say("button-home-open")
-    return button(action, label, page, words.say("colon", label=label, said=name))

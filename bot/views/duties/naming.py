@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import ends
 from bot.text import Words, own, person
+from bot.views.decisions.layout import join_facts
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -77,10 +78,6 @@ def format_due(duty: Duty, words: Words, *, late: bool, earlier: Sequence[Duty] 
     is_whole_day = duty.due == ends(duty.on, ZoneInfo(duty.zone))
     deadline = words.due(duty.on) if is_whole_day else words.live_deadline(duty.due, duty.zone)
     return words.say(f"task-due-{duty.name}" if duty.name in VOTES else "task-due", deadline=deadline)
-
-
-def join_facts(*facts: str) -> str:
-    return " · ".join(fact for fact in facts if fact)
 
 
 def capital(said: str) -> str:

@@ -17,19 +17,20 @@ from bot.views.components.blocks import (
     Message,
     actions,
     bullets,
-    button,
     fitted,
     header,
     message,
     quote,
     rich,
+    row_button,
     section,
     top_text,
 )
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
+from bot.views.decisions.layout import join_facts
 from bot.views.duties.buttons import render_remind_button, render_row_button
-from bot.views.duties.naming import duty_line, duty_name, join_facts, name_task, read_vocabulary, waiting_for
+from bot.views.duties.naming import duty_line, duty_name, name_task, read_vocabulary, waiting_for
 from bot.views.duties.rows import describe_task, render_row
 
 if TYPE_CHECKING:
@@ -95,8 +96,7 @@ def _name_recorded(data: Data, due_on: date, words: Words) -> tuple[str, str]:
 
 
 def _render_undo(done: str, task: str, words: Words) -> Block:
-    label = words.say("button-duty-undo")
-    return button("duty.undo", label, done, words.say("colon", label=label, said=task))
+    return row_button("duty.undo", "button-duty-undo", done, task, words)
 
 
 def choosing_duty(lines: Sequence[DutyLine], words: Words) -> Block:

@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, strong
 from bot.views.components.blocks import Block, section
-from bot.views.duties.naming import CALLED, VOTES, format_due, join_facts, split_task, waiting_for
+from bot.views.decisions.layout import join_facts
+from bot.views.duties.naming import CALLED, VOTES, format_due, split_task, waiting_for
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

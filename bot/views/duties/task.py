@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.text import Words, own, own_lines, person, strong
-from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
+from bot.views.components.blocks import Block, Message, actions, message, quote, rich, row_button, section
 from bot.views.components.form import modal
 from bot.views.components.message_data import text_of
 from bot.views.duties.buttons import OPEN_TASK, duty_buttons
@@ -49,8 +49,7 @@ def render_reminder(_brief: object, data: Data, words: Words) -> Message | None:
     task, subject = name_task(text_of(data, "name"), text_of(data, "title"), held_on, read_vocabulary(data), words)
     overdue = words.say("task-overdue", day=words.past(date.fromisoformat(text_of(data, "due_on"))), count=1)
     sender = words.say("task-reminder-from", who=person(text_of(data, "person")))
-    label = words.say("button-task-review")
-    opening = button(OPEN_TASK, label, text_of(data, "task"), words.say("colon", label=label, said=task))
+    opening = row_button(OPEN_TASK, "button-task-review", text_of(data, "task"), task, words)
     text = [words.say("colon", label=overdue, said=on_one_line(task, subject, words)), sender]
     blocks = [section(strong(task), subject, f"⚠️ {overdue}", sender, accessory=opening)]
     return message(text, blocks, footer=own(text_of(data, "body"), MAX_COMMITTEE_LENGTH))

@@ -17,6 +17,7 @@ from bot.views.components.blocks import (
     paragraph,
     primary,
     rich,
+    row_button,
     section,
 )
 from bot.views.components.message_data import text_of
@@ -108,10 +109,7 @@ def _agenda_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
 
 
 def _leave_out_button(late: ItemBrief, words: Words) -> Block:
-    label = words.say("button-leave-out")
-    return button(
-        "agenda.leave-out", label, late.item.id, words.say("colon", label=label, said=item_title(late, words))
-    )
+    return row_button("agenda.leave-out", "button-leave-out", late.item.id, item_title(late, words), words)
 
 
 def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Message:

@@ -67,7 +67,7 @@ def attendance(call: NamedMeeting, words: Words) -> Block:
     sorry = {seat for seat, state in now.items() if state == "apologies"}
     members = [*_members(call, words), *_guests(call)]
     hint = words.say("attendance-takes-over", **body_words(call.brief.terms)) if acting else ""
-    here = Field(name=HERE, label=words.say("column-came"), hint=hint, optional=True)
+    here = Field(name=HERE, label=words.say("attendance-present"), hint=hint, optional=True)
     away = Field(name=APOLOGIES, label=words.say("column-apologies"), optional=True)
     absent = [one for one in members if one[0] not in acting]
     lists = ((here, [*_deputies(call, words), *members], there), (away, absent, sorry))
@@ -156,7 +156,7 @@ def _deputies(call: NamedMeeting, words: Words) -> list[tuple[str, str]]:
 def chair_handed(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell the person who now chairs the meeting, and the person who chaired it before."""
     new_chair, scope = text_of(data, "presides"), "-item" if data.get("for_item") else ""
-    recorder = words.say("chair-handed-by", who=person(text_of(data, "by")))
+    recorder = words.say("recorded-by", who=person(text_of(data, "by")))
     if brief.reader is None or brief.reader.person != new_chair:
         lines = [words.say(f"chair-handed-on{scope}", who=person(new_chair)), recorder]
         return render_message(brief, words, words.say("headline-chair-handed"), lines)

@@ -5,7 +5,18 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.text import Words, kind_of_meeting, own, strong
-from bot.views.components.blocks import Block, Message, actions, button, header, message, paragraph, rich, section
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    button,
+    header,
+    message,
+    paragraph,
+    rich,
+    row_button,
+    section,
+)
 
 if TYPE_CHECKING:
     from bot.rules.calendar.rhythm import Proposal
@@ -62,5 +73,4 @@ def _list_remarks(brief: DatesBrief, proposal: Proposal, words: Words) -> list[s
 
 def _choose_button(brief: DatesBrief, proposal: Proposal, words: Words) -> Block:
     value = f"{brief.body.id} {brief.kind} {proposal.on.isoformat()} {brief.time}".strip()
-    label = words.say("button-choose-meeting")
-    return button("dates.choose", label, value, words.say("colon", label=label, said=words.due(proposal.on)))
+    return row_button("dates.choose", "button-choose-meeting", value, words.due(proposal.on), words)

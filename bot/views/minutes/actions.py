@@ -18,6 +18,7 @@ from bot.views.components.blocks import (
     note,
     paragraph,
     rich,
+    row_button,
     section,
     top_text,
 )
@@ -70,9 +71,8 @@ def action_list(lines: tuple[ActionLine, ...], words: Words) -> Message:
         told = point(line.action, words)
         told = words.say("pair", first=words.say("action-late"), second=told) if line.late else told
         said.append("" if line.is_confidential else told)
-        label = words.say("button-done")
-        spoken = words.say("colon", label=label, said=own(line.action.words, ACTION))
-        done = button("action.done", label, line.action.id, spoken) if line.mine else None
+        subject = own(line.action.words, ACTION)
+        done = row_button("action.done", "button-done", line.action.id, subject, words) if line.mine else None
         blocks.append({**section(told, accessory=done), "block_id": f"action.{at}"})
     if len(lines) > MAX_ACTIONS:
         said.append(words.say("actions-more", count=len(lines) - MAX_ACTIONS))

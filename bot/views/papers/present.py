@@ -57,11 +57,11 @@ def _how(seat: str, noted: Presence | None, brief: MeetingBrief, words: Words) -
     elif state == "apologies":
         said = words.say("column-apologies")
     elif state in ("present", "attending", "left"):
-        said = words.say("paper-was-chair" if seat == brief.sitting.presiding else "column-came")
+        said = words.say("paper-was-chair" if seat == brief.sitting.presiding else "attendance-present")
         if (since := brief.minuted.came.get(seat)) is not None:
             said = words.say("paper-was-from", number=since)
     else:
-        return words.say("column-neither")
+        return words.say("attendance-absent")
     return f"{said}. {_left(noted, brief, words)}" if noted is not None and state == "left" else said
 
 

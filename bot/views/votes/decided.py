@@ -69,7 +69,7 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
         "result-declared": [_describe_interest(brief, conflict, words) for conflict in brief.conflicts],
         "result-uncounted": uncounted(brief, outcome, words),
         "column-silent": _join_names(did_not_answer(brief, words), words),
-        "column-neither": _join_names(not_there(brief, words), words),
+        "attendance-absent": _join_names(not_there(brief, words), words),
         "needed-said": all_said(brief, words),
         "rule-spending": [money_said(brief, words), left_after(brief, words)],
         "decided-ratification": _describe_ratification(brief, words),
@@ -207,7 +207,7 @@ def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:
     if answer is None:
         return []
     present = [holder_of(brief.terms, seat, words) for seat in answer.vote.counted] if answer.vote else []
-    recorded = words.say("chair-handed-by", who=by_names(brief, [answer.recorded_by], words))
+    recorded = words.say("recorded-by", who=by_names(brief, [answer.recorded_by], words))
     note = words.say("quoted", text=own(answer.note, MAX_WORDS))
     return [
         ratified_how(answer, brief.terms, words),

@@ -32,7 +32,7 @@ def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
         Heading(words.say("ratification-ahead", date=words.due(held_at, brief.zone))),
         words.say("ratification-item", number=data["item"]) if data.get("item") else "",
         objections(brief, words),
-        actions("ratification", agenda, _render_how_decided(brief, words)),
+        actions("ratification", agenda, buttons.how_decided(brief, words)),
         facts=[get_cost(brief, words), history],
     )
 
@@ -84,7 +84,7 @@ def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
 
 def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel or one person that a decision was not ratified."""
-    lead, row = Heading(words.say("not-ratified-stop"), "🛑"), actions("explain", _render_how_decided(brief, words))
+    lead, row = Heading(words.say("not-ratified-stop"), "🛑"), actions("explain", buttons.how_decided(brief, words))
     if brief.withheld:
         return compose_about(brief, words, lead, kept(brief, words), row)
     day, chair = words.past(_read_meeting_time(brief, data), brief.zone), text_of(data, "chair")
@@ -103,7 +103,3 @@ def _read_meeting_time(brief: DecisionBrief, data: Data) -> datetime:
         return datetime.fromisoformat(written)
     meeting = brief.asked_meeting or brief.next_meeting
     return meeting.held_at if meeting else brief.closed_at or brief.opened_at
-
-
-def _render_how_decided(brief: DecisionBrief, words: Words) -> Block:
-    return buttons.about(brief, "decision.explain", words.say("button-how-decided"), words)

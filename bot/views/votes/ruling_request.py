@@ -66,7 +66,7 @@ def _ask(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[Pa
 def _render_details_button(brief: DecisionBrief, words: Words) -> Block:
     if running(brief):
         return buttons.about(brief, "decision.needed", words.say("button-details"), words)
-    return buttons.about(brief, "decision.explain", words.say("button-how-decided"), words)
+    return buttons.how_decided(brief, words)
 
 
 def _list_rulings(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> dict[str, Block]:

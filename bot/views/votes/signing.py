@@ -56,7 +56,7 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
             "signature",
             primary(_render_sign_button(brief, words)),
             buttons.about(brief, "signature.decline", decline, words),
-            buttons.about(brief, "decision.explain", words.say("button-how-decided"), words),
+            buttons.how_decided(brief, words),
         ),
         facts=[*facts, _describe_origin(brief, words)],
     )

@@ -215,7 +215,9 @@ def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message 
         words.say("casting-asked-how"),
         describe_casting_deadline(brief, words),
         actions(
-            "casting", *(casting(brief, choice, words) for choice in CASTING_ANSWERS), menu(_explain(brief, words))
+            "casting",
+            *(casting(brief, choice, words) for choice in CASTING_ANSWERS),
+            menu(buttons.how_decided(brief, words)),
         ),
         facts=facts,
     )
@@ -227,10 +229,6 @@ def casting(brief: DecisionBrief, choice: str, words: Words) -> Block:
     title, asked = confirm_casting(choice, named(brief, words), words)
     made = buttons.about(brief, f"casting.{choice}", label, words)
     return asking_first(made, title, asked, label, words.say("close-form"))
-
-
-def _explain(brief: DecisionBrief, words: Words) -> Block:
-    return buttons.about(brief, "decision.explain", words.say("button-how-decided"), words)
 
 
 def casting_given(brief: DecisionBrief, data: Data, words: Words) -> Message | None:  # noqa: ARG001 - a released name
@@ -249,6 +247,6 @@ def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Mes
     parts = (
         disputed(brief, words),
         words.say("confirmation-how"),
-        actions("confirmation", confirm, _explain(brief, words)),
+        actions("confirmation", confirm, buttons.how_decided(brief, words)),
     )
     return compose_about(brief, words, Heading(words.say("confirmation-asked")), *parts, facts=facts)

@@ -11,6 +11,7 @@ from bot.views.components.message_data import text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.card import card, history
 from bot.views.decisions.details import to_read
+from bot.views.decisions.layout import get_cost, join_facts
 from bot.views.decisions.same_matter import describe_denied_links
 from bot.views.decisions.wording import reason_kept, running, what_follows
 from bot.views.votes.naming import by_name
@@ -47,8 +48,7 @@ def _alone(brief: DecisionBrief) -> bool:
 def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message:
     """Announce a chair's action to the channel and to each member. The channel's copy is updated when it is signed."""
     heading, title = words.say(_choose_heading(brief)), own(brief.title, TITLE)
-    cost = words.money(brief.amount_pence) if brief.amount_pence else ""
-    facts = " · ".join(filter(None, (cost, words.say("urgent-by", who=by_name(brief, brief.opened_by)))))
+    facts = join_facts(get_cost(brief, words), words.say("urgent-by", who=by_name(brief, brief.opened_by)))
     text = own_lines(brief.text, TEXT, words.say("cut-here-closed"))
     reason = own(brief.reason, REASON)
     notes = [to_read(brief, words), _kept(brief, words), _before(data, words), *describe_denied_links(brief, words)]
