@@ -92,13 +92,12 @@ def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Itera
         clause = "" if terms.proxies is None else terms.proxies.clause
         owed = _since(here, decision, "were-you-there", (there[seat],), clause)
         yield replace(owed, key=f"{owed.name}:{decision.id}:{seat}")
-    presiding = presider(here.tx, decision, terms)
-    chair = () if presiding is None else (presiding.person,)
     if Waiting.CASTING_VOTE in waiting:
         yield from _list_casting_duty(here, terms, facts)
     if wants_confirmation(terms, decision.outcome) and confirmation_of(facts) is None:
         clause = "" if terms.confirmation is None else terms.confirmation.clause
-        yield _since(here, decision, "confirm", chair, clause)
+        presiding = presider(here.tx, decision, terms)
+        yield _since(here, decision, "confirm", () if presiding is None else (presiding.person,), clause)
     if facts.ratification is not None and is_committed_amount_due(here.tx, decision):
         clause = "" if terms.ratification is None else terms.ratification.clause
         yield _since(here, decision, "record-committed", here.presiding, clause, asked=facts.ratification.at)

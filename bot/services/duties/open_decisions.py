@@ -76,8 +76,8 @@ def _votes(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Du
     deputies = list_other_deputies(terms, facts)
     owners = dict(reversed(deputies)) | dict(owing(terms, facts))  # A deputy owes it if the member is ruled out.
     for seat, person in owners.items():
-        helpers = tuple(deputy for deputy_seat, deputy in deputies if deputy_seat == seat and deputy != person)
-        yield replace(here.owed(name, f"{decision.id}:{seat}", on, (person,), act, **fields), helpers=helpers)
+        fields["helpers"] = tuple(deputy for for_seat, deputy in deputies if for_seat == seat and deputy != person)
+        yield here.owed(name, f"{decision.id}:{seat}", on, (person,), act, **fields)
     if facts.objecting and (presiding := presider(here.tx, decision, terms)) is not None:
         yield _made(here, facts, "move-to-vote", (presiding.person,), closes, clause=clause, subject=decision.id)
 
