@@ -17,7 +17,7 @@ from tests.services.conflicts.test_conflicts import declare
 from tests.services.duties.test_years import busy, carried
 from tests.services.meeting_world import HELD, add, called
 from tests.services.votes.test_proxies import give
-from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
 
 GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
 
@@ -62,8 +62,7 @@ async def test_a_secretary_sees_each_overdue_answer_that_holds_up_an_open_vote(w
     assert names((await compare(world, SECRETARY)).overdue) >= awaited
 
 
-async def test_a_member_who_deputised_for_the_chair_is_asked_to_rule_after_the_close(world):
-    await world.adopt(key="north", channel="C0NORTH", name="North", seats={**PEOPLE, "gp": COLLEAGUE})
+async def test_the_deputy_of_the_chair_is_asked_to_rule_after_the_close(world):
     decision = await world.opened()
     await answer(world, await nominate(world, decision, by="lead"))
     await world.votes(decision, SEATS[:9])
@@ -74,6 +73,13 @@ async def test_a_member_who_deputised_for_the_chair_is_asked_to_rule_after_the_c
         return {duty.name for duty in to_do(tx, tx.body(world.body), DEADLINE, HELD, only=COLLEAGUE)}
 
     assert "rule-on-conflict" in await world.look(list_own)
+
+
+async def test_the_chair_of_the_committee_that_names_signatories_is_asked_to_name_one(world):
+    await world.adopt(key="pcpg", channel="C0PCPG", name="Planning Group", seats={**PEOPLE, "lead": GP, "gp": "U77"})
+    await world.do(lambda tx, _: tx.release_officer(world.body, "signatory", SIGNATORY), Query, "U00")
+    await carried(world)
+    assert "signatory" in names((await compare(world, GP)).duties)
 
 
 async def test_a_question_about_two_matters_falls_to_the_first_reviewer_of_both(world):
