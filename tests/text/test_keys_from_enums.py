@@ -24,7 +24,7 @@ NEVER_RENDERED = {
     "button-casting-{}": {"abstain"},
     "consensus-receipt-{}": {"lacks-authority", "position", "view"},  # These use statement-receipt.
     "counted-said-{}": {"nothing"},  # Such an answer is left out of the dispute.
-    "away-request-{}": {"offered"},
+    "away-request-{}": {"offered"},  # It uses away-not-covered.
     "cover-{}": {"offered", "accepted"},  # These use cover-ask and cover-accepted.
     "item-asks-{}": {"nothing"},  # A report that asks nothing gets no agenda item.
     "item-became-{}": {"proposed", "accepted", "done"},

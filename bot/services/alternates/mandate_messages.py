@@ -6,7 +6,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.services.people.at_meeting import lasts
-from bot.services.people.meeting_notices import refresh_apologies
+from bot.services.people.meeting_notices import refresh_chair_warning
 from storage.facts import MandateKind
 
 if TYPE_CHECKING:
@@ -72,7 +72,8 @@ def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> N
         tell_mandate(tx, "cover-requested", body, mandate, mandate.given_by, anew=True)
     for meeting in tx.meetings_at_hand(body.id):
         if meeting.held_at > tx.now() - timedelta(days=1) and lasts(mandate, meeting.held_at, meeting.id):
-            refresh_apologies(tx, body, meeting.id, mandate.given_by)
+            tx.redraw(key=f"absent-asked:{meeting.id}:{mandate.given_by}")
+            refresh_chair_warning(tx, body, meeting.id, mandate.given_by)
 
 
 def tell_mandate(

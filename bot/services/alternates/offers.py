@@ -24,13 +24,19 @@ def proxies_of(tx: Transaction, decision: Decision, seat: str) -> tuple[LodgedPr
 
 
 def refresh_cover_messages(tx: Transaction, decision: Decision, seat: str = "") -> None:
-    """Update what members, deputies and proxies were told about cover on a vote, for one seat or for all."""
-    for nomination in tx.nominations(decision=decision.id):
-        if seat in ("", nomination.seat):
+    """Update the messages about cover that a vote in one seat, or else a change to the whole vote, makes stale."""
+    for nomination in (n for n in tx.nominations(decision=decision.id) if seat in ("", n.seat)):
+        if nomination.state is OfferState.OFFERED:
             refresh_nomination_messages(tx, nomination)
-    for proxy in tx.proxies(decision.id):
-        if seat in ("", proxy.grantor):
+        elif nomination.state is not OfferState.ENDED:
+            _redraw(tx, nomination.id, nomination.person, "alternate-answered")
+            _redraw(tx, nomination.id, nomination.nominated_by, "alternate-answered")
+    for proxy in (p for p in tx.proxies(decision.id) if seat in ("", p.grantor)):
+        if proxy.state is OfferState.OFFERED:
             refresh_proxy_messages(tx, proxy)
+        elif proxy.state is not OfferState.ENDED:
+            _redraw(tx, proxy.id, proxy.holder_person, "proxy-ballot")
+            _redraw(tx, proxy.id, proxy.lodged_by, "proxy-answered")
 
 
 def refresh_nomination_messages(tx: Transaction, nomination: Nomination) -> None:

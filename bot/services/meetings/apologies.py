@@ -21,7 +21,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.looking_at_meetings import presides_or_will
 from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_notices import refresh_apologies
+from bot.services.people.meeting_notices import refresh_chair_warning
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, MandateKind, OfferState, PresenceState, SittingState
 from storage.facts.around_meetings import ViewShared
@@ -106,7 +106,7 @@ def welcome_back(tx: Transaction, house: MeetingFacts, seat: str, person: str) -
     if house.holders.get(seat) != person:
         return
     retell_at(tx, "absent-asked", house, person, seat=seat)
-    refresh_apologies(tx, house.body, house.meeting.id, person)
+    refresh_chair_warning(tx, house.body, house.meeting.id, person)
 
 
 def _who_else_sees_to_the_chair(tx: Transaction, house: MeetingFacts, chair: str) -> tuple[str, ...]:

@@ -83,9 +83,8 @@ def show_as_over(tx: Transaction, house: MeetingFacts) -> None:
     redraw_agenda(tx, house)
 
 
-def refresh_apologies(tx: Transaction, body: Body, meeting: str, member: str) -> None:
-    """Update a member's confirmation of their apologies and, if they could chair, the warning that no one will."""
-    tx.redraw(key=f"absent-asked:{meeting}:{member}")
+def refresh_chair_warning(tx: Transaction, body: Body, meeting: str, member: str) -> None:
+    """If this member could chair a meeting, update any warning to the officers that no one will."""
     terms, holders = tx.terms(body.terms), tx.holders(body.id)
     if any(holders.get(seat) == member for seat in terms.may_preside):
         officers = (holders.get(seat) for seat in (*terms.may_preside, *sets_agenda(terms)))

@@ -91,7 +91,9 @@ def _find_request(brief: DecisionBrief, data: Data) -> tuple[str, str, str] | No
     if (proxy := _find_proxy(brief, data)) is not None:
         return f"proxy:{proxy.id}", proxy.holder_person, get_request_state(brief, proxy.grantor, proxy.state)
     offer = next((offer for offer in brief.nominations if offer.id == text_of(data, "nomination")), None)
-    return offer and (f"nomination:{offer.id}", offer.person, get_request_state(brief, offer.seat, offer.state))
+    if offer is None:
+        return None
+    return (f"nomination:{offer.id}", offer.person, get_request_state(brief, offer.seat, offer.state))
 
 
 def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

@@ -52,6 +52,7 @@ async def test_receipts_and_offers_are_drawn_anew_and_no_message_is_added(world,
     }
     drawn = {(p["kind"], p["to"]) for key, p in after.items() if p["version"] > before[key]["version"]}
     assert drawn == {
+        ("alternate-answered", PEOPLE["dental"]),  # The member was told that their deputy would vote.
         ("receipt", PEOPLE["gp"]),
         ("receipt", PEOPLE["nursing"]),
         ("alternate-answered", COLLEAGUE),
