@@ -79,6 +79,7 @@ class Quorate:
     _scheduler: Scheduler | None = None
     _requests: set[asyncio.Task[object]] = field(default_factory=set)
     _shutdown: AsyncExitStack = field(default_factory=AsyncExitStack)
+    _sweeping: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
     _ready: bool = False
     _stop_began_at: float = 0.0
 
@@ -222,9 +223,10 @@ class Quorate:
 
     async def sweep(self, rest: timedelta = timedelta()) -> None:
         """Do the work that is due in every committee. The scheduler calls this, and so does the demo's clock."""
-        started = time.perf_counter()
-        await sweep(self.store, rest)
-        self.metrics.swept(time.perf_counter() - started, self.clock.now())
+        async with self._sweeping:  # Two at once would do the same work, and wait for each other's row locks.
+            started = time.perf_counter()
+            await sweep(self.store, rest)
+            self.metrics.swept(time.perf_counter() - started, self.clock.now())
 
 
 async def _cancel(task: asyncio.Task[None]) -> None:
