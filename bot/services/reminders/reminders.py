@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from functools import cache
 from typing import TYPE_CHECKING
 
 from bot.rules.calendar.yearly import duty_of
@@ -122,15 +121,19 @@ def enter_reminders(tx: Transaction, command: EnterReminders) -> int:
         return 0
     now = tx.now()
     off = days_off(tx.terms(body.terms), now)
-    due = sorted(_due(tx, body, command.since, now), key=lambda call: (call.person, call.rung_on))
+    owed = {body: owed_now(tx, body, now)}
+    due = sorted(_due(tx, body, owed[body], command.since, now), key=lambda call: (call.person, call.rung_on))
+    memberships = {person: (body, *bodies_of(tx, person)) for person in {call.person for call in due}}
+    # Work out every committee's tasks before the first write, so that no row stays locked while that is done.
+    others = {other for bodies in memberships.values() for other in bodies} - {body}
+    owed |= {other: owed_now(tx, other, now) for other in others}
     entered = [queued for call in due if (queued := _enter(tx, call, off, now)) is not None]
-    load_owed = cache(lambda other: owed_now(tx, other, now))
     for call, at in {(call.person, call.day): (call, at) for call, at in entered}.values():
-        bodies = dict.fromkeys((body, *bodies_of(tx, call.person)))
+        bodies = dict.fromkeys(memberships[call.person])
         is_weekly = has_weekly_list(tx, bodies, call.person, call.day)
         listed = {(entry.body, entry.duty) for entry in tx.reminders(call.person, call.day, call.day)}
         for other in bodies:
-            unlisted = [duty for duty in _drop_repeats(load_owed(other), now) if (other.id, duty.key) not in listed]
+            unlisted = [duty for duty in _drop_repeats(owed[other], now) if (other.id, duty.key) not in listed]
             for extra in _list_extras(tx, other, unlisted, call, is_weekly=is_weekly):
                 if not (extra.kind is RungKind.OWNER and just_asked(tx, extra.owed, call.person, at)):
                     into_digest(tx, extra, at)
@@ -210,10 +213,10 @@ def not_gone(
     return day, at
 
 
-def _due(tx: Transaction, body: Body, since: datetime, now: datetime) -> tuple[Call, ...]:
+def _due(tx: Transaction, body: Body, owed: Sequence[Duty], since: datetime, now: datetime) -> tuple[Call, ...]:
     """The rungs that came between two moments; of several of one kind to one person about one duty the last."""
     last: dict[tuple[str, RungKind, str], Call] = {}
-    for call in _calls(tx, body, owed_now(tx, body, now), since, now):
+    for call in _calls(tx, body, owed, since, now):
         if since < call.enters <= now and _makes_sense(call, now):
             last[call.owed.key, call.kind, call.person] = call
     return tuple(last.values())
