@@ -31,3 +31,8 @@ class MatterQuestion:
     same: bool | None = None
     answered_by: str | None = None
     answered_at: datetime | None = None
+
+    @property
+    def interested_person(self) -> str:
+        """The person who typed it, if they may not review it: it is their own "No", or their own chair's action."""
+        return self.typed_by if self.denied or self.conflicted else ""

@@ -47,8 +47,7 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
     if question is None or body is None or earlier is None:
         return refuse_unknown("no-such-offer")
     terms, person, later = tx.terms(body.terms), command.act.person, find_occasion(tx, question.later)
-    is_own_action = question.conflicted and person == question.typed_by
-    if is_own_action or person not in list_reviewers(tx, body, earlier, later):
+    if person not in list_reviewers(tx, body, earlier, later, besides=question.interested_person):
         return refuse_in(tx, "matter-answer", not_met(terms, "not-the-reviewer", "conflicts"), body=body.id)
     if question.answered_at is not None:
         return refuse_in(tx, "matter-answer", not_met(terms, "matter-answered", "conflicts"), body=body.id)

@@ -19,7 +19,7 @@ from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.people.on_decision import get_seat_holders, seats_of
 from bot.services.people.presiding import Presiding, presiding_over
 from bot.services.record.ruling_notices import announce_earlier_ruling, announce_predecessors_ruling
-from bot.services.votes.calling import call_vote_if_opposed
+from bot.services.votes.calling import call_vote_if_opposed, start_as_vote_if_contested
 from storage.facts import Conflict, DecisionState, ItemConflict, MatterRuling
 
 if TYPE_CHECKING:
@@ -72,6 +72,8 @@ def apply_interests(tx: Transaction, matter: str) -> None:
         if decision.closes_at is None or tx.now() < decision.closes_at:
             apply_to_decision(tx, decision)
             call_vote_if_opposed(tx, decision)
+            if decision.channel is Channel.MEETING:
+                start_as_vote_if_contested(tx, decision)
 
 
 def _lock_decisions(tx: Transaction, matter: str, state: DecisionState) -> list[Decision]:

@@ -57,7 +57,7 @@ def _list_matter_questions(here: BodyThatDay) -> Iterator[Duty]:
         if question.earlier not in matters or matters.get(question.later) == matters[question.earlier]:
             continue
         reviewers = [person for person in free[question.earlier] if person in free.get(question.later, people)]
-        reviewers = [person for person in reviewers if not (question.conflicted and person == question.typed_by)]
+        reviewers = [person for person in reviewers if person != question.interested_person]
         if reviewers:
             owner = question.asked if question.asked in reviewers else reviewers[0]
             fields: DutyFields = {"subject": question.id, "since": question.typed_at}

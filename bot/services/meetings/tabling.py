@@ -53,6 +53,7 @@ from bot.services.record.matter_questions import record_links
 from bot.services.record.outcomes import put_before
 from bot.services.record.roll import MeetingRoll, take_roll
 from bot.services.record.ties import check_no_waiting_tie
+from bot.services.votes.calling import start_as_vote_if_contested
 from storage.facts import Act, ItemKind, ItemState, Tabled
 from storage.queries.inbox import service_result
 
@@ -151,7 +152,10 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
         return refuse_at(tx, "decision", finding, house)
     note_asked(tx, house, command.declared)
     motion = _put(tx, house.at_item(item.id), item, draft, agreed=agreed, form=command)
-    record_links(tx, house.body, replace(links, same=()), tx.decision(motion.decision) or item, command.act.person)
+    decision = tx.decision(motion.decision)
+    record_links(tx, house.body, replace(links, same=()), decision or item, command.act.person)
+    if links.doubts and decision is not None and decision.closed_at is None:
+        start_as_vote_if_contested(tx, decision)
     return motion
 
 

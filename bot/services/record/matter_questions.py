@@ -42,7 +42,7 @@ def raise_question(
 ) -> MatterQuestion:
     """Store a question about `later`, or about the chair's action in `form`, and send it to the first reviewer."""
     earlier = doubt.earlier.occasion
-    reviewers = list_reviewers(tx, body, earlier, later)
+    reviewers = list_reviewers(tx, body, earlier, later, besides=person if doubt.denied else "")
     question = MatterQuestion(
         team=tx.team,
         id=tx.new_id(),
@@ -64,12 +64,26 @@ def raise_question(
     return question
 
 
-def list_reviewers(tx: Transaction, body: Body, earlier: Occasion, later: Occasion | None = None) -> list[str]:
+def list_possible_matters(tx: Transaction, decision: Decision) -> set[str]:
+    """Return the earlier matters that a decision's matter may be part of, because no one has reviewed the question."""
+    pairs = (
+        (find_occasion(tx, question.earlier), find_occasion(tx, question.later))
+        for question in tx.open_matter_questions(decision.body)
+    )
+    matters = {earlier.matter for earlier, later in pairs if earlier and later and later.matter == decision.matter}
+    return matters - {decision.matter}
+
+
+def list_reviewers(
+    tx: Transaction, body: Body, earlier: Occasion, later: Occasion | None = None, *, besides: str = ""
+) -> list[str]:
     """Return who may say whether two matters are the same, in the order in which they rule on interests.
 
-    They must be free of any conflict in either matter, and able to read both.
+    They must be free of any conflict in either matter, and able to read both. `besides` is the person whose
+    "No" is to be reviewed.
     """
-    people = select_reviewers(tx, list_possible_reviewers(tx, body), earlier.matter, earlier)
+    others = (person for person in list_possible_reviewers(tx, body) if person != besides)
+    people = select_reviewers(tx, others, earlier.matter, earlier)
     return select_reviewers(tx, people, later.matter, later) if later else people
 
 

@@ -103,10 +103,10 @@ def _is_worth_asking(tx: Transaction, matter: EarlierMatter, decider: str) -> bo
     put = [decision for decision in matter.decisions if decision.state is not DecisionState.WITHDRAWN]
     if decider and put:  # Members are told when chair's action follows any vote of theirs on the matter.
         return True
-    return any(decision.amount_pence or _has_failed(tx, decision) for decision in put)
+    return any(decision.amount_pence or has_failed(tx, decision) for decision in put)
 
 
-def _has_failed(tx: Transaction, decision: Decision) -> bool:
+def has_failed(tx: Transaction, decision: Decision) -> bool:
     refused = (ratification := tx.ratification(decision.id)) is not None and not ratification.ratified
     return refused or (decision.state is DecisionState.CLOSED and not _is_carried(tx, decision))
 

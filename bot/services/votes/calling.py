@@ -15,14 +15,16 @@ from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import announce, notify, refresh_card, refresh_receipt, send_confidential_copies
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.matters.interests import list_interests
+from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
 from bot.services.people.recusals import recusals_on
 from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_planned, is_vote_called
+from bot.services.record.matter_questions import list_possible_matters
 from bot.services.record.owing_votes import owing, unused_proxies
 from bot.services.record.ratification_meetings import passed_by
 from bot.services.record.rules_input import build_record, load_facts
+from bot.services.record.similar_matters import has_conflict, has_failed
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, DecisionState, Step, StepKind
 from storage.queries.inbox import service_result
@@ -80,11 +82,17 @@ def _check_caller(tx: Transaction, decision: Decision, terms: Terms, right: Righ
 
 
 def needs_vote_called(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a planned proposal with no vote called has a ballot or proxy against, or a ruled-out proposer."""
+    """Return whether a planned proposal with no vote called has a ballot or proxy against, or a ruled-out proposer.
+
+    A ruling or a review that could require a vote has until the deadline. If it is still missing, the vote is held.
+    """
     terms = tx.terms_on(decision)
     if not is_planned(terms, decision) or not can_call_vote(terms, decision, tx.steps(decision.id)):
         return False
     if decision.opened_by in recusals_on(tx, decision.id).people:
+        return True
+    is_due = decision.closes_at is not None and tx.now() >= decision.closes_at
+    if is_due and (_is_contested(tx, decision) or _is_in_doubt(tx, decision)):
         return True
     return is_opposed(build_roll(terms, build_record(load_facts(tx, decision))))
 
@@ -107,17 +115,44 @@ def call_due_vote(tx: Transaction, command: CallVote) -> bool:
 
 
 def start_as_vote_if_contested(tx: Transaction, decision: Decision) -> None:
-    """Make a new planned proposal or motion a vote from the start, if its matter is contested.
+    """Make a new planned proposal, or an open planned motion, a vote if a proxy is against or its matter is contested.
 
-    It is if a proxy is against, the matter was put to members before, or the proposer is ruled out of it.
+    A motion has no deadline until which a doubt could wait, so a doubt makes it a vote at once.
     """
-    if not can_skip_vote(tx.terms_on(decision), decision):
+    if not can_skip_vote(tx.terms_on(decision), decision) or is_vote_called(tx.steps(decision.id)):
         return
-    earlier = (occasion for occasion in tx.matter_decisions(decision.matter) if occasion.id != decision.id)
-    interests = list_interests(tx, decision.matter)
-    is_ruled_out = any(interest.declared_by == decision.opened_by and interest.recuses for interest in interests)
-    if is_ruled_out or any(_was_put_to_members(tx, other) for other in earlier) or needs_vote_called(tx, decision):
+    is_doubtful_motion = decision.channel is Channel.MEETING and _is_in_doubt(tx, decision)
+    if is_doubtful_motion or _is_contested(tx, decision) or needs_vote_called(tx, decision):
         _record_call(tx, decision, seat="", person="")
+
+
+def _is_contested(tx: Transaction, decision: Decision) -> bool:
+    """Return whether the proposer is ruled out of the matter, or it was put to members before."""
+    return decision.opened_by in list_ruled_out(tx, decision.matter) or any(
+        _was_put_to_members(tx, other)
+        for other in tx.matter_decisions(decision.matter)
+        if other.id != decision.id and other.opened_at <= decision.opened_at
+    )
+
+
+def _is_in_doubt(tx: Transaction, decision: Decision) -> bool:
+    """Return whether the proposer's interest awaits a ruling, or this may be a matter that needs a vote.
+
+    It may be until someone confirms that it differs from one that failed, or in which the proposer has a conflict.
+    """
+    proposer = decision.opened_by
+    if has_conflict(list_interests(tx, decision.matter), proposer):
+        return True
+    return any(
+        has_conflict(list_interests(tx, matter), proposer)
+        or any(_has_not_passed(tx, other) for other in tx.matter_decisions(matter))
+        for matter in list_possible_matters(tx, decision)
+    )
+
+
+def _has_not_passed(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision failed, or was put to members and is still open or was withdrawn."""
+    return has_failed(tx, decision) if decision.state is DecisionState.CLOSED else _was_put_to_members(tx, decision)
 
 
 def _was_put_to_members(tx: Transaction, decision: Decision) -> bool:

@@ -30,7 +30,7 @@ from tests.services.agenda.test_leftovers import extraordinary, matters_of, refu
 from tests.services.bodies.test_appointing import end
 from tests.services.conflicts import test_item_conflicts as on_items
 from tests.services.conflicts.test_conflicts import declare, rule
-from tests.services.meeting_world import HELD, LEAD, add, attended, called, gathered, matters, put
+from tests.services.meeting_world import HELD, LEAD, add, attended, called, close, gathered, matters, put
 from tests.services.meetings.test_meeting_others import CHIEF, not_agreed
 from tests.services.residents import residents
 from tests.services.votes.test_seconding import CHAIR, EAST, SOUTH, opened, proposes, seconds
@@ -94,19 +94,19 @@ async def test_the_form_asks_and_yes_brings_the_ruling(either):
     assert await list_asked(either) == []
 
 
-async def test_no_is_logged_and_shown_to_the_chair_who_can_overrule_it(either):
+async def test_the_chairs_no_is_logged_and_shown_to_the_secretary_who_can_overrule_it(either):
     world = either
     first = await open_with_ruling(world)
     second = (await answer_in_form(world, first, "different", **REVISED)).decision
     assert "slack:matter:denied" in await world.events()
-    assert await list_asked(world) == [LEAD]
+    assert await list_asked(world) == [SECRETARY]
     await world.votes(second, ["dental"])
     refused(await answer_as(world, PEOPLE["gp"], same=True), "not-the-reviewer")
     assert (await load(world, second)).matter == second
-    await answer_as(world, LEAD, same=True)
+    await answer_as(world, SECRETARY, same=True)
     assert (await load(world, second)).matter == first
     assert await world.look(lambda tx: tx.ballots(second)) == ()
-    refused(await answer_as(world, LEAD, same=False), "matter-answered")
+    refused(await answer_as(world, SECRETARY, same=False), "matter-answered")
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
 
@@ -445,3 +445,59 @@ async def test_an_item_that_continues_two_matters_joins_the_one_with_a_ruling_an
     assert (await load(world, added.item)).matter == ruled
     await answer_as(world, LEAD, same=True)
     assert (await load(world, ruled)).matter == payment
+
+
+PLANNED = {"decision_class": "planned", "plan_line": "IMTP 4.2"}
+
+
+async def lose(world):
+    return await decide(world, Choice.AGAINST)
+
+
+async def rule_lead_out(world):
+    decision = await open_with_ruling(world, "lead")
+    await world.votes(decision, SEATS[1:])
+    await world.close(decision)
+    return decision
+
+
+async def withdraw_when_losing(world):
+    decision = await world.opened(**VAN)
+    await world.vote(decision, "gp", Choice.AGAINST)
+    await withdraws(world, decision)
+    return decision
+
+
+@pytest.mark.parametrize(
+    ("earlier", "same", "state"),
+    [
+        (lose, None, "open"),
+        (lose, True, "open"),
+        (lose, False, "closed"),
+        (rule_lead_out, None, "open"),
+        (withdraw_when_losing, None, "open"),
+        (decide, None, "closed"),
+    ],
+)
+async def test_a_planned_proposal_skips_the_vote_on_a_contested_matter_only_if_no_is_confirmed(
+    world, earlier, same, state
+):
+    second = (await answer_in_form(world, await earlier(world), "different", **VAN, **PLANNED, **LATER)).decision
+    if same is not None:
+        await answer_as(world, (await list_asked(world))[-1], same=same)
+    await world.close(second, MEETING)
+    brief = await world.brief(second)
+    assert (brief.state, brief.needs_no_vote) == (state, False)
+
+
+async def test_no_one_reviews_their_own_no(world):
+    await answer_in_form(world, await lose(world), "different", **VAN, **LATER)
+    assert await list_asked(world) == [SECRETARY]
+    refused(await answer_as(world, LEAD, same=False), "not-the-reviewer")
+
+
+async def test_a_planned_motion_needs_votes_while_its_no_is_unconfirmed(world):
+    first = await withdraw_when_losing(world)
+    meeting = await gathered(world, SEATS[1:])
+    motion = await put(world, meeting, **VAN, **PLANNED, can_ask=True, same_matter={first: "different"})
+    assert (await close(world, motion.decision)).result == "lost"

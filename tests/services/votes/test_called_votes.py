@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot import jobs
-from bot.rules.facts.record import THIRD_EDITION, Choice
+from bot.rules.facts.record import THIRD_EDITION, Choice, Ruling
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.closing import NotDue
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
@@ -239,3 +239,30 @@ async def test_no_vote_is_called_after_the_deadline_or_on_other_proposals(world)
     refused(await press(world, ordinary), "vote-already-open")
     world.now = DEADLINE
     refused(await press(world, planned), "decision-closed")
+
+
+@pytest.mark.parametrize("noticed_by", ["sweep", "close"])
+async def test_it_becomes_a_vote_if_its_proposers_interest_has_no_ruling_at_the_deadline(world, noticed_by):
+    decision = await propose(world)
+    await declare(world, decision, "lead")
+    world.now = DEADLINE
+    await (jobs.sweep(world.store) if noticed_by == "sweep" else world.close(decision))
+    brief = await world.brief(decision)
+    assert (brief.state, brief.needs_no_vote) == ("open", False)
+    assert (await world.close(decision, brief.closes_at)).result == "inquorate"
+
+
+@pytest.mark.parametrize(("seat", "ruling"), [("lead", Ruling.TAKE_PART), ("dental", None)])
+async def test_no_vote_is_needed_for_a_cleared_proposer_or_another_members_interest(world, seat, ruling):
+    decision = await propose(world)
+    conflict = await declare(world, decision, seat)
+    if ruling:
+        await rule(world, conflict, ruling, who=conflict.asked)
+    assert (await world.close(decision)).result == "carried"
+
+
+async def test_a_planned_motion_needs_votes_while_its_proposers_interest_has_no_ruling(world):
+    meeting = await gathered(world, SEATS[1:])
+    decision = (await put(world, meeting, decision_class="planned", amount="6000", plan_line="IMTP 4.2")).decision
+    await declare(world, decision, "lead")
+    assert (await close(world, decision)).result != "carried"
