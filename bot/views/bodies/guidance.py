@@ -40,7 +40,8 @@ def _one(one: GuidanceForm, entered: str, words: Words) -> Block:
 
 def entering(brief: MembersBrief, words: Words) -> Block:
     """Which guidance, and where it is; any other by its own title."""
-    titles = [(str(one.title)[:75], words.called(own(one.title, 75))) for one in brief.terms.guidance]
+    # The value of an option is not shown, so it is the plain title as written, whatever the language.
+    titles = [(str.__str__(one.title)[:75], words.called(own(one.title, 75))) for one in brief.terms.guidance]
     fields = (
         [form.chosen(Field(name="which", label=words.say("guidance-which"), optional=True), titles)] if titles else []
     )
