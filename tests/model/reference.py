@@ -164,10 +164,10 @@ class Model:
         return True
 
     def _is_barred(self, rulings: dict, person: str, seat: str) -> bool:
-        is_deputy = person == self.get_deputy(seat)
-        return rulings.get(person) in (NO_PART, DEPUTY_INSTEAD) or (
-            is_deputy and rulings.get(self.get_holder(seat)) == NO_PART
-        )
+        """A member's ruling stops their deputy, also after the member has left."""
+        holders = [holder for held, holder in self.appointments if held == seat]
+        members = (member for member, deputy, _ in self.deputies if deputy == person and member in holders)
+        return rulings.get(person) in (NO_PART, DEPUTY_INSTEAD) or NO_PART in map(rulings.get, members)
 
     # The roll
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.record import Capacity
+from bot.rules.facts.record import Capacity, Channel
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.applied_mandates import restore_mandates
 from bot.services.alternates.at_meetings import restore_deputies
@@ -17,7 +17,7 @@ from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
-from bot.services.people.recusals import Recusals, recusals_on
+from bot.services.people.recusals import Recusals, find_stopped_deputies, recusals_on
 from bot.services.record.awaited_rulings import awaited, redraw_ruling, redraw_rulings
 from bot.services.record.facts import CONSENSUS_ANSWERS
 from bot.services.record.outcomes import outcome_now, overtaken
@@ -84,9 +84,12 @@ def withhold(tx: Transaction, decision: Decision, told: str = "") -> tuple[str, 
 
 def _ballots(tx: Transaction, decision: Decision, ruled: Recusals, told: str) -> tuple[str, ...]:
     voided = []
+    nominations = tx.nominations(decision=decision.id) if decision.channel is Channel.REMOTE else ()
+    stopped = find_stopped_deputies(tx.conflicts(decision.id), nominations)
     for ballot in tx.ballots(decision.id):
         acting = ballot.capacity is Capacity.ALTERNATE
-        if ballot.seat not in ruled.barred({ballot.seat: ballot.cast_by}, acting=acting):
+        is_stopped = acting and (ballot.seat, ballot.cast_by) in stopped
+        if not is_stopped and ballot.seat not in ruled.barred({ballot.seat: ballot.cast_by}, acting=acting):
             continue
         tx.void_ballots(decision.id, ballot.seat, "recused")
         refresh_receipt(tx, ballot)

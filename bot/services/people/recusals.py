@@ -10,7 +10,7 @@ from bot.rules.facts.record import Ruling
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from storage.facts import Conflict
+    from storage.facts import Conflict, Nomination
     from storage.transaction import Transaction
 
 
@@ -58,3 +58,25 @@ def possible_recusals(conflicts: Iterable[Conflict]) -> Recusals:
 def recusals_on(tx: Transaction, decision: str) -> Recusals:
     """What the rulings on a decision take away."""
     return recusals(tx.conflicts(decision))
+
+
+def find_stopped_deputies(
+    conflicts: Iterable[Conflict], nominations: Iterable[Nomination], *, assumed: Ruling | None = None
+) -> frozenset[tuple[str, str]]:
+    """Return (seat, person) for each deputy who is stopped by the ruling on a member who has since left that seat.
+
+    The seat itself is clear for the successor. `assumed` is the ruling to assume where there is none yet.
+    """
+    stopping = [
+        conflict
+        for conflict in conflicts
+        if (ruling := conflict.ruling or assumed) and ruling.recuses and ruling is not Ruling.SEND_ALTERNATE
+    ]
+    in_order = sorted(nominations, key=lambda nomination: nomination.nominated_at) if stopping else ()
+    senders = {(nomination.seat, nomination.person): nomination.nominated_by for nomination in in_order}
+    return frozenset(
+        (seat, deputy)
+        for (seat, deputy), member in senders.items()
+        for conflict in stopping
+        if conflict.declared_by == member and not (conflict.bars_seat and conflict.seat == seat)
+    )

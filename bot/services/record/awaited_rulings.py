@@ -7,10 +7,12 @@ from itertools import product
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
+from bot.rules.facts.record import Ruling
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.common.messages import notify
 from bot.services.common.to_rule import ToRule
 from bot.services.people.presiding import presiding_over
+from bot.services.record.facts import find_stopped_seats
 from bot.services.record.outcomes import opened_again, outcome_now
 from bot.services.record.owing_votes import reminder_key
 from bot.services.record.ratification_meetings import may_be_asked
@@ -57,7 +59,10 @@ def missing_rulings(facts: DecisionFacts) -> tuple[Conflict, ...]:
     return tuple(
         one
         for one in facts.conflicts
-        if one.ruling is None and (one.seat in seats or (one.bars_person and one.declared_by in people))
+        if one.ruling is None
+        if one.seat in seats
+        or (one.bars_person and one.declared_by in people)
+        or find_stopped_seats(facts, [one], Ruling.WITHDRAW)
     )
 
 

@@ -6,14 +6,14 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.missed import NO_LAPSES, Lapses
-from bot.rules.facts.record import Capacity, CastingEnd, Choice, Weighed
-from bot.services.people.recusals import Recusals, possible_recusals, recusals
+from bot.rules.facts.record import THIRD_EDITION, Capacity, CastingEnd, Channel, Choice, Ruling, Weighed
+from bot.services.people.recusals import Recusals, find_stopped_deputies, possible_recusals, recusals
 from bot.services.people.room import Room
 from bot.services.people.unconfirmed_alternates import latest
 from storage.facts import OfferState, Said, StepKind
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from storage.facts import (
         CastBallotFact,
@@ -221,6 +221,19 @@ class DecisionFacts:
     @property
     def came(self) -> tuple[Denial, ...]:
         return self.denials
+
+
+def find_stopped_seats(
+    facts: DecisionFacts, conflicts: Iterable[Conflict], assumed: Ruling | None = None
+) -> frozenset[str]:
+    """Return the seats whose deputy is stopped by these interests of a former member. Earlier editions ignored them.
+
+    Membership does not change during a meeting, so this concerns only votes between meetings.
+    """
+    if facts.decision.edition <= THIRD_EDITION or facts.decision.channel is not Channel.REMOTE:
+        return frozenset()
+    stopped = find_stopped_deputies(conflicts, facts.nominations, assumed=assumed)
+    return frozenset(seat for seat, person in stopped if facts.alternates.get(seat) == person)
 
 
 def is_casting_vote_disowned(facts: DecisionFacts) -> bool:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.missed import exclude_lapsed
 from bot.rules.decision.stages import find_objectors
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
-from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Choice, Proxy, Record, Weighed
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Choice, Proxy, Record, Ruling, Weighed
 from bot.services.people.at_meeting import put_there
 from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get_seat_holders
@@ -17,7 +17,7 @@ from bot.services.people.room import room_of
 from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
-from bot.services.record.facts import CONSENSUS_ANSWERS, DecisionFacts, is_casting_vote_disowned
+from bot.services.record.facts import CONSENSUS_ANSWERS, DecisionFacts, find_stopped_seats, is_casting_vote_disowned
 from bot.services.record.presence_denials import fallen
 from storage.canonical import canonical
 from storage.facts import OfferState, Said, StepKind
@@ -245,15 +245,18 @@ def build_alternates(facts: DecisionFacts, seats: frozenset[str], *, until: date
         **(facts.room.there if facts.room else {}),
         **{ballot.seat: ballot.cast_by for ballot in facts.ballots},
     }
+    stopped = find_stopped_seats(facts, facts.conflicts)
+    possibly_stopped = find_stopped_seats(facts, facts.conflicts, Ruling.WITHDRAW)
     alternates = []
     for seat in (*named, *sorted(seats - named.keys())):
         sending = sendings.get((seat, person_by_seat.get(seat, "")))
         if seat in seats and (sending is None or sending.sent is not False):
+            is_barred = sent.get(seat) in barred or seat in stopped
             alternate = Alternate(
                 seat=seat,
                 cleared=seat in cleared,
-                unruled=sent.get(seat) in possibly_barred - barred,
-                recused=sent.get(seat) in barred,
+                unruled=not is_barred and (sent.get(seat) in possibly_barred or seat in possibly_stopped),
+                recused=is_barred,
                 unconfirmed=sending is not None and sending.sent is None,
                 attends=(sending is not None and sending.attends) or _is_unauthorised(facts, seat, person_by_seat),
             )

@@ -27,6 +27,7 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import ItemState
+from tests.services.alternates import naming
 from tests.services.meeting_world import LEAD, attended, close, gathered, matters, put
 from tests.services.world import COLLEAGUE, DEADLINE, MEETING, OTHER, PEOPLE, SEATS, SECRETARY, Query, refused
 
@@ -306,3 +307,32 @@ class TestAtMeetings:
         refused(await world.do(rule_on_item, RuleOnItem, LEAD, **lift), "ruling-needs-reason")
         await world.do(change_ruling, ChangeRuling, LEAD, reason=WHY, **lift)
         await world.votes((await put(world, meeting, decision_class="financial", **VAN)).decision, ["dental"])
+
+
+async def leave_after_deputy_voted(world):
+    await naming.answer(world, await naming.name(world))
+    decision = await world.opened(**VAN)
+    await world.votes(decision, [COLLEAGUE])
+    await split(world, decision)
+    conflict = await declare(world, decision)
+    await replace_dental(world)
+    return decision, conflict
+
+
+@pytest.mark.parametrize(("voters", "expected"), [([], (Result.LOST, 8, 9)), ([OTHER], (Result.CARRIED, 9, 9))])
+async def test_a_ruling_on_a_former_member_voids_their_deputys_vote_and_frees_the_successor(world, voters, expected):
+    decision, conflict = await leave_after_deputy_voted(world)
+    assert (await rule(world, conflict)).voided == 1
+    await world.votes(decision, voters)
+    await world.close(decision)
+    assert await tally(world, decision) == expected
+    await assert_verifies(world)
+
+
+@pytest.mark.parametrize(("ruling", "result"), [(Ruling.WITHDRAW, Result.LOST), (Ruling.TAKE_PART, Result.CARRIED)])
+async def test_a_result_that_rests_on_a_former_members_deputy_waits_for_the_ruling(world, ruling, result):
+    decision, conflict = await leave_after_deputy_voted(world)
+    assert (await world.close(decision)).result is Result.UNDETERMINED
+    await rule(world, conflict, ruling)
+    assert (await world.brief(decision)).outcome.result is result
+    await assert_verifies(world)
