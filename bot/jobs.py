@@ -16,11 +16,12 @@ import structlog
 
 from bot.services.agenda.coming import CheckAgendas, check_agendas
 from bot.services.agenda.guests import SettleGuests, settle_guests
-from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
+from bot.services.alternates.applied_mandates import BeginMandates
 from bot.services.bodies.appointments import settle
 from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.practice import EndPractice, end_practice
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force
+from bot.services.deadlines.cover_periods import update_cover
 from bot.services.deadlines.due_votes import close_due
 from bot.services.deadlines.referring import settle_and_refer
 from bot.services.deadlines.vetoes import EndVeto, end_veto
@@ -132,7 +133,7 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
         done.append(await _run_step(store, settle, SettlePlaces(act=act, body=body)))
         done.append(await _run_step(store, bring_into_force, BringIntoForce(act=act, body=body)))
     if work.acting:
-        done.append(await _run_step(store, begin_mandates, BeginMandates(act=act, body=body)))
+        done.append(await _run_step(store, update_cover, BeginMandates(act=act, body=body)))
     if work.yearly:
         done.append(await _run_step(store, ask_yearly, AskYearly(act=act, body=body)))
     if work.guests:

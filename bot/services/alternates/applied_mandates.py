@@ -40,8 +40,8 @@ class BeginMandates:
 def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None) -> None:
     """Give a decision its nominations and proxies from the mandates that last at its opening.
 
-    To be called once with the opening, and once more with the `meeting` to which it is put, if it is. What is frozen
-    here holds until the decision closes, also where the period ends before; a mandate that is ended takes it back.
+    To be called once with the opening, and once more with the `meeting` to which it is put, if it is. They last
+    until the decision closes, the mandate is ended or, between meetings, its period is over.
     """
     if tx.terms_on(decision).channels[decision.channel].alone:
         return
@@ -93,7 +93,7 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
         mandate
         for mandate in tx.mandates(decision.body)
         if _is_barred(mandate, earlier) and (tabled is None or mandate.kind is MandateKind.PROXY)
-        if (lasts(mandate, decision.opened_at, meeting) or lasts(mandate, now, meeting))
+        if ((tabled and lasts(mandate, decision.opened_at, meeting)) or lasts(mandate, now, meeting))
         and _wanted(tx, decision, mandate)
     ]
     if freed:
@@ -119,15 +119,15 @@ def begin_mandates(tx: Transaction, command: BeginMandates) -> bool:
 
 
 def begun_since(tx: Transaction, body: str, since: datetime | None, now: datetime) -> bool:
-    """Whether a period in which somebody acts for a member has begun since the last look."""
+    """Whether a period in which somebody acts for a member has begun or ended since the last look."""
     begun = (one for one in beginnings(tx, body) if one <= now)
     return any(since is None or since < one for one in begun)
 
 
 def beginnings(tx: Transaction, body: str) -> tuple[datetime, ...]:
-    """When the periods begin for which somebody has accepted."""
+    """Return when each accepted period of cover begins and ends."""
     accepted = (one for one in tx.mandates(body) if one.state is OfferState.ACCEPTED)
-    return tuple(one.begins_at for one in accepted if one.begins_at is not None)
+    return tuple(moment for one in accepted for moment in (one.begins_at, one.ends_at) if moment is not None)
 
 
 def _wanted(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:

@@ -313,6 +313,7 @@ CODES: Mapping[str, str] = {
     "other-alternate-has-voted": "Another alternate of the seat has voted first. Facts: seat, person.",
     "predecessor-has-voted": "Whoever held the seat before has voted; that ballot stands. Facts: seat.",
     "cover-not-started": "The person is a deputy for a period or meeting that has not started. Facts: seat, day.",
+    "cover-period-over": "The period of a deputy or proxy is over. Facts: seat, day (its last).",
     "seat-left": "The person held the seat when the decision was opened and holds it no more. Facts: seat.",
     "no-meeting-now": "No meeting of the body is being held.",
     "nobody-in-your-seat": "Nobody is noted as acting in the member's seat at the meeting. Facts: seat.",

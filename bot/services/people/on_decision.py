@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -12,6 +13,7 @@ from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.looking import is_current
+from bot.services.common.messages import is_in_force
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Role
 from bot.services.people.room import room_of
@@ -23,7 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Decision, Elector
+    from storage.facts import Decision, Elector, LodgedProxy, Mandate, Nomination
     from storage.transaction import Transaction
 
 SECRETARIAT = "secretariat"
@@ -156,7 +158,40 @@ def _explain_no_seat(tx: Transaction, decision: Decision, terms: Terms, person: 
     former_seats = tx.elector_seats(decision.id, person)
     if former_seats:
         return not_met(terms, "seat-left", "membership", seat=former_seats[0])
-    return check_cover_started(tx, decision, terms, person) or explain_non_voter(tx, decision, terms, person)
+    return (
+        check_cover_started(tx, decision, terms, person)
+        or _check_deputy_period(tx, decision, terms, person)
+        or explain_non_voter(tx, decision, terms, person)
+    )
+
+
+def find_expired_mandate(tx: Transaction, decision: Decision, offer: Nomination | LodgedProxy) -> Mandate | None:
+    """Return the mandate behind a deputy or proxy on a vote between meetings, if its period is over."""
+    is_open = decision.channel is Channel.REMOTE and decision.state is DecisionState.OPEN
+    mandate = tx.mandate(offer.mandate) if is_open and offer.mandate else None
+    return mandate if mandate and mandate.ends_at and mandate.ends_at <= tx.now() else None
+
+
+def check_period(tx: Transaction, decision: Decision, terms: Terms, offer: Nomination | LodgedProxy) -> Finding | None:
+    """Return a `Finding` with the last day of a deputy or proxy whose period is over, unless another has begun."""
+    expired = find_expired_mandate(tx, decision, offer)
+    if expired is None or expired.ends_at is None:
+        return None
+    if any(
+        (other.seat, other.person, other.state) == (expired.seat, expired.person, OfferState.ACCEPTED)
+        and is_in_force(other, tx.now())
+        for other in tx.mandates(decision.body, expired.kind)
+    ):
+        return None
+    day = (expired.ends_at - timedelta(seconds=1)).astimezone(ZoneInfo(terms.time_zone)).date().isoformat()
+    rule = "alternates" if expired.kind is MandateKind.ALTERNATE else "proxies"
+    return not_met(terms, "cover-period-over", rule, seat=expired.seat, day=day)
+
+
+def _check_deputy_period(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
+    own = (nomination for nomination in tx.nominations(decision=decision.id) if nomination.person == person)
+    latest = max(own, key=lambda offer: (offer.state is OfferState.ACCEPTED, offer.nominated_at), default=None)
+    return None if latest is None else check_period(tx, decision, terms, latest)
 
 
 def check_cover_started(tx: Transaction, decision: Decision, terms: Terms, person: str) -> Finding | None:
@@ -210,9 +245,11 @@ def acting_for(tx: Transaction, decision: Decision, person: str) -> tuple[str, .
 def check_alternate_authority(
     tx: Transaction, decision: Decision, terms: Terms, right: Right, person: str
 ) -> Finding | None:
-    """Return a `Finding` if an alternate may only attend: the terms require authority and the member gave none."""
+    """Return a `Finding` if an alternate may not vote: their period is over, or they lack a required authority."""
     if right.capacity is Capacity.SELF:
         return None
+    if (expired := _check_deputy_period(tx, decision, terms, person)) is not None:
+        return expired
     accepted = (
         nomination for nomination in tx.nominations(decision=decision.id) if nomination.state is OfferState.ACCEPTED
     )

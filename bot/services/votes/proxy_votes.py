@@ -12,7 +12,7 @@ from bot.services.common.messages import notify, refresh_card, refresh_notificat
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.people.on_decision import seat_held
+from bot.services.people.on_decision import check_period, seat_held
 from bot.services.people.recusals import recusals_on
 from bot.services.record.periods import still_discussed
 from bot.services.votes.calling import call_vote_if_opposed
@@ -106,7 +106,7 @@ def _objection(tx: Transaction, proxy: LodgedProxy, decision: Decision, now: dat
     terms = tx.terms_on(decision)
     roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == tx.act.person else ())
     finding = check_permission("proxy-vote", roles, decision=decision, terms=terms, now=now)
-    finding = finding or still_discussed(tx, terms, decision)
+    finding = finding or still_discussed(tx, terms, decision) or check_period(tx, decision, terms, proxy)
     if finding is not None:
         return finding
     if proxy.state is OfferState.OFFERED:

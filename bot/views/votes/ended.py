@@ -34,7 +34,7 @@ def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a deputy that they no longer act for the member, or the member that no one is covering for them."""
     offer = next((offer for offer in brief.nominations if offer.id == text_of(data, "nomination")), None)
     if offer and brief.reader and brief.reader.person.id != offer.person:
-        return _render_uncovered(brief, offer, words)
+        return _render_uncovered(brief, offer, text_of(data, "why"), words)
     member = sitting(brief, offer.seat if offer else text_of(data, "seat"), words)
     if text_of(data, "was") == "offered":
         return compose_about(brief, words, words.say("alternate-unasked", seat=member))
@@ -42,9 +42,9 @@ def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
     return compose_about(brief, words, lead, _explain(f"alternate-ended-{text_of(data, 'why')}", brief, words))
 
 
-def _render_uncovered(brief: DecisionBrief, offer: Nomination, words: Words) -> Message:
+def _render_uncovered(brief: DecisionBrief, offer: Nomination, why: str, words: Words) -> Message:
     lead = words.say("alternate-out", who=by_names(brief, [offer.person], words))
-    parts: list[Part] = [words.say("alternate-out-why")]
+    parts: list[Part] = [words.say("alternate-ended-period-over" if why == "period-over" else "alternate-out-why")]
     if running(brief) and brief.channel == "meeting":
         parts.append(words.say("alternate-out-meeting", **body_words(brief.terms)))
     elif running(brief):
@@ -62,7 +62,7 @@ def proxy_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
         people = {"who": by_names(brief, [proxy.holder_person], words), "member": sitting(brief, seat, words)}
         lead = words.say("cover-own-ended" if is_own else "cover-ended", **people)
     parts: list[Part] = [_explain(f"proxy-void-{text_of(data, 'why')}", brief, words)]
-    if text_of(data, "why") in {"holder-recused", "holder-left"} and is_own and running(brief):
+    if text_of(data, "why") in {"holder-recused", "holder-left", "period-over"} and is_own and running(brief):
         parts += [words.say("proxy-void-again", moment=until(brief, words)), *to_answer(brief, words)]
     return compose_about(brief, words, lead, *parts)
 

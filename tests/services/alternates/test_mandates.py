@@ -92,11 +92,12 @@ async def test_a_period_holds_from_its_first_day_to_the_end_of_its_last(world, f
     assert bool(await world.look(lambda tx: tx.nominations(decision=later))) is (first == "2026-11-25")
 
 
-async def test_what_was_opened_within_the_period_stays_open_to_the_alternate_after_its_end(world):
+async def test_after_the_period_the_member_votes_and_the_deputy_does_not(world):
     await answer(world, await name(world, scope="period", last="2026-11-25"))
     decision = await world.opened()
     world.now += timedelta(days=5)
-    assert (await world.vote(decision, COLLEAGUE)).seat == "dental"
+    assert refused(await world.vote(decision, COLLEAGUE), "cover-period-over").facts["day"] == "2026-11-25"
+    assert (await world.vote(decision, "dental")).seat == "dental"
 
 
 async def test_an_alternate_for_a_meeting_acts_on_no_decision_outside_it(world):

@@ -7,8 +7,11 @@ from datetime import timedelta
 from bot.jobs import sweep
 from bot.rules.facts.record import Choice
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
-from tests.services.alternates.naming import answer, name
+from bot.text import words
+from bot.views.votes.ended import alternate_ended, proxy_void
+from tests.services.alternates.naming import answer, lodge, name
 from tests.services.conflicts.test_conflicts import declare, rule
+from tests.services.votes.test_proxy_votes import choose
 from tests.services.world import COLLEAGUE, OTHER, PEOPLE, refused
 
 
@@ -62,3 +65,47 @@ async def test_nothing_is_carried_over_to_a_decision_whose_time_is_up(world):
     world.now += timedelta(days=30)
     await answer(world, given)
     assert await acting(world, decision) == []
+
+
+async def open_with_cover_until_tomorrow(world):
+    await answer(world, await name(world, scope="period", last="2026-11-25"))
+    await answer(world, await lodge(world, by="medicines", last="2026-11-25"), "gp")
+    decision = await world.opened()
+    await sweep(world.store)
+    (proxy,) = await world.look(lambda tx: tx.proxies(decision))
+    return decision, proxy.id
+
+
+async def test_when_the_period_is_over_the_members_are_asked_and_their_cover_is_refused(either):
+    decision, proxy = await open_with_cover_until_tomorrow(either)
+    either.now += timedelta(days=4)
+    refused(await choose(either, proxy), "cover-period-over")
+    await sweep(either.store)
+    refused(await choose(either, proxy), "cover-period-over")
+    refused(await either.vote(decision, COLLEAGUE), "cover-period-over")
+    for seat, kind, render in (("dental", "alternate-ended", alternate_ended), ("medicines", "proxy-void", proxy_void)):
+        brief = await either.brief(decision, PEOPLE[seat])
+        (data,) = (message["data"] for message in await either.parcels(kind) if message["to"] == PEOPLE[seat])
+        shown = str(render(brief, data, words()))
+        assert brief.reader.owes
+        assert "The period of cover has ended" in shown
+        assert "vote.for" in shown
+
+
+async def test_votes_cast_during_the_period_stay_and_cannot_be_changed_after_it(world):
+    decision, proxy = await open_with_cover_until_tomorrow(world)
+    await world.vote(decision, COLLEAGUE)
+    await choose(world, proxy)
+    world.now += timedelta(days=4)
+    await sweep(world.store)
+    refused(await world.vote(decision, COLLEAGUE, Choice.AGAINST), "cover-period-over")
+    refused(await choose(world, proxy, Choice.AGAINST), "cover-period-over")
+    assert (await world.close(decision)).votes_for == 2
+
+
+async def test_a_deputy_who_is_named_for_the_next_period_too_still_votes(world):
+    decision, _ = await open_with_cover_until_tomorrow(world)
+    await answer(world, await name(world, scope="period", first="2026-11-26", last="2026-12-10"))
+    world.now += timedelta(days=4)
+    await sweep(world.store)
+    assert (await world.vote(decision, COLLEAGUE)).seat == "dental"

@@ -1,0 +1,64 @@
+"""Give an open vote back to the member when the period of their deputy or proxy is over."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
+from bot.services.alternates.offers import end_nomination, end_proxy
+from bot.services.common.messages import notify, refresh_card
+from bot.services.people.on_decision import find_expired_mandate
+from bot.services.record.owing_votes import owing
+from bot.services.record.rules_input import load_facts
+from storage.facts import DecisionState, OfferState
+
+if TYPE_CHECKING:
+    from storage.facts import Decision, Nomination
+    from storage.transaction import Transaction
+
+PERIOD_OVER = "period-over"
+
+
+def update_cover(tx: Transaction, command: BeginMandates) -> bool:
+    """Bring the deputies and proxies of open votes up to date, after a period has begun or ended."""
+    tx.lock_mandates(command.body)
+    listed = tx.decisions(body=command.body, state=DecisionState.OPEN, limit=LIMIT)
+    locked = (tx.lock_decision(ident, exclusive=True) for ident in sorted(decision.id for decision in listed))
+    ended = [(decision, _end_expired(tx, decision)) for decision in locked if decision is not None]
+    begin_mandates(tx, command)
+    for decision, nominations in ended:
+        _ask_members_again(tx, decision, nominations)
+    return True
+
+
+def _end_expired(tx: Transaction, decision: Decision) -> list[Nomination]:
+    """End each deputy and free proxy whose period is over and who has not voted. Return the deputies."""
+    if decision.closes_at is None or decision.closes_at <= tx.now():
+        return []
+    facts = load_facts(tx, decision)
+    voted = {(ballot.seat, ballot.cast_by) for ballot in facts.ballots}
+    proxies = [
+        proxy for proxy in facts.proxies_in_force if not proxy.instruction and find_expired_mandate(tx, decision, proxy)
+    ]
+    deputies = [
+        nomination
+        for nomination in facts.nominations
+        if nomination.state is OfferState.ACCEPTED and (nomination.seat, nomination.person) not in voted
+        if find_expired_mandate(tx, decision, nomination)
+    ]
+    for proxy in proxies:
+        end_proxy(tx, decision, proxy, PERIOD_OVER)
+    for nomination in deputies:
+        end_nomination(tx, decision, nomination, PERIOD_OVER)
+    if proxies or deputies:
+        refresh_card(tx, decision)
+    return deputies
+
+
+def _ask_members_again(tx: Transaction, decision: Decision, ended: list[Nomination]) -> None:
+    """Ask each member whose deputy was asked in their place, if the vote is now theirs to cast."""
+    owed = owing(tx.terms_on(decision), load_facts(tx, decision)) if ended else ()
+    for nomination in ended:
+        if (nomination.seat, nomination.nominated_by) in owed:
+            data = {"nomination": nomination.id, "why": PERIOD_OVER, "seat": nomination.seat}
+            notify(tx, "alternate-ended", decision, nomination.nominated_by, nomination.id, data=data)
