@@ -22,6 +22,7 @@ from bot.services.decisions.vote_reminders import OPENED, list_opening_requests
 from bot.services.people.on_decision import offices
 from bot.services.record.owing_votes import reminder_key
 from bot.services.record.rules_input import load_facts
+from bot.services.record.withdrawals import check_free_to_end
 from storage.facts import Act, DecisionState
 from storage.queries.inbox import service_result
 
@@ -65,7 +66,8 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
         return refuse_unknown("no-such-decision")
     terms = tx.terms_on(decision)
     facts = load_facts(tx, decision)
-    finding = _bar(tx, facts, terms, offices(tx, decision, terms, command.act.person))
+    roles = offices(tx, decision, terms, command.act.person)
+    finding = check_free_to_end(facts, terms, command.act.person) or _bar(tx, facts, terms, roles)
     if finding is not None:
         return refuse(tx, "mistake", finding, decision)
     form = replace(

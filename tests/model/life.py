@@ -417,7 +417,8 @@ class Life:
         decision = self.open_vote
         require(decision and not self.meeting)
         self.model.withdraw(decision)
-        self.run(withdraw_decision, WithdrawDecision, self.chair, decision=self.ids[decision], reason="A mistake")
+        officer = SECRETARY if self.model.is_ruled_out(decision.matter, self.chair) else self.chair
+        self.run(withdraw_decision, WithdrawDecision, officer, decision=self.ids[decision], reason="A mistake")
 
     def _is_due_before_meeting(self, decision: Decision) -> bool:
         return self.database.read().decision(self.ids[decision]).closes_at < MEETING_TIMES[self.meeting_number]

@@ -12,7 +12,7 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, refresh_card, send_confidential_copies
-from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse, refuse_in, refuse_unknown
 from bot.services.decisions.chairs_action import ActionHeld, attach_confirmations, check_not_ruled_out, hold_action
 from bot.services.decisions.closing import close_and_announce
@@ -42,6 +42,7 @@ from bot.services.record.matter_questions import record_links
 from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import get_start
 from bot.services.record.ties import check_no_waiting_tie
+from bot.services.record.withdrawals import check_withdrawal
 from bot.services.votes.calling import start_as_vote_if_contested
 from bot.services.votes.seconding import ToBeSeconded, await_seconders
 from storage.facts import Act, Decision, DecisionState, Elector
@@ -250,9 +251,9 @@ def withdraw_decision(tx: Transaction, command: WithdrawDecision) -> Withdrawn |
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return refuse_unknown("no-such-decision")
-    now, terms = tx.now(), tx.terms_on(decision)
-    roles = offices(tx, decision, terms, command.act.person)
-    if (finding := check_permission("withdrawal", roles, decision=decision, terms=terms, now=now)) is not None:
+    terms, person = tx.terms_on(decision), command.act.person
+    roles = offices(tx, decision, terms, person)
+    if (finding := check_withdrawal(tx, load_facts(tx, decision), terms, person, roles)) is not None:
         return refuse(tx, "withdrawal", finding, decision)
     reason = clean_text(command.reason, lines=True)
     if (wrong := check_words(reason, name="reason", limit=REASON_LIMIT)) is not None:

@@ -16,6 +16,7 @@ from bot.services.people.at_meeting import roles_at, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import check_cover_started, offices
 from bot.services.record.owing_votes import list_asked
+from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState
 
 if TYPE_CHECKING:
@@ -62,6 +63,8 @@ class ReaderBrief:
     """The seat in which the reader cast `my_ballot` as an alternate, if they did."""
     not_yet: Finding | None = None
     """When the reader starts deputising, if they have no part in the decision until then."""
+    withdraws: bool = False
+    """The reader may withdraw it now."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,7 +111,8 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         attendee=next((place for place, person in tx.attendees(decision.body).items() if person == reader), None),
         counted=counted_as(tx, facts, reader),
         reminds=may_remind(terms, facts, roles, reader, tx.now()),
-        corrects=may_correct(tx, facts, terms, roles),
+        corrects=may_correct(tx, facts, terms, roles) and check_free_to_end(facts, terms, reader) is None,
+        withdraws=check_withdrawal(tx, facts, terms, reader, roles) is None,
         voted_at=own.cast_at if own is not None else None,
         voted_for=own.seat if own is not None and own.capacity is Capacity.ALTERNATE else "",
         not_yet=None if seats or acting else check_cover_started(tx, decision, terms, reader),

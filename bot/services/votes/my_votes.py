@@ -15,6 +15,8 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.visibility import Shown
 from bot.services.people.confidence import decision_told
 from bot.services.people.on_decision import offices
+from bot.services.record.rules_input import load_facts
+from bot.services.record.withdrawals import check_withdrawal
 from bot.services.votes.typed_votes import is_like_a_vote
 from storage.facts import Act, DecisionState, OfferState
 
@@ -130,9 +132,11 @@ def meant(tx: Transaction, query: MeantQuery) -> str | Refusal:
     if decision is None:
         return found
     terms = tx.terms_on(decision)
-    finding = check_permission(
-        query.to, offices(tx, decision, terms, query.act.person), decision=decision, terms=terms, now=tx.now()
-    )
+    roles = offices(tx, decision, terms, query.act.person)
+    if query.to == "withdrawal":
+        finding = check_withdrawal(tx, load_facts(tx, decision), terms, query.act.person, roles)
+    else:
+        finding = check_permission(query.to, roles, decision=decision, terms=terms, now=tx.now())
     return found if finding is None else Refusal(finding=finding)
 
 

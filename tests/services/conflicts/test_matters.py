@@ -21,11 +21,13 @@ from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.matter_interests import join_matters
-from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.decisions.opening import WithdrawDecision, Withdrawn, withdraw_decision
 from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.text import words
+from bot.views.votes.further_buttons import acts
 from storage.facts import ItemState
 from tests.services.alternates import naming
 from tests.services.meeting_world import LEAD, attended, close, gathered, matters, put
@@ -336,3 +338,28 @@ async def test_a_result_that_rests_on_a_former_members_deputy_waits_for_the_ruli
     await rule(world, conflict, ruling)
     assert (await world.brief(decision)).outcome.result is result
     await assert_verifies(world)
+
+
+async def withdraw_as(world, decision, person):
+    """Try to withdraw a vote, and check that its button is offered only if that succeeds."""
+    is_offered = "decision.withdraw" in str(acts(await world.brief(decision, person), words()))
+    response = await world.do(withdraw_decision, WithdrawDecision, person, decision=decision, reason="Not now")
+    assert is_offered is isinstance(response, Withdrawn)
+    return response
+
+
+async def test_a_lead_who_is_ruled_out_cannot_withdraw_once_others_have_voted_but_the_secretary_can(world):
+    decision = await world.opened(**VAN)
+    await world.votes(decision, ["gp"])
+    refused(await withdraw_as(world, decision, SECRETARY), "not-the-opener")
+    await rule(world, await declare(world, decision, LEAD), by=SECRETARY)
+    refused(await withdraw_as(world, decision, LEAD), "ruled-out-of-withdrawing")
+    refused(await withdraw_as(world, decision, DENTAL), "not-the-opener")
+    assert isinstance(await withdraw_as(world, decision, SECRETARY), Withdrawn)
+
+
+async def test_a_lead_who_is_ruled_out_can_withdraw_before_anyone_else_has_voted(world):
+    decision = await world.opened(**VAN)
+    await world.votes(decision, ["lead"])
+    await rule(world, await declare(world, decision, LEAD), by=SECRETARY)
+    assert isinstance(await withdraw_as(world, decision, LEAD), Withdrawn)

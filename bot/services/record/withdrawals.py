@@ -1,0 +1,35 @@
+"""Who may end an open vote without a result, by withdrawing or amending it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.services.common.permissions import check_permission, not_met
+from bot.services.common.roles import Role
+from bot.services.people.seats import seated_under
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Finding
+    from bot.rules.terms.parts import Terms
+    from bot.services.record.facts import DecisionFacts
+    from storage.transaction import Transaction
+
+
+def check_withdrawal(
+    tx: Transaction, facts: DecisionFacts, terms: Terms, person: str, roles: frozenset[Role]
+) -> Finding | None:
+    """Return why a person may not withdraw a vote, or None. The other officers act for a Chair who is ruled out."""
+    decision, ruled_out = facts.decision, facts.ruled.people
+    is_free_officer = person not in ruled_out and not roles.isdisjoint({Role.VICE_CHAIR, Role.SECRETARIAT})
+    if ruled_out and is_free_officer and seated_under(tx, decision.body, terms).get(terms.chair or "") in ruled_out:
+        roles |= {Role.CHAIR}
+    finding = check_permission("withdrawal", roles, decision=decision, terms=terms, now=tx.now())
+    return finding or check_free_to_end(facts, terms, person)
+
+
+def check_free_to_end(facts: DecisionFacts, terms: Terms, person: str) -> Finding | None:
+    """Return a finding if the person is ruled out, and ending the vote would discard the votes of others."""
+    if person not in facts.ruled.people:
+        return None
+    has_votes = facts.ballots or facts.consensus or any(proxy.instruction for proxy in facts.proxies_in_force)
+    return not_met(terms, "ruled-out-of-withdrawing", "conflicts") if has_votes else None
