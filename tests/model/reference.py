@@ -66,6 +66,7 @@ class Decision:
     """The count at the close, for each way in which the interests without a ruling could be ruled."""
     last_ruled: int = 0
     """When the last ruling was given for which the result waited."""
+    rulings_since_tie: dict[str, str] = field(default_factory=dict)
     is_withdrawn: bool = False
     casting: str | None = None
     signed: bool | None = None
@@ -154,6 +155,8 @@ class Model:
                 decision.last_ruled = next(self.clock)
                 decision.counts = [pair for pair in decision.counts if pair[0].get(person, ruling) == ruling]
                 decision.counts = [(_without(assumed, person), counted) for assumed, counted in decision.counts]
+            elif self.get_result(decision) == "tied":
+                decision.rulings_since_tie[person] = ruling
             elif not decision.closed:
                 decision.is_called |= decision.kind == PLANNED and self.is_ruled_out(matter, self.get_holder("lead"))
                 for ballot in decision.ballots:
@@ -396,6 +399,11 @@ class Model:
         """Give the casting vote for or against, or decline it."""
         if self.get_result(decision) != "tied" or person != self.get_item_chair(decision.meeting, decision.matter):
             return False
+        counted = (ballot for ballot in decision.ballots if not ballot.is_void)
+        if choice == FOR and any(
+            self._is_barred(decision.rulings_since_tie, each.person, each.seat) for each in counted
+        ):
+            return False  # A ruling applies to all that follows it, and the tie includes a vote that it bars.
         decision.casting = choice
         return True
 

@@ -274,6 +274,7 @@ CODES: Mapping[str, str] = {
     "casting-ended": "The casting vote was declined or lapsed, or no one can give it. Facts: why.",
     "casting-vote-first": "A tie on the same matter is waiting for its casting vote. Facts: ref.",
     "casting-awaits-ruling": "The person with the casting vote has declared an interest since the tie. Facts: none.",
+    "tie-in-doubt": "Someone who voted has been ruled out, or declared an interest, since the tie. Facts: none.",
     "no-tie-to-break": "The decision is no tie that waits for a casting vote. Facts: ref, result.",
     "not-the-confirmer": "Only whoever presides confirms how a vote was taken. Facts: presiding (person).",
     "no-confirmation-wanted": "The terms ask for no such confirmation here. Facts: ref.",

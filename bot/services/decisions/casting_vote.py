@@ -26,6 +26,7 @@ from bot.services.record.ties import (
     find_casting_end,
     find_casting_voter,
     has_new_interest,
+    is_tie_in_doubt,
     is_waiting_tie,
 )
 from storage.facts import Act, Step, StepKind
@@ -254,9 +255,12 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return refuse_unknown("no-such-decision")
-    voter = _admit_casting_voter(tx, load_facts(tx, decision))
+    facts = load_facts(tx, decision)
+    voter = _admit_casting_voter(tx, facts)
     if isinstance(voter, Refusal):
         return voter
+    if command.choice is Choice.FOR and is_tie_in_doubt(tx, facts):
+        return refuse(tx, "casting", not_met(tx.terms_on(decision), "tie-in-doubt", "conflicts"), decision)
 
     tx.add_step(replace(_step(tx, decision, StepKind.CASTING, voter, tx.now()), choice=command.choice))
     data = {"seat": voter.seat, "choice": command.choice.value}

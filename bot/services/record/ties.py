@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.dates import after_working_days
 from bot.rules.days.local_times import day_of, ends
 from bot.rules.facts.findings import Waiting
-from bot.rules.facts.record import CastingEnd, Choice, Ruling
+from bot.rules.facts.record import Capacity, CastingEnd, Choice, Ruling
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import get_interest_id, list_interests
 from bot.services.people.at_meeting import days_off
@@ -120,6 +120,26 @@ def has_new_interest(tx: Transaction, facts: DecisionFacts, person: str) -> bool
         interest.declared_by == person and interest.ruling is None and interest.id not in counted
         for interest in list_interests(tx, facts.decision.matter)
         if interest.declared_at >= facts.decision.opened_at
+    )
+
+
+def is_tie_in_doubt(tx: Transaction, facts: DecisionFacts) -> bool:
+    """Return whether the tie includes the vote of someone who has since been ruled out, or has declared an interest.
+
+    How they voted is not read, so the answer does not reveal it.
+    """
+    voters = {ballot.cast_by for ballot in facts.ballots}
+    for proxy in facts.proxies_in_force:
+        voters |= {proxy.lodged_by} if proxy.instruction else set()
+    voters |= {vote.cast_by for vote in facts.proxy_votes}
+    senders = {facts.holders.get(ballot.seat) for ballot in facts.ballots if ballot.capacity is Capacity.ALTERNATE}
+    counted = {get_interest_id(conflict) for conflict in facts.conflicts}
+    return any(
+        interest.declared_by in voters
+        or (interest.declared_by in senders and interest.ruling is not Ruling.SEND_ALTERNATE)
+        for interest in list_interests(tx, facts.decision.matter)
+        if interest.declared_by not in facts.ruled.people
+        if interest.recuses or (interest.ruling is None and interest.id not in counted)
     )
 
 

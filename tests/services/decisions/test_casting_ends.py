@@ -343,3 +343,36 @@ async def test_the_result_names_the_person_to_whom_the_casting_vote_has_passed(w
     brief = await world.brief(decision)
     assert refreshed == [decision]
     assert f"{brief.names[VICE]} has the casting vote" in result(brief, ENGLISH).text
+
+
+async def declare_after_tie(world, seat, ruling):
+    meeting = await planning_group(world)
+    decision = await tied(world, meeting)
+    world.now += timedelta(minutes=1)
+    item = (await matters(world, meeting))[0].id
+    declared = await world.do(declare_on_item, DeclareOnItem, PCPG[seat], item=item, kind="financial", nature="Mine")
+    if ruling:
+        await world.do(rule_on_item, RuleOnItem, CHAIR, conflict=declared.conflict, ruling=ruling)
+    return meeting, decision
+
+
+@pytest.mark.parametrize("ruling", [Ruling.WITHDRAW, None])
+async def test_a_casting_vote_does_not_carry_a_tie_made_by_someone_who_is_then_ruled_out(world, ruling):
+    _, decision = await declare_after_tie(world, "director-of-social-services", ruling)
+    refused(await gives(world, decision, CHAIR), "tie-in-doubt")
+    await assert_waiting(world, decision)
+    assert (await gives(world, decision, CHAIR, Choice.AGAINST)).result == "lost"
+
+
+async def test_the_motion_can_be_put_again_without_the_member_who_was_ruled_out(world):
+    meeting, _ = await declare_after_tie(world, "director-of-social-services", Ruling.WITHDRAW)
+    again = (await put(world, meeting, by=CHAIR)).decision
+    refused(await world.vote(again, PCPG["director-of-social-services"]), "recused")
+
+
+@pytest.mark.parametrize(
+    ("seat", "ruling"), [("director-of-social-services", Ruling.TAKE_PART), ("director-of-planning", Ruling.WITHDRAW)]
+)
+async def test_a_ruling_that_bars_no_counted_vote_leaves_the_casting_vote(world, seat, ruling):
+    _, decision = await declare_after_tie(world, seat, ruling)
+    assert (await gives(world, decision, CHAIR)).result == "carried"
