@@ -363,8 +363,8 @@ class Model:
         if decision.closed:
             return False
         rulings = self.get_rulings(decision.matter)
-        is_proposer_unruled = rulings.get(self.get_holder("lead"), MAY_VOTE) is None
-        if decision.channel == REMOTE and self.is_unopposed_plan(decision) and is_proposer_unruled:
+        needs_no_vote = decision.channel == REMOTE and self.is_unopposed_plan(decision)
+        if needs_no_vote and rulings.get(self.get_holder("lead"), MAY_VOTE) is None:
             decision.is_called = True  # An interest must be considered when the decision is made (cluster 3.2.7).
             return False
         unruled = [person for person, ruling in rulings.items() if ruling is None]
