@@ -73,7 +73,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     form = replace(
         command.form, act=command.act, body=decision.body, after=decision.again_of or "", matter=decision.matter
     )
-    found = ready_to_open(tx, form)
+    found = ready_to_open(tx, form, corrects=decision.id)
     if isinstance(found, Refusal | FieldErrors):
         return found
     wanted = seconders(tx.terms(found.body.terms), form.decision_class, form.channel)

@@ -22,6 +22,7 @@ from bot.services.decisions.funding import keep_funding
 from bot.services.decisions.linking import join_linked, link_form
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.money import carry_spending
+from bot.services.decisions.open_votes import check_no_open_vote
 from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
 from bot.services.decisions.proposals import take_up
 from bot.services.decisions.reopening import (
@@ -119,7 +120,7 @@ def open_decision(tx: Transaction, command: OpenDecision) -> Opened | ToBeSecond
     return waits or open_ready(tx, command, found)
 
 
-def ready_to_open(tx: Transaction, command: OpenDecision) -> Ready | Refusal | FieldErrors:
+def ready_to_open(tx: Transaction, command: OpenDecision, *, corrects: str = "") -> Ready | Refusal | FieldErrors:
     """A form that is in order, or all that stands in its way; nothing is opened yet."""
     body = tx.body(command.body)
     if body is None:
@@ -141,6 +142,7 @@ def ready_to_open(tx: Transaction, command: OpenDecision) -> Ready | Refusal | F
     barred = check_not_ruled_out(tx, body, own, command.act.person) or still_in_dispute(tx, command.after)
     if barred is None and links.questions is None and command.channel is not Channel.URGENT:
         barred = check_no_waiting_tie(tx, sorted(matters), draft.text, command.after)
+        barred = barred or check_no_open_vote(tx, sorted(matters), command.after, corrects=corrects)
     if barred is not None:
         return refuse_in(tx, "decision", barred, body=body.id)
     before = sorted((decision for matter in own for decision in tx.matter_decisions(matter)), key=get_start)

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 from bot.services.interests.suggestions import bearing
 from bot.services.people.on_decision import find_urgent_seat
 from bot.services.people.presiding import presiding_over
-from bot.services.record.outcomes import ended
+from bot.services.record.outcomes import outcome_now
+from bot.services.record.rules_input import load_facts
 from storage.facts import Conflict, DecisionState
 
 if TYPE_CHECKING:
@@ -43,9 +44,9 @@ def declare_registered_interests(tx: Transaction, decision: Decision, now: datet
 
 
 def told_before(tx: Transaction, before: tuple[Decision, ...]) -> dict[str, object]:
-    """What the members are reminded of: that they are voting on the same matter, or how they ended it."""
+    """Return the latest earlier decision on the matter with its current result, for the message to members."""
     newest = next((one for one in before if one.state is not DecisionState.WITHDRAWN), None)
     if newest is None:
         return {}
-    outcome = ended(tx, newest)
+    outcome = outcome_now(tx, load_facts(tx, newest))
     return {"before": newest.ref, "ended": outcome.result.value if outcome else "open"}

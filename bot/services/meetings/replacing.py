@@ -51,11 +51,20 @@ def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str)
 
 
 def find_repeated(tx: Transaction, item: AgendaItem, text: str) -> str:
-    """Return the ID of the latest closed motion under this item that has the same words, or "" if there is none."""
+    """Return the ID of the latest closed decision that has the same words, or "" if there is none.
+
+    It is a motion under this item, or a vote between meetings that was still undecided when the item was added.
+    """
     motions = {tabled.decision for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id}
     repeated = [
         decision.id
-        for decision in (tx.matter_decisions(item.matter) if motions else ())
-        if decision.id in motions and decision.state is DecisionState.CLOSED and bare(decision.text) == bare(text)
+        for decision in tx.matter_decisions(item.matter)
+        if decision.state is DecisionState.CLOSED
+        and (decision.id in motions or _closed_since_added(decision, item))
+        and bare(decision.text) == bare(text)
     ]
     return repeated[-1] if repeated else ""
+
+
+def _closed_since_added(vote: Decision, item: AgendaItem) -> bool:
+    return vote.channel is Channel.REMOTE and vote.closed_at is not None and vote.closed_at > item.proposed_at

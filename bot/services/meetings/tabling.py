@@ -24,6 +24,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.form import FIELD_OF, read_draft
 from bot.services.decisions.linking import join_linked
 from bot.services.decisions.matter_interests import apply_to_decision
+from bot.services.decisions.open_votes import check_no_open_vote
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.matters.interests import list_ruled_out
@@ -145,6 +146,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     after = choose_replaced(tx, item, draft.text, command.replaces)
     finding = _permitted(tx, house, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
+    finding = finding or check_no_open_vote(tx, [item.matter], after)
     finding = finding or inquorate(tx, house, item, draft.decision_class)
     if finding is not None:
         if finding.code in FIELD_OF:

@@ -30,7 +30,7 @@ from bot.views.papers.financial_log import financial_log as render_log
 from bot.views.papers.in_short import in_short
 from bot.views.votes import committed, statement_forms
 from tests.services.bodies.test_budgets import enters, left
-from tests.services.meeting_world import LEAD, attended, close, gathered, look, matters, put
+from tests.services.meeting_world import LEAD, add, attended, close, gathered, look, matters, put
 from tests.services.meetings.test_following import ratifies, signs
 from tests.services.votes.test_urgent import URGENT
 from tests.services.world import MEETING, PEOPLE, SEATS, SECRETARY, refused
@@ -420,3 +420,52 @@ async def test_a_report_shows_the_budget_as_it_stood_on_its_last_day(world):
     await carry(world, 6000, after=first)
     (budget,) = await ask_register(world, budgets_told, until=day)
     assert budget.decided == 4000_00
+
+
+async def add_open_vote_to_agenda(world):
+    """Start a vote on £6,000 that closes after the meeting, and return it with the meeting and the same motion."""
+    await enters(world)
+    world.now = MEETING - timedelta(days=2)
+    wording = {"title": "Foot clinic", "text": "That we fund a foot clinic."}
+    vote = await start(world, amount="6000", **wording)
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
+    item = await add(world, meeting, "lead", "Foot clinic", same_matter={vote: "same"}, can_ask=True)
+    return vote, meeting, {**wording, "item": item.item, "decision_class": "financial", "amount": "6000"}
+
+
+async def test_a_motion_waits_until_an_open_vote_on_its_matter_has_ended(world):
+    vote, meeting, motion = await add_open_vote_to_agenda(world)
+    await begin_meeting(world)
+    finding = refused(await put(world, meeting, consensus="agreed", **motion), "matter-being-voted-on")
+    assert "cluster-2026-1, is still open" in words().finding(finding, None)
+    await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=vote, reason="For the meeting")
+    assert (await put(world, meeting, consensus="agreed", **motion)).result == "carried"
+    assert await get_spent(world) == 6000
+
+
+async def test_a_motion_replaces_a_vote_in_its_words_that_closed_after_the_item_was_added(world):
+    await enters(world)
+    wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
+    vote = await start(world, **wording)
+    meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
+    item = await add(world, meeting, "lead", "Foot clinic", same_matter={vote: "same"}, can_ask=True)
+    await finish(world, vote)
+    await begin_meeting(world)
+    motion = await put(world, meeting, item=item.item, decision_class="financial", consensus="agreed", **wording)
+    assert motion.result == "carried"
+    assert await get_spent(world) == 6000
+    refused(await signs(world, vote), "overtaken")
+
+
+async def test_a_second_vote_cannot_start_while_one_on_the_same_matter_is_open(world):
+    vote = await start(world, amount="6000")
+    day = (world.now + timedelta(days=6)).date().isoformat()
+    second = await world.open(amount="6000", date=day, same_matter={vote: "same"}, can_ask=True)
+    refused(second, "matter-being-voted-on")
+
+
+async def test_chairs_action_reports_that_the_earlier_decision_was_not_ratified(world):
+    vote = await carry(world, 6000)
+    await refuse_ratification(world, vote)
+    await world.opened(**URGENT, amount="6000", same_matter={vote: "same"}, can_ask=True)
+    assert {message["data"]["ended"] for message in await world.parcels("urgent-decided")} == {"not-ratified"}
