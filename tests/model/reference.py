@@ -517,7 +517,8 @@ class Model:
         return True
 
     def record_committed(self, decision: Decision, amount: int) -> bool:
-        if decision.ratified is not False or not 0 <= amount <= self.get_cost(decision):
+        larger = self._find_larger_replaced(decision)
+        if (decision.ratified is not False and not larger) or not 0 <= amount <= self.get_cost(larger or decision):
             return False
         decision.already_committed = amount
         return True
@@ -528,17 +529,35 @@ class Model:
 
     def get_commitment(self, decision: Decision) -> int:
         """Return what a decision takes from the budget. A proposal and its replacements are counted once."""
+        cost = self.get_cost(decision)
         if decision.ratified is False:
-            return self.get_cost(decision) if decision.already_committed is None else decision.already_committed
-        return self.get_cost(decision) if self.was_carried(decision) and not self.is_replaced(decision) else 0
+            return cost if decision.already_committed is None else min(cost, decision.already_committed)
+        if self.was_carried(decision) and not self.is_replaced(decision):
+            return cost
+        return sum(
+            max(0, (cost if later.already_committed is None else later.already_committed) - self.get_cost(later))
+            for later in self.list_replacements(decision)
+            if self._find_larger_replaced(later) is decision
+        )
+
+    def _find_larger_replaced(self, decision: Decision) -> Decision | None:
+        """Find the signed, larger sum that a stopped decision replaced. Only what was not committed of it returns."""
+        if decision.ratified is not False and (decision.signed is not False or self.is_replaced(decision)):
+            return None
+        signed = []
+        for earlier in self.decisions[: decision.number]:
+            if decision in self.list_replacements(earlier) and (earlier.signed or earlier.ratified is False):
+                signed = [] if earlier.ratified is False else [*signed, earlier]
+        largest = max((decision, *signed), key=self.get_cost)
+        return None if largest is decision else largest
 
     def get_balance(self) -> int:
         return sum(amount for _, amount in self.budget) - sum(map(self.get_commitment, self.decisions))
 
     def list_financial_log(self) -> list[tuple[int, int | None, int]]:
-        """List each spending decision that is in force or was refused ratification: number, amount and balance."""
+        """List each spending decision that counts or was refused ratification: number, amount and balance."""
         logged = [decision for decision in self.decisions if self.get_cost(decision) and self.was_carried(decision)]
-        logged = [decision for decision in logged if decision.ratified is False or not self.is_replaced(decision)]
+        logged = [each for each in logged if each.ratified is False or self.get_commitment(each)]
         lines, committed = [], 0
         for decision in sorted(logged, key=lambda decision: decision.closed):
             committed += self.get_commitment(decision)

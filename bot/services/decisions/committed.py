@@ -1,4 +1,7 @@
-"""Ask how much was already committed when spending is refused ratification, and record the answer."""
+"""Ask how much was already committed when spending is stopped, and record the answer.
+
+Spending is stopped when its ratification is refused, or when the signatory declines a smaller sum that replaced it.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ from bot.services.decisions.funding import sum_written
 from bot.services.people.in_body import those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import roles_in
-from bot.services.record.spending import find_spending_status, is_committed_amount_due, with_cost
+from bot.services.record.spending import find_spending_status, is_committed_amount_due
 from storage.facts import Act
 from storage.queries.inbox import service_result
 
@@ -43,9 +46,11 @@ class CommittedRecorded:
 
 
 def ask_committed(tx: Transaction, decision: Decision) -> None:
-    """Ask the chair, or the secretary if there is none, how much was committed before ratification was refused."""
-    if is_committed_amount_due(tx, decision):
-        for person in _list_asked(tx, decision):
+    """Ask the chair, or the secretary if there is none, how much was committed, or update an earlier request."""
+    is_due = is_committed_amount_due(tx, decision)
+    for person in _list_asked(tx, decision) if is_due or decision.again_of else ():
+        tx.redraw(key=f"{REQUEST}:{decision.id}:{person}")
+        if is_due:
             notify(tx, REQUEST, decision, person, decision.id)
 
 
@@ -61,11 +66,11 @@ def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedReco
     terms = tx.terms(get_body(tx, decision).terms)
     finding = check_role("budget", roles_in(tx, decision.body, terms, command.act.person), terms)
     status = find_spending_status(tx, decision)
-    if finding is None and (status is None or not status.refused):
+    if finding is None and (status is None or not status.needs_amount):
         finding = not_met(terms, "spending-not-refused", "ratification")
     if finding is not None:
         return refuse(tx, "budget", finding, decision)
-    pence, cost = parse_amount(command.amount), with_cost(tx, decision).amount_pence
+    pence, cost = parse_amount(command.amount), status.most if status else 0
     if isinstance(pence, Finding):
         return FieldErrors(errors={"amount": pence})
     if cost and pence > cost:

@@ -13,6 +13,7 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.messages import announce, get_body, notify, refresh_card, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.decisions.committed import ask_committed
 from bot.services.people.on_decision import ROLE_SIGNATORY, offices
 from bot.services.people.presiding import presider
 from bot.services.people.seats import seated_under, signing_under
@@ -90,6 +91,7 @@ def sign(tx: Transaction, command: Sign) -> Signed | Refusal | FieldErrors:
     tx.log(decision.body, f"slack:signature:{action}", {**data, "reason": said}, decision=decision.id)
 
     _tell(tx, facts, {**data, "reason": reason}, now)
+    ask_committed(tx, decision)
     return Signed(decision=decision.id, ref=decision.ref, title=decision.title, signed=command.signed)
 
 

@@ -98,9 +98,10 @@ def _of_decision(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Itera
         clause = "" if terms.confirmation is None else terms.confirmation.clause
         presiding = presider(here.tx, decision, terms)
         yield _since(here, decision, "confirm", () if presiding is None else (presiding.person,), clause)
-    if facts.ratification is not None and is_committed_amount_due(here.tx, decision):
+    stopped = facts.ratification or (facts.signature if facts.signature and not facts.signature.signed else None)
+    if stopped is not None and is_committed_amount_due(here.tx, decision):
         clause = "" if terms.ratification is None else terms.ratification.clause
-        yield _since(here, decision, "record-committed", here.presiding, clause, asked=facts.ratification.at)
+        yield _since(here, decision, "record-committed", here.presiding, clause, asked=stopped.at)
     made = _ratification(here, terms, facts) or _no_meeting(here, terms, decision)
     if Waiting.RATIFICATION in waiting and made is not None:
         yield made

@@ -27,7 +27,9 @@ class BudgetBrief:
     used: tuple[Decision, ...]
     """Oldest first, each with the amount that counts against the budget."""
     refused: frozenset[str] = frozenset()
-    """The IDs of those among them whose ratification was refused."""
+    """The IDs of those among them whose ratification was refused, or whose replacement's was."""
+    replaced: frozenset[str] = frozenset()
+    """The IDs of those among them that were replaced, and still count in part."""
 
     @property
     def amount(self) -> int:
@@ -131,6 +133,7 @@ def build_budget_brief(budget: Budget, entries: Iterable[Budget], commitments: I
         changes=tuple(entry for entry in entries if entry.adds_to == budget.id),
         used=tuple(commitment.counted for commitment in own),
         refused=frozenset(commitment.decision.id for commitment in own if commitment.refused),
+        replaced=frozenset(commitment.decision.id for commitment in own if commitment.replaced),
     )
 
 

@@ -9,11 +9,11 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Result, Waiting
 from bot.services.common.batch_reads import read_decisions
 from bot.services.record.disputes import list_successors
 from bot.services.record.lost_before import bare
-from bot.services.record.outcomes import get_closing_order, list_versions, outcome_now
+from bot.services.record.outcomes import get_closing_order, list_replacements, list_versions, outcome_now
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
@@ -31,7 +31,7 @@ NO_BUDGET = "-"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Commitment:
-    """An entry in the financial log: spending that is in force, or was until its ratification was refused."""
+    """An entry in the financial log: spending that is in force, or that may have been committed while it was."""
 
     decision: Decision
     """The decision, with its full cost as its amount."""
@@ -39,6 +39,9 @@ class Commitment:
     pence: int
     """How much counts against the budget."""
     refused: bool
+    """Ratification was refused, of this decision or of its replacement. Any new spending counts in addition."""
+    replaced: bool = False
+    """It was replaced by a smaller sum that was then not ratified or not signed, so the difference still counts."""
 
     @property
     def counted(self) -> Decision:
@@ -54,7 +57,16 @@ class SpendingStatus:
     """The signatory has declined to sign."""
     refused: bool = False
     committed: int | None = None
-    """How much was committed before ratification was refused, or None if no one has recorded that."""
+    """How much was already committed, or None if no one has recorded that."""
+    replaced_ref: str = ""
+    """The larger decision that this one replaced, if money committed under it has to be accounted for."""
+    most: int = 0
+    """The most that can have been committed, in pence, or 0 if no amount was named."""
+
+    @property
+    def needs_amount(self) -> bool:
+        """Whether the financial log needs the amount that was already committed."""
+        return self.refused or bool(self.replaced_ref)
 
 
 def find_spending_word(tx: Transaction, decision: Decision) -> MoneyWord | None:
@@ -116,28 +128,83 @@ def list_commitments(
     decisions = tuple(decisions)
     read_decisions(tx, decisions)
     proposals = {versions[0].id: versions for versions in (list_versions(tx, decision) for decision in decisions)}
-    claims = (_find_claim(tx, version, until) for versions in proposals.values() for version in versions)
-    commitments = [claim for claim in claims if claim is not None]
+    commitments = [
+        claim for versions in proposals.values() for version in versions for claim in _list_claims(tx, version, until)
+    ]
     return tuple(sorted(commitments, key=lambda commitment: get_closing_order(commitment.decision)))
 
 
-def _find_claim(tx: Transaction, decision: Decision, until: datetime | None) -> Commitment | None:
-    """Return what a decision commits: its cost while it is in force, or what was committed before it was refused."""
+def _list_claims(tx: Transaction, decision: Decision, until: datetime | None) -> tuple[Commitment, ...]:
+    """Return what a decision commits: its cost while it is in force, or what was committed before it was refused.
+
+    Whatever was committed above its own cost is entered under the larger decision that it replaced.
+    """
     if not _is_by(decision.closed_at, until) or not is_spending(tx, decision):
-        return None
+        return ()
     outcome = outcome_now(tx, load_facts(tx, decision))
     if outcome is None or outcome.result not in (Result.CARRIED, Result.NOT_RATIFIED):
-        return None
+        return ()
     answer = ratified_since(tx, decision) if outcome.result is Result.NOT_RATIFIED else None
     refused = answer is not None and _is_by(answer.at, until)
-    if not refused and any(_is_by(successor.closed_at, until) for successor in list_successors(tx, decision)):
-        return None
+    if not refused and _is_replaced(tx, decision, until):
+        return ()
     costed = with_cost(tx, decision)
-    pence = costed.amount_pence or 0
-    is_known = decision.committed_at is None or _is_by(decision.committed_at, until)
-    if refused and is_known and decision.committed_pence is not None:
-        pence = decision.committed_pence
-    return Commitment(decision=costed, budget=find_budget(tx, decision), pence=pence, refused=refused)
+    cost, committed = costed.amount_pence or 0, _find_committed(tx, decision, until, refused=refused)
+    pence = committed if refused and committed is not None else cost
+    own = Commitment(decision=costed, budget=find_budget(tx, decision), pence=pence, refused=refused)
+    larger = _find_held(tx, decision, until, refused=refused)
+    excess = 0 if larger is None else ((larger.amount_pence or 0) if committed is None else committed) - cost
+    if larger is None or excess <= 0:
+        return (own,)
+    budget = find_budget(tx, tx.decision(larger.id) or larger)
+    held = Commitment(decision=larger, budget=budget, pence=excess, refused=refused, replaced=True)
+    return held, replace(own, pence=cost)
+
+
+def _is_replaced(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
+    return any(_is_by(successor.closed_at, until) for successor in list_successors(tx, decision))
+
+
+def _is_declined(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
+    signature = tx.signature(decision.id)
+    return signature is not None and not signature.signed and _is_by(signature.at, until)
+
+
+def _find_committed(tx: Transaction, decision: Decision, until: datetime | None, *, refused: bool) -> int | None:
+    """Return the amount recorded as committed. A refusal needs a new answer if the decision was signed since."""
+    if decision.committed_at is None:
+        return decision.committed_pence if refused else None  # Refusals from before the question was asked hold 0.
+    signature = tx.signature(decision.id)
+    is_stale = refused and signature is not None and signature.signed and signature.at > decision.committed_at
+    return decision.committed_pence if _is_by(decision.committed_at, until) and not is_stale else None
+
+
+def _find_held(tx: Transaction, decision: Decision, until: datetime | None, *, refused: bool) -> Decision | None:
+    """Return the largest authorised version, with its cost, that a smaller one replaced before it was stopped.
+
+    The replaced decision does not come back into force, but money may have been committed under it.
+    """
+    if decision.again_of is None:
+        return None
+    is_stopped = _is_declined(tx, decision, until) or _is_by(decision.committed_at, until)
+    if not refused and (not is_stopped or _is_replaced(tx, decision, until)):
+        return None
+    versions = [with_cost(tx, each) for each in list_versions(tx, decision) if _is_accounted_for(tx, each, decision)]
+    largest = max((with_cost(tx, decision), *versions), key=lambda version: version.amount_pence or 0)
+    return None if largest.id == decision.id else largest
+
+
+def _is_accounted_for(tx: Transaction, earlier: Decision, decision: Decision) -> bool:
+    """Return whether `earlier` could be spent until `decision` replaced it, and no refusal in between covers it."""
+    outcome = outcome_now(tx, load_facts(tx, earlier))
+    if outcome is None or outcome.result is not Result.CARRIED or Waiting.SIGNATURE in outcome.waiting_for:
+        return False
+    for replacement in list_replacements(tx, earlier):
+        if replacement.id == decision.id:
+            return True
+        if (answer := ratified_since(tx, replacement)) is not None and not answer.ratified:
+            break
+    return False
 
 
 def _is_by(moment: datetime | None, until: datetime | None) -> bool:
@@ -148,15 +215,19 @@ def find_spending_status(tx: Transaction, decision: Decision, until: datetime | 
     """Return what has followed a closed spending decision, now or by `until`. Return None for any other decision."""
     if decision.state is not DecisionState.CLOSED or not is_spending(tx, decision):
         return None
-    signature, answer = tx.signature(decision.id), ratified_since(tx, decision)
+    answer = ratified_since(tx, decision)
+    refused = answer is not None and not answer.ratified and _is_by(answer.at, until)
+    larger = _find_held(tx, decision, until, refused=refused)
     return SpendingStatus(
-        declined=signature is not None and not signature.signed and _is_by(signature.at, until),
-        refused=answer is not None and not answer.ratified and _is_by(answer.at, until),
-        committed=decision.committed_pence if _is_by(decision.committed_at, until) else None,
+        declined=_is_declined(tx, decision, until),
+        refused=refused,
+        committed=_find_committed(tx, decision, until, refused=refused) if decision.committed_at else None,
+        replaced_ref=larger.ref if larger else "",
+        most=(larger or with_cost(tx, decision)).amount_pence or 0,
     )
 
 
 def is_committed_amount_due(tx: Transaction, decision: Decision) -> bool:
-    """Return whether spending was refused ratification, and no one has recorded how much was already committed."""
+    """Return whether spending was stopped, and no one has recorded how much was already committed."""
     status = find_spending_status(tx, decision)
-    return status is not None and status.refused and status.committed is None
+    return status is not None and status.needs_amount and status.committed is None

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.record.budgets import BudgetBrief, build_budget_brief, load_commitments
-from bot.services.record.spending import is_spending, list_commitments
+from bot.services.record.spending import find_spending_status, is_spending, list_commitments
 from bot.services.registers.decisions import decision_lines
 from bot.services.registers.people import names_told
 from storage.facts import ItemKind, ItemState, SittingState
@@ -18,6 +18,7 @@ from storage.facts import ItemKind, ItemState, SittingState
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
+    from bot.services.record.spending import SpendingStatus
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
     from storage.facts import Sitting
@@ -36,6 +37,9 @@ class LogLine:
     pence: int = 0
     """How much of its cost counts as committed."""
     refused: bool = False
+    replaced: bool = False
+    """This is the part of a replaced decision that still counts."""
+    spending: SpendingStatus | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,7 +119,15 @@ def _list_lines(tx: Transaction, asked: Asked, budgets: tuple[BudgetBrief, ...])
         line, brief = lines.get(commitment.decision.id), by_id.get(commitment.budget)
         if line is None:
             continue
-        entry = LogLine(line=line, pence=0 if line.withheld else commitment.pence, refused=commitment.refused)
+        entry = LogLine(
+            line=line,
+            pence=0 if line.withheld else commitment.pence,
+            refused=commitment.refused and not commitment.replaced,
+            replaced=commitment.replaced,
+            spending=None
+            if line.withheld
+            else find_spending_status(tx, tx.decision(line.decision.id) or line.decision),
+        )
         if brief is not None and not line.withheld:
             entry = replace(entry, budget=brief.budget.name, left=brief.find_left_after(commitment.decision))
         entries.append(entry)

@@ -127,6 +127,7 @@ card-budget-over = Cyllideb: { $budget }. Ar ôl cyn hyn: { $left }. Mae hyn { $
 card-project = Gwerthuso a rheoli’r prosiect: { $project }
 result-budget = { $budget }: { $left } ar ôl wedi hyn.
 money-declined = Mae’r llofnodwr wedi gwrthod llofnodi.
+committed-replaced = Disodlodd hwn { $ref }, a oedd yn awdurdodi mwy.
 committed-known = Wedi’i ymrwymo eisoes: { $amount }.
 committed-unknown = Nid yw’r swm a ymrwymwyd eisoes wedi’i gofnodi.
 

@@ -125,6 +125,7 @@ budget-less = Reduced by { $amount } ({ $source }): { $name }. Added by { $who }
 budget-before = Decided before Quorate: { $amount }
 budget-used = { $title }: { $amount } ({ $ref })
 budget-used-refused = { $title }: { $amount }, not ratified but counted as committed ({ $ref })
+budget-used-replaced = { $title }: { $amount }, replaced but counted as committed ({ $ref })
 budget-used-withheld = Confidential decision, not included in these figures ({ $ref })
 budget-used-more = { $count ->
     [one] 1 earlier decision

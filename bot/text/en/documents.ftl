@@ -341,7 +341,7 @@ log-withheld = { $count ->
 }
 log-unnamed = { $status }. No amount was stated
 log-refused-cost = { $status }. The decision was for { $amount }
-log-counted-once = { $status }. The rest of its { $amount } is counted under a later decision
+log-replaced-cost = { $status }. The decision was for { $amount }. This part counts as committed, on top of its replacement
 log-votes = { $how }: { $votes } for, { $needed } needed
 log-signatory = An authorised signatory
 log-secretariat = The secretary

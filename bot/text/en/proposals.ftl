@@ -128,6 +128,7 @@ card-budget-over = Budget: { $budget }, which had { $left } left. This is { $ove
 card-project = Project evaluation and management: { $project }
 result-budget = { $budget }: { $left } left after this.
 money-declined = The signatory declined to sign.
+committed-replaced = This replaced { $ref }, which authorised more.
 committed-known = Already committed: { $amount }.
 committed-unknown = The amount already committed has not been recorded.
 

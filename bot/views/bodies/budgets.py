@@ -91,11 +91,12 @@ def _changes(one: BudgetBrief, words: Words) -> list[str]:
 def _used(one: BudgetBrief, words: Words) -> list[str]:
     """The newest decisions first; that there are more is said."""
     newest = one.used[::-1][:MAX_USED]
+    keys = dict.fromkeys(one.refused, "budget-used-refused") | dict.fromkeys(one.replaced, "budget-used-replaced")
     said = [
         words.say("budget-used-withheld", ref=used.ref)
         if used.amount_pence is None
         else words.say(
-            "budget-used-refused" if used.id in one.refused else "budget-used",
+            keys.get(used.id, "budget-used"),
             ref=used.ref,
             title=own(used.title, NAME),
             amount=words.money(used.amount_pence),

@@ -85,12 +85,17 @@ def ask_budget(budgets: Sequence[Budget], words: Words) -> list[Block]:
 
 
 def describe_status(status: SpendingStatus | None, words: Words) -> str:
-    """Say how much was committed before a refusal, or that the signatory declined. Return "" if neither applies."""
-    if status is not None and status.refused:
-        if status.committed is None:
-            return words.say("committed-unknown")
-        return words.say("committed-known", amount=words.money(status.committed))
-    return words.say("money-declined") if status is not None and status.declined else ""
+    """Say that the signatory declined, and how much was already committed. Return "" if neither applies."""
+    if status is None:
+        return ""
+    sentences = [words.say("money-declined")] if status.declined and not status.refused else []
+    if status.replaced_ref:
+        sentences.append(words.say("committed-replaced", ref=status.replaced_ref))
+    if status.needs_amount and status.committed is None:
+        sentences.append(words.say("committed-unknown"))
+    elif status.needs_amount:
+        sentences.append(words.say("committed-known", amount=words.money(status.committed or 0)))
+    return " ".join(sentences)
 
 
 def add_status(text: str, status: SpendingStatus | None, words: Words) -> str:

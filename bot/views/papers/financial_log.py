@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from itertools import accumulate
 from typing import TYPE_CHECKING
 
 from bot.papers import Chart
-from bot.services.record.spending import SpendingStatus
 from bot.text import own, own_lines
 from bot.views.components.earlier import marked
 from bot.views.decisions.funding import add_status, facts_of
@@ -74,15 +74,14 @@ def _row(one: LogLine, total: int, log: FinancialLog, words: Words) -> tuple[Val
 
 def _describe_status(entry: LogLine, words: Words) -> str:
     """Give a decision's status, and explain why its amount is not its full cost where that is so."""
-    line, decision = entry.line, entry.line.decision
+    line, decision, spending = entry.line, entry.line.decision, entry.spending
     text = words.say("ended-not-ratified") if entry.refused else status(line, words)
     if line.withheld:
         return text
     if decision.amount_pence and entry.pence != decision.amount_pence:
-        key = "log-refused-cost" if entry.refused else "log-counted-once"
+        key = "log-replaced-cost" if entry.replaced else "log-refused-cost"
         text = words.say(key, status=text, amount=words.money(decision.amount_pence))
-    committed = decision.committed_pence if decision.committed_at else None
-    return add_status(text, SpendingStatus(refused=True, committed=committed), words) if entry.refused else text
+    return add_status(text, replace(spending, declined=False), words) if spending and spending.needs_amount else text
 
 
 def _carried_by(one: LogLine, words: Words) -> str:

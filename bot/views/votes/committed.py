@@ -1,4 +1,4 @@
-"""The message and form that ask how much was already committed when spending is refused ratification."""
+"""The message and form that ask how much was already committed when spending is stopped."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ MAX_AMOUNT_LENGTH = 40
 def render_request(brief: DecisionBrief, _data: Mapping[str, object], words: Words) -> Message:
     """Ask for the amount, or show the answer with a way to correct it."""
     status = brief.spending
-    if not brief.withheld and (status is None or not status.refused):
+    if not brief.withheld and (status is None or not status.needs_amount):
         return compose_about(brief, words, words.say("committed-not-needed"))
     is_known = status is not None and status.committed is not None
     label = words.say("button-change-committed" if is_known else "submit-committed")
@@ -43,6 +43,10 @@ def render_form(brief: DecisionBrief, words: Words) -> Block:
 
 
 def _explain(brief: DecisionBrief, words: Words) -> str:
+    status = brief.spending
+    if status is not None and status.replaced_ref and not brief.withheld:
+        key = "committed-why-replaced" if status.refused else "committed-why-declined"
+        return words.say(key, ref=status.replaced_ref, amount=words.money(status.most))
     if not brief.amount_pence:
         return words.say("committed-why")
     return words.say("committed-why-amount", amount=words.money(brief.amount_pence))

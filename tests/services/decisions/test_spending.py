@@ -469,3 +469,52 @@ async def test_chairs_action_reports_that_the_earlier_decision_was_not_ratified(
     await refuse_ratification(world, vote)
     await world.opened(**URGENT, amount="6000", same_matter={vote: "same"}, can_ask=True)
     assert {message["data"]["ended"] for message in await world.parcels("urgent-decided")} == {"not-ratified"}
+
+
+async def replace_signed_spending(world):
+    await enters(world)
+    first = await carry(world, 6000)
+    await signs(world, first)
+    return first, await carry(world, 1000, after=first)
+
+
+async def test_signed_money_is_held_when_a_smaller_replacement_is_not_ratified(world):
+    _, second = await replace_signed_spending(world)
+    await refuse_ratification(world, second)
+    assert await get_spent(world) == 6000
+    request = committed.render_request(await world.brief(second, LEAD), {}, words()).text
+    assert "It replaced cluster-2026-1, whose £6,000 counts as spent" in request
+    assert (await answer(world, second, "6000.01")).errors["amount"].code == "committed-above-cost"
+    await answer(world, second, "5000")
+    assert await list_log(world) == [(4000, 16_000), (1000, 15_000)]
+    log = str(render_log(await ask_register(world, financial_log), words()))
+    assert "The decision was for £6,000. This part counts as committed" in log
+    assert "Not ratified. This replaced cluster-2026-1, which authorised more. Already committed: £5,000." in log
+    third = await carry(world, 2000, after=second)
+    assert (await world.brief(third)).funding.left == 15_000_00
+    await answer(world, second, "300")
+    assert await list_log(world) == [(300, 19_700), (2000, 17_700)]
+
+
+async def test_signed_money_is_held_when_the_signatory_declines_a_smaller_replacement(world):
+    _, second = await replace_signed_spending(world)
+    await signs(world, second, signed=False, reason="No cost code")
+    assert await get_spent(world) == 6000
+    assert [message["to"] for message in await world.parcels("committed-request")] == [LEAD]
+    assert ("committed", second, (LEAD,)) in await list_tasks(world)
+    assert "declined to sign this" in committed.render_request(await world.brief(second, LEAD), {}, words()).text
+    await answer(world, second, "0")
+    assert await get_spent(world) == 1000
+    await answer(world, second, "2500")
+    world.now += timedelta(hours=1)
+    await signs(world, second)
+    assert await get_spent(world) == 2500
+    await refuse_ratification(world, second)
+    assert await get_spent(world) == 6000
+
+
+async def test_a_replaced_decision_that_was_never_signed_holds_nothing(world):
+    await enters(world)
+    second = await carry(world, 1000, after=await carry(world, 6000))
+    await refuse_ratification(world, second)
+    assert await get_spent(world) == 1000

@@ -88,6 +88,7 @@ async def test_a_withdrawal_is_told_to_everybody_who_has_voted_or_said_something
 async def test_an_ended_matter_is_opened_again_as_a_new_decision_and_the_log_says_after_which(world):
     decision = await world.opened()
     running = await world.opened(after=decision)
+    await withdraws(world, running)
     await withdraws(world, decision)
     again = await world.opened(after=decision)
     log = await world.look(lambda tx: tuple(tx.audit(world.body)))
