@@ -146,8 +146,8 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     after = choose_replaced(tx, item, draft.text, command.replaces)
     finding = _permitted(tx, house, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
-    finding = finding or check_no_open_vote(tx, [item.matter], after)
     finding = finding or inquorate(tx, house, item, draft.decision_class)
+    finding = finding or check_no_open_vote(tx, [item.matter], after)
     if finding is not None:
         if finding.code in FIELD_OF:
             return FieldErrors(errors={FIELD_OF[finding.code]: finding})

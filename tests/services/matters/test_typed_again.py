@@ -202,6 +202,7 @@ async def test_without_a_form_identical_words_with_a_ruling_are_linked_and_other
     world, changes, linked
 ):
     first = await open_with_ruling(world)
+    await withdraws(world, first)
     second = await world.opened(**REVISED | changes)
     assert (await load(world, second)).matter == (first if linked else second)
     assert await list_asked(world) == ([] if linked else [LEAD])
