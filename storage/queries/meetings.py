@@ -117,6 +117,9 @@ class MeetingQueries(OutcomeQueries):
 
     def sitting_now(self, body: str) -> str | None:
         """The meeting of a body that is being held."""
+        if (_RECENT, body) in self._listed:  # Its minutes cannot be approved yet, so it has been read already.
+            sittings = self.sittings_at_hand(body)
+            return next((sitting.meeting for sitting in sittings if sitting.state is SittingState.SITTING), None)
         rows = self._link.rows(_IN_STATE, team=self.team, body=body, state="sitting")
         return str(rows[0][0]) if rows else None
 

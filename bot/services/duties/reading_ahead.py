@@ -97,7 +97,7 @@ def _of_bodies(tx: Transaction, bodies: Collection[str]) -> None:
         bodies,
         *(tx.unsettled, tx.holders, tx.attendees, tx.mandates, tx.parent_named),
         lambda body: tx.officers(body, SECRETARIAT),
-        *(tx.versions, tx.meetings_at_hand, tx.sitting_now, tx.duties_said),
+        *(tx.versions, tx.meetings_at_hand, tx.duties_said),
         *(tx.proposals_open, tx.handovers, tx.actions_open, tx.sub_groups, tx.earlier_meetings),
         *(tx.interests, tx.confirmations, tx.appointments, tx.open_matter_questions),
         lambda body: tx.latest_round(body, Confirms.DECLARATIONS),
