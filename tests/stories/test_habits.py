@@ -7,6 +7,7 @@ import re
 import pytest
 from playwright.async_api import expect
 
+from tests.stories.acts import MESSAGES
 from tests.stories.workspace import CHANNEL
 from tests.stories.years import YEAR
 
@@ -71,7 +72,9 @@ async def test_two_windows_of_one_person_say_the_same(demo, visit):
     await one.tap(one.card(REF), "vote.for")
     for window in (one, other):
         await expect(window.card(REF)).to_contain_text("6 of 12")
-        await expect(window.page.locator("#apps")).to_contain_text("1 unread")  # The receipt replaces the request.
+    await demo.told("U0DENTAL", "Vote recorded")
+    await one.go(MESSAGES)
+    await expect(other.page.locator("#apps")).not_to_contain_text("unread")
     await other.tap(other.card(REF), "vote.against")
     await demo.told("U0DENTAL", "You have since changed this vote")
 
