@@ -118,7 +118,6 @@ def reader(seat="dental", **changes) -> ReaderBrief:
         seats=(seat,) if seat in terms().seat_by_id else (),
         acting_for=(),
         is_chair=seat == "lead",
-        withdraws=seat == "lead",
         is_signatory=False,
         is_secretariat=False,
         my_ballot=None,

@@ -63,8 +63,8 @@ class ReaderBrief:
     """The seat in which the reader cast `my_ballot` as an alternate, if they did."""
     not_yet: Finding | None = None
     """When the reader starts deputising, if they have no part in the decision until then."""
-    withdraws: bool = False
-    """The reader may withdraw it now."""
+    withdraws: bool | None = None
+    """Whether the reader may withdraw it now. If None, the Chair and the proposer are taken to."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -36,7 +36,7 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     main = [_about(brief, "vote.remind", "button-remind-now", words)] if reader.reminds else []
     if has_begun and brief.consenting and presides:
         main.append(move_on(brief, words))  # It stays a button, because a menu option cannot ask for confirmation.
-    if reader.withdraws:
+    if reader.withdraws or (reader.withdraws is None and (reader.is_chair or reader.person.id == brief.opened_by)):
         main.append(_about(brief, "decision.withdraw", "title-withdraw", words))
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:
