@@ -63,6 +63,7 @@ finding-not-your-seat = Nid ydych yn dirprwyo ar ran { $seat }
 finding-seat-left = Nid yw’r rôl hon gennych bellach: { $seat }
     .next = Os gwnaethoch bleidleisio cyn gadael y rôl, mae’r bleidlais honno’n dal i gyfrif.
 finding-cover-not-started = Ni fyddwch yn dechrau dirprwyo ar ran { $seat } tan { $day }
+    .next = Tan hynny, yr aelod sy’n pleidleisio.
 finding-cover-period-over = Daeth eich cyfnod o weithredu ar ran { $seat } i ben ar { $day }
     .next = Mae unrhyw bleidlais gennych cyn hynny yn dal i gyfrif. Fel arall, gall yr aelod bleidleisio.
 finding-predecessor-has-voted = Mae eich rhagflaenydd ({ $seat }) eisoes wedi pleidleisio, ac mae’r bleidlais honno’n cyfrif

@@ -63,6 +63,7 @@ finding-not-your-seat = You’re not deputising for { $seat }
 finding-seat-left = You’re no longer { $seat }
     .next = If you voted before you left the role, that vote still counts.
 finding-cover-not-started = You don’t start deputising for { $seat } until { $day }
+    .next = Until then, the member votes.
 finding-cover-period-over = Your cover for { $seat } ended on { $day }
     .next = Any vote you cast by then still counts. Otherwise the member can vote.
 finding-predecessor-has-voted = The previous { $seat } has already voted, and that vote counts
