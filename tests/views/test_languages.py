@@ -23,6 +23,7 @@ from tests.views import (
     decision_briefs,
     duty_briefs,
     every,
+    form_briefs,
     interest_briefs,
     result_briefs,
     test_calendars,
@@ -34,7 +35,7 @@ from tests.views.reading import buttons, read
 
 SPEAKING = (
     *(every, test_bodies, test_meetings, acting_briefs, away_briefs, body_briefs),
-    *(decision_briefs, duty_briefs, interest_briefs, result_briefs),
+    *(decision_briefs, duty_briefs, form_briefs, interest_briefs, result_briefs),
 )
 DRAWING = (every, test_bodies, test_meetings)
 WELSH, ENGLISH = words("cy"), words()

@@ -62,7 +62,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import datetime
 
-    from storage.facts import AgendaItem
+    from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 AGREED, VOTE = "agreed", "vote"
@@ -149,16 +149,26 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     finding = finding or inquorate(tx, house, item, draft.decision_class)
     finding = finding or check_no_open_vote(tx, [item.matter], after)
     if finding is not None:
-        if finding.code in FIELD_OF:
-            return FieldErrors(errors={FIELD_OF[finding.code]: finding})
-        return refuse_at(tx, "decision", finding, house)
+        return _refuse_motion(tx, house, finding)
     note_asked(tx, house, command.declared)
     motion = _put(tx, house.at_item(item.id), item, draft, agreed=agreed, form=command)
-    decision = tx.decision(motion.decision)
-    record_links(tx, house.body, replace(links, same=()), decision or item, command.act.person)
-    if links.doubts and decision is not None and decision.closed_at is None:
-        start_as_vote_if_contested(tx, decision)
+    _record_doubts(tx, house, item, links, tx.decision(motion.decision))
     return motion
+
+
+def _refuse_motion(tx: Transaction, house: MeetingFacts, finding: Finding) -> Refusal | FieldErrors:
+    if finding.code in FIELD_OF:
+        return FieldErrors(errors={FIELD_OF[finding.code]: finding})
+    return refuse_at(tx, "decision", finding, house)
+
+
+def _record_doubts(
+    tx: Transaction, house: MeetingFacts, item: AgendaItem, links: Links, motion: Decision | None
+) -> None:
+    """Ask for a review of the matters that a new motion resembles. Until then, a planned motion needs a vote."""
+    record_links(tx, house.body, replace(links, same=()), motion or item, tx.act.person)
+    if links.doubts and motion is not None and motion.closed_at is None:
+        start_as_vote_if_contested(tx, motion)
 
 
 def _find_links(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> Links:

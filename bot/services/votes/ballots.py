@@ -108,14 +108,20 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
             reason=reason,
         )
     )
-
     receipt = f"receipt:{decision.id}:{ballot.id}:{person}"
     tx.answer_in_place(receipt, decision.id, command.asked_at)
-    if previous is None and len(terms.voters) <= MAX_REPLACING_VOTERS:
-        tx.replace_first_of(receipt, _list_requests(tx, ballot))
-    if previous is None and not is_crowd(terms.voters):
-        refresh_cover_messages(tx, decision, right.seat)
+    if previous is None:
+        _settle_requests(tx, decision, ballot, receipt)
     return _log_and_notify(tx, decision, ballot, previous)
+
+
+def _settle_requests(tx: Transaction, decision: Decision, ballot: CastBallotFact, receipt: str) -> None:
+    """After a seat's first vote, put the receipt in place of its request and update its messages about cover."""
+    voters = tx.terms_on(decision).voters
+    if len(voters) <= MAX_REPLACING_VOTERS:
+        tx.replace_first_of(receipt, _list_requests(tx, ballot))
+    if not is_crowd(voters):
+        refresh_cover_messages(tx, decision, ballot.seat)
 
 
 def _list_requests(tx: Transaction, ballot: CastBallotFact) -> list[str]:

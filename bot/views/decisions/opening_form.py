@@ -70,16 +70,7 @@ def opening(
         blocks.append(section(words.say("amend-intro")))
     blocks += _render_main_fields(brief, channel, values, errors, words)
     room = MAX_FIELDS - sum(block["type"] == "input" for block in blocks)
-    extras = _render_extra_fields(brief, channel, values, words)
-    if not rule.alone:
-        room, extras = room - 1, [_render_time(brief, values, words), *extras]
-    shown = [block for block in extras if block["block_id"] in {"time", "papers"}][: max(room, 0)]
-    hidden = extras[len(shown) :]
-    is_open = bool(values.get(MORE)) or any(_needs_showing(each["block_id"], brief, values, errors) for each in hidden)
-    if not rule.alone:
-        blocks += _render_date(brief, values, words, with_time=not (shown or is_open))
-    reveal = button("open.more", words.say("open-more"), MORE, words.say("open-more.accessible"))
-    blocks += [*shown, *form.more_options(reveal, hidden, is_open=is_open)]
+    blocks += _render_further_fields(brief, channel, values, errors, words, room=room)
     return form.modal(
         callback,
         words.say(f"title-{form_of}"),
@@ -88,6 +79,28 @@ def opening(
         close=words.say("close-form"),
         about=f"{brief.body.id} {after} {proposal}".strip(),
     )
+
+
+def _render_further_fields(
+    brief: OpeningBrief,
+    channel: Channel,
+    values: Mapping[str, str],
+    errors: Mapping[str, Finding],
+    words: Words,
+    *,
+    room: int,
+) -> list[Block]:
+    """Render the deadline and the optional fields. Those beyond `room` fields wait behind More options."""
+    is_alone = brief.terms.channels[channel].alone
+    extras = _render_extra_fields(brief, channel, values, words)
+    if not is_alone:
+        room, extras = room - 1, [_render_time(brief, values, words), *extras]
+    shown = [block for block in extras if block["block_id"] in {"time", "papers"}][: max(room, 0)]
+    hidden = extras[len(shown) :]
+    is_open = bool(values.get(MORE)) or any(_needs_showing(each["block_id"], brief, values, errors) for each in hidden)
+    date = [] if is_alone else _render_date(brief, values, words, with_time=not (shown or is_open))
+    reveal = button("open.more", words.say("open-more"), MORE, words.say("open-more.accessible"))
+    return [*date, *shown, *form.more_options(reveal, hidden, is_open=is_open)]
 
 
 def preset_earliest_close(brief: OpeningBrief) -> dict[str, str]:

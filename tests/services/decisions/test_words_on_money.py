@@ -202,7 +202,8 @@ async def test_the_member_says_how_much_at_the_most(world):
 
 async def test_what_is_not_in_the_plan_needs_what_money_needs_once_a_member_says_so(world):
     facts = {"decision_class": "planned", "plan_line": "IMTP 99"}
-    said, unsaid = await world.opened(**facts), await world.opened(**facts)
+    said = await world.opened(**facts)
+    unsaid = await world.opened(**facts, title="Flu posters", text="Print posters for the flu clinics.")
     await says(world, said, reason="There is no line 99.")
     for decision in (said, unsaid):
         await world.votes(decision, SEATS[:7])
