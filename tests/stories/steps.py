@@ -115,7 +115,7 @@ async def send_a_deputy(window):
     await window.picture("deputy-voted")
     await window.become("Siân Maddocks")
     await window.go(MESSAGES)
-    await window.sees("will vote on your behalf")
+    await window.sees("has voted on your behalf")
     await window.picture("deputy-told-member")
     await window.go("cluster")
 

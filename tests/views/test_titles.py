@@ -80,7 +80,8 @@ def _texts(node):
     if isinstance(node, str):
         yield node
     elif isinstance(node, dict | list):
-        for one in node.values() if isinstance(node, dict) else node:
+        is_option = isinstance(node, dict) and {"text", "value"} == node.keys()  # Its value is not shown.
+        for one in [node["text"]] if is_option else node.values() if isinstance(node, dict) else node:
             yield from _texts(one)
 
 
