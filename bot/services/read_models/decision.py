@@ -231,6 +231,8 @@ class DecisionBrief:
     """When the signature that it waits for was first requested."""
     ratified_at: datetime | None = None
     """The start of the meeting that ratified it or refused to."""
+    ratified_by: Mapping[str, str] = field(default_factory=dict)
+    """The name of the person who was in each seat at that meeting: its member or a deputy."""
     referred_to: Meeting | None = None
     """The meeting whose agenda has it, if it was referred or deferred."""
 

@@ -46,7 +46,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.record import Choice
     from bot.rules.forecast.standing import Outlook
     from bot.rules.terms.parts import Terms
-    from storage.facts import CastBallotFact, Conflict, Decision, LodgedProxy, RecordedVote
+    from storage.facts import CastBallotFact, Conflict, Decision, LodgedProxy, Ratification, RecordedVote
     from storage.transaction import Transaction
 
 _MOMENT = timedelta(microseconds=1)
@@ -91,6 +91,7 @@ def brief_of(
         **signing,
         **_casting(tx, facts, outcome, now),
         **_find_later_meetings(tx, facts, outcome),
+        ratified_by=_name_ratifiers(tx, facts.ratification) if names and facts.ratification else {},
         room=facts.room,
         periods=periods_of(tx, decision, outcome, now),
     )
@@ -141,6 +142,12 @@ def _casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now
         return {}
     voter = find_casting_voter(tx, facts) if find_casting_end(tx, facts, now) is None else None
     return {"casting_by": voter.person if voter else "", "casting_until": facts.decision.casting_until}
+
+
+def _name_ratifiers(tx: Transaction, answer: Ratification) -> dict[str, str]:
+    present = tx.present_seats(answer.meeting, until=answer.at + timedelta(seconds=1))  # The list is stored with it.
+    known = tx.people(list(present.values()))
+    return {seat: tx.name_at(known[person], answer.at) for seat, person in present.items() if person in known}
 
 
 def _find_later_meetings(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None) -> dict[str, Any]:

@@ -206,7 +206,10 @@ def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:
     answer = brief.ratification
     if answer is None:
         return []
-    present = [holder_of(brief.terms, seat, words) for seat in answer.vote.counted] if answer.vote else []
+    vote = answer.vote
+    present = (
+        [_name_ratifier(brief, seat, words, is_deputy=seat in vote.acting) for seat in vote.counted] if vote else []
+    )
     recorded = words.say("recorded-by", who=by_names(brief, [answer.recorded_by], words))
     note = words.say("quoted", text=own(answer.note, MAX_WORDS))
     return [
@@ -214,6 +217,13 @@ def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:
         words.say("case-present", seats=words.listing(present)) if present else "",
         words.say("colon", label=recorded, said=note) if answer.note else recorded,
     ]
+
+
+def _name_ratifier(brief: DecisionBrief, seat: str, words: Words, *, is_deputy: bool) -> str:
+    member, name = holder_of(brief.terms, seat, words), own(brief.ratified_by.get(seat, ""), MAX_NAME)
+    if name and is_deputy:
+        return words.say("voter-deputy", who=name, seat=member, **body_words(brief.terms))
+    return name or member
 
 
 def _describe_declined_signature(brief: DecisionBrief, words: Words) -> str:

@@ -22,6 +22,7 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.meetings.meeting import state_of
+from bot.views.votes.decided import render_modal
 from bot.views.votes.outcome_form import describe_errors, read_deputies, read_present, render_form
 from tests.services.alternates.naming import answer, lodge
 from tests.services.decisions.test_following_up import A_SECOND, LEAD, goes_to, london, show
@@ -179,6 +180,16 @@ async def test_a_deputy_is_listed_by_name_and_counts_as_the_members_ruling_says(
     assert isinstance(result, FieldErrors) is (sixth is None)
     assert (await world.look(lambda tx: tx.present_seats(meeting))).get("dental") == sixth
     await assert_verifies(world)
+
+
+async def test_how_it_was_decided_names_the_deputy_who_was_present(world):
+    decision, meeting = await carry(world)
+    await name_deputy(world, meeting, "dental")
+    await record_with_deputy(world, decision, "deputy")
+    brief = await world.brief(decision)
+    (present,) = (line for line in read(render_modal(brief, words())["blocks"]) if line.startswith("Present:"))
+    deputy = (await world.look(lambda tx: tx.person(COLLEAGUE))).name
+    assert f"{deputy} (deputy for {brief.held['dental']})" in present
 
 
 @pytest.mark.parametrize(("ticked", "is_quorate"), [("deputy", False), ("member", True)])
