@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.people.at_meeting import lasts
 from bot.services.people.meeting_notices import refresh_chair_warning
 from storage.facts import MandateKind
@@ -59,6 +60,12 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         said["authority"] = mandate.authority
     moments = {"held_at": held.held_at if held else None, "begins_at": mandate.begins_at, "ends_at": mandate.ends_at}
     return said | {name: at.isoformat() for name, at in moments.items() if at is not None}
+
+
+def describe_instruction(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
+    """Return how a proxy is to vote, for the request to its holder. Nothing if any class of motion is secret."""
+    is_secret = has_secret_ballots(tx.terms(body.terms))
+    return {} if mandate.instruction is None or is_secret else {"choice": mandate.instruction.value}
 
 
 def _called(tx: Transaction, person: str) -> str:

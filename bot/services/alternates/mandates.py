@@ -10,8 +10,12 @@ from bot.rules.conduct.actors import outsider
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.rules.terms.by_class import has_secret_ballots
-from bot.services.alternates.mandate_messages import on_record, refresh_mandate_messages, tell_mandate
+from bot.services.alternates.mandate_messages import (
+    describe_instruction,
+    on_record,
+    refresh_mandate_messages,
+    tell_mandate,
+)
 from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
 from bot.services.common.fields import FieldErrors
@@ -24,6 +28,8 @@ from storage.facts import Act, Mandate, MandateKind, OfferState, PersonKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from bot.rules.terms.parts import Terms
     from storage.facts import Body
     from storage.transaction import Transaction
@@ -156,8 +162,7 @@ def give_standing_proxy(tx: Transaction, command: GiveStandingProxy) -> MandateG
 def _give(tx: Transaction, body: Body, mandate: Mandate, event: str) -> MandateGiven:
     tx.add_mandate(mandate)
     tx.log(body.id, event, on_record(tx, mandate))
-    is_secret = has_secret_ballots(tx.terms(body.terms))  # The instruction applies to motions of every class.
-    choice = {} if mandate.instruction is None or is_secret else {"choice": mandate.instruction.value}
+    choice = describe_instruction(tx, body, mandate)
     tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=False, **choice)
     refresh_mandate_messages(tx, body, mandate)
     return MandateGiven(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, person=mandate.person)
@@ -188,7 +193,7 @@ def cannot_act(tx: Transaction, body: Body, seat: str, person: str, span: Span, 
     held = find_barring_seat(terms, own_seats, seat)
     alike = (m for m in tx.mandates(body.id, MandateKind.ALTERNATE) if m.person == person and m.id != but)
     named = [m for m in alike if meet(tx, span_of(m), span)]
-    others = tuple(m.seat for m in named if m.seat != seat)
+    others = (*(m.seat for m in named if m.seat != seat), *_list_covered_in_votes(tx, body, seat, person, span))
     finding = may_nominate_alternate(terms, by=seat, person=person, holds_seat=held, acts_for=others)
     if not finding.met:
         return finding
@@ -200,6 +205,18 @@ def cannot_act(tx: Transaction, body: Body, seat: str, person: str, span: Span, 
     until = None if but else named_until(terms, meeting.held_at, days_off(terms, meeting.held_at))
     finding = may_send(terms, named=tx.now(), until=until)
     return sent_enough(tx, terms, meeting, seat) if finding.met else finding
+
+
+def _list_covered_in_votes(tx: Transaction, body: Body, seat: str, person: str, span: Span) -> Iterator[str]:
+    """Yield the other seats that a person covers on open votes in which, during `span`, `seat` would need them too."""
+    member = tx.holders(body.id).get(seat) or ""
+    for nomination in tx.open_nominations_of(person) if span.meeting is None else ():
+        is_other = nomination.body == body.id and nomination.seat != seat and nomination.mandate is None
+        vote = tx.decision(nomination.decision) if is_other and nomination.decision else None
+        if vote is None or vote.closes_at is None or any(tx.live_ballots_for(vote.id, seat, member)):
+            continue
+        if span.begins_at is None or span.begins_at < vote.closes_at:
+            yield nomination.seat
 
 
 def _carrier(tx: Transaction, body: Body, seat: str, command: GiveStandingProxy, span: Span) -> str | Finding:

@@ -1,7 +1,10 @@
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
+from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Capacity, Choice
 from bot.services.alternates.nominations import (
     AlternateNominated,
@@ -14,6 +17,7 @@ from bot.services.alternates.nominations import (
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import OfferState
+from tests.services.alternates.naming import name
 from tests.services.world import ATTENDING, COLLEAGUE, DEADLINE, GUEST, OTHER, PEOPLE, STRANGER, refused
 
 
@@ -171,3 +175,18 @@ async def test_where_only_one_may_act_at_a_time_it_is_the_first_who_was_notified
     await answer(world, await nominate(world, decision, by="dental"))
     facts = await world.look(lambda tx: load_facts(tx, tx.decision(decision)))
     assert [one.seat for one in build_record(facts).alternates] == ["nursing", "dental"]
+
+
+@pytest.mark.parametrize(
+    ("has_voted", "first_day", "is_refused"), [(False, 0, True), (True, 0, False), (False, 1, False)]
+)
+async def test_a_deputy_on_an_open_vote_cannot_also_cover_a_member_who_needs_them_in_it(
+    world, has_voted, first_day, is_refused
+):
+    decision = await world.opened()
+    await answer(world, await nominate(world, decision))
+    if has_voted:
+        await world.vote(decision, "gp")
+    first = (DEADLINE + timedelta(days=first_day)).date().isoformat()
+    result = await name(world, by="gp", scope="period", first=first, last="2026-12-31")
+    assert isinstance(result, Refusal) is is_refused
