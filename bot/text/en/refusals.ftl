@@ -893,7 +893,7 @@ finding-terms-faults-unreadable = Correct { $count ->
     [one] 1 error
    *[other] { $count } errors
  } in the terms of reference first
-finding-blank-open-asked = Complete this detail of the terms of reference ({ $blank }): { $question }
+finding-blank-open-asked = Complete this detail of the terms of reference: { $question }
 finding-blank-unfit = Change this answer. It { $problem }
 finding-seat-unknown = The terms of reference have no member role called { $name }
 finding-attendee-unknown = The terms of reference have no attendee role called { $name }

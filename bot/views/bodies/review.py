@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any, cast
 
@@ -52,18 +53,21 @@ def review(brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, 
     """Render the review. `looked` holds the linter's remarks, or None while it runs. `public` is of the channel."""
     summary = _summarise(brief, words, is_public=public)
     remarks = looked or ()
-    problems = [words.finding(finding, brief.terms) for finding in brief.wanting.values()]
+    missing = (replace(each, clause="") if each.code == "blank-open-asked" else each for each in brief.wanting.values())
+    problems = [words.finding(finding, brief.terms) for finding in missing]
     problems += [_describe(remark, brief.terms, words) for remark in remarks if remark.grade is Grade.ERROR]
     warnings = [_describe(remark, brief.terms, words) for remark in remarks if remark.grade is Grade.WARNING]
     blocks = [header(own(brief.draft.name, 100) or words.say("setup-unnamed"))]
     if looked is None:
         blocks[0]["block_id"] = LOOKING
     blocks += render_entries([Entry(words.say("review-not-ready"), problems)])
+    blocks += [_render_buttons(brief, words)] if problems else []
     blocks += [section(gap) for gap in list_gaps(summary, words)]
     blocks.append(section(words.say("review-check")))
     blocks += render_entries(list_main_entries(summary, words))
-    blocks.append(_render_buttons(brief, words))
-    blocks += [] if problems else [context(_describe_next_step(brief, summary, words, is_checked=looked is not None))]
+    if not problems:
+        next_step = _describe_next_step(brief, summary, words, is_checked=looked is not None)
+        blocks += [_render_buttons(brief, words), context(next_step)]
     others = [Entry(words.say("review-warnings"), warnings[:MAX_REMARKS]), *list_other_entries(summary, words)]
     submit = words.say("submit-setup-look" if looked is None else "submit-setup-review")
     return form.modal(
