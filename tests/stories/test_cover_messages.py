@@ -233,3 +233,17 @@ async def test_no_private_copy_of_a_confidential_vote_keeps_its_buttons_after_th
     await away.workspace.until(
         lambda: all(away.slack.actions(get_copy(user)) == ["decision.explain"] for user in copies), "closed copies"
     )
+
+
+@pytest.mark.parametrize("cover", ["deputy", "proxy"])
+async def test_home_opens_the_request_for_a_meeting_and_shows_the_members_apologies(away, cover):
+    slack, asked = away.slack, ASKED[cover]
+    assert "You’ve sent apologies." not in read((await slack.home(MEMBER))["blocks"])
+    await ask(away, "meeting", cover)
+    assert "You’ve sent apologies." in read((await slack.home(MEMBER))["blocks"])
+    row = next(block for block in (await slack.home(asked))["blocks"] if "answer-mandate" in str(block))
+    await slack.press_view(asked, "task.open", block_id=row["block_id"], home=True)
+    heading, meeting, *_ = read(slack.view(asked)["blocks"])
+    assert ("Siân Maddocks" in heading, meeting.startswith("Meeting on Thu 17 Dec")) == (True, True)
+    await slack.press_view(asked, "mandate.accept")
+    await away.workspace.until(lambda: "You’re" in read(slack.view(asked)["blocks"])[0], "the outcome")

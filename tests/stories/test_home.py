@@ -7,8 +7,10 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.delivery import outbox as delivery
+from bot.services.duties.home import JUST_VOTED
 from tests.clauses.cluster.held import NINE
-from tests.stories.workspace import open_prepared_workspace, shown
+from tests.stories.deciding.talks import opens
+from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.views.reading import buttons, read
 
 LEAD, SECRETARY, MEMBER, SIGNATORY = "U0LEAD", "U0SECRETARY", "U0DENTAL", "U0SIGNATORY"
@@ -141,3 +143,16 @@ async def test_after_downtime_a_held_request_and_its_reminder_are_one_message(wo
     assert not (await workspace.fill_in(LEAD, **form)).errors
     assert await count_requests(datetime.fromisoformat("2026-12-01T23:00:00+00:00")) == 0
     assert await count_requests(datetime.fromisoformat("2026-12-03T17:30:00+00:00")) == 1
+
+
+async def test_a_second_tap_cannot_vote_on_the_next_proposal(workspace):
+    slack = workspace.slack
+    await opens(workspace, CHANNEL)
+    await slack.home(MEMBER)
+    await slack.press_view(MEMBER, "vote.for", home=True)
+    await workspace.told(MEMBER, "Vote recorded")
+    blocks = (await slack.home(MEMBER))["blocks"]
+    assert "vote.for" not in str(blocks)
+    assert "Vote" in [button["text"]["text"] for button in buttons(blocks)]
+    await workspace.advance(JUST_VOTED)
+    assert "vote.for" in str((await slack.home(MEMBER))["blocks"])

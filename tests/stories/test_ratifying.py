@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from tests.stories.forms import list_fields, read_store, submit, wait_for_confirmation
+from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
 from tests.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 LEAD = "U0LEAD"
@@ -48,6 +48,20 @@ async def test_a_meeting_that_did_not_go_ahead_is_cancelled_and_the_decision_sti
     result = await workspace.said("subject to ratification on Thu 11 Feb")
     assert "Carried, not yet final" in shown(result)
     assert "17 Dec" not in shown(result)
+
+
+async def test_the_secretarys_home_leads_to_the_same_form(workspace):
+    slack, secretary = workspace.slack, "U0SECRETARY"
+    rows = (block for block in (await slack.home(secretary))["blocks"] if QUESTION in str(block))
+    row = next(block for block in rows if "Rhydfelin Cluster" in str(block))  # The planning group met that day too.
+    await slack.press_view(secretary, "task.open", block_id=row["block_id"], home=True)
+    assert "Record outcome" in str(slack.view(secretary)["blocks"])
+    await slack.press_view(secretary, "ratification.record")
+    (outcome,) = (name for name in list_fields(workspace, secretary) if name.startswith("outcome."))
+    await submit(workspace, secretary, present=PRESENT, **{outcome: "votes"})
+    assert "Not saved yet." in read_page(workspace, secretary)
+    await submit(workspace, secretary)
+    assert (await read_ratification(workspace)).recorded_by == secretary
 
 
 @pytest.mark.parametrize("route", ["prompt", "home", "command"])

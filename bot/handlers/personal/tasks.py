@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.services.duties.lists import DutiesQuery, duties_of
-from bot.services.duties.single_task import RemindOwners, TaskQuery, find_task, remind_owners
+from bot.services.duties.single_task import RemindOwners, TaskQuery, find_request, find_task, remind_owners
 from bot.services.read_models.register import BriefQuery, brief
 from bot.views.components import home_pages
 from bot.views.components.blocks import note
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from bot.views.components.blocks import Block
 
 _LIST = "page.duties"
+_COVER_TASKS = frozenset({"answer-mandate", "answer-mandate-proxy"})
 _REQUESTS = {
     "vote": ("reminder", "seat"),
     "consent": ("reminder", "seat"),
@@ -43,11 +44,14 @@ async def open_task(desk: HandlerContext, tap: Interaction) -> Answer:
 async def _render_task(desk: HandlerContext, tap: Interaction, *, has_acted: bool) -> Block:
     """Show the same request as the task's own message. After an answer, that request shows the outcome."""
     body, _, key = tap.value.partition(":")
-    current, words = await desk.read(find_task, TaskQuery(act=tap.act, body=body, key=key)), await desk.words(tap)
+    task_query = TaskQuery(act=tap.act, body=body, key=key)
+    current, words = await desk.read(find_task, task_query), await desk.words(tap)
     name, decision, about, *_ = (*key.split(":"), "", "")
     request = None
     if current is not None and current.question:
         request = render("matter-question", None, current.question, (words,))
+    elif name in _COVER_TASKS and (data := await desk.read(find_request, task_query)):
+        request = render("mandate-offer", None, data, (words,))
     elif name in _REQUESTS and (current is not None or has_acted):
         kind, field = _REQUESTS[name]
         query = BriefQuery(act=tap.act, decision=decision, reader=tap.act.person, owed=current is not None)

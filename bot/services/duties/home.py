@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
@@ -60,6 +61,8 @@ class HomeBrief:
 
 
 HOME_LIMIT = 10
+JUST_VOTED = timedelta(minutes=1)
+"""For this long after a vote the next one is only a row, so that a second tap cannot land on its buttons."""
 MAX_OVERDUE = 3
 """Other people's overdue tasks that Home shows."""
 
@@ -184,7 +187,11 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     open_votes = list_open_votes(tx, roles, tasks)
     read_decisions(tx, [*open_votes, *filter(None, [first_vote])])
     briefs = tuple(brief_of(tx, decision, person, now, reckon=False) for decision in open_votes)
-    vote = brief_of(tx, first_vote, person, now, reckon=False, names=True) if first_vote else None
+    voted_at = (brief.reader.voted_at for brief in briefs if brief.reader and brief.reader.voted_at)
+    has_just_voted = any(timedelta() <= now - moment < JUST_VOTED for moment in voted_at)
+    vote = (
+        brief_of(tx, first_vote, person, now, reckon=False, names=True) if first_vote and not has_just_voted else None
+    )
     people = [owner for line in overdue[:MAX_OVERDUE] for owner in line.owed.owners]
     people += [cover.member for role in roles for cover in role.deputises]
     return HomeBrief(

@@ -77,6 +77,8 @@ class HomeMeeting:
     has_started: bool = False
     can_run: bool = False
     is_present: bool = False
+    is_away: bool = False
+    """The reader has sent apologies."""
     apologies: int = 0
     to_ratify: int = 0
 
@@ -117,7 +119,7 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
     result = []
     for index, (meeting, role, has_started) in enumerate(meetings):
         is_now, can_run = index < current, meeting.id in runs or role.is_officer
-        presences = tx.presences(meeting.id) if (not can_run if is_now else role.is_secretary) else ()
+        presences = tx.presences(meeting.id) if (not can_run if is_now else role.is_secretary or role.seats) else ()
         items = tx.items(meeting.id) if role.is_secretary and not is_now else ()
         result.append(
             HomeMeeting(
@@ -127,6 +129,7 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 has_started=has_started,
                 can_run=can_run,
                 is_present=any(entry.person == tx.act.person and entry.state in _HERE for entry in presences),
+                is_away=any(entry.seat in role.seats and entry.state is PresenceState.APOLOGIES for entry in presences),
                 apologies=sum(entry.state is PresenceState.APOLOGIES for entry in presences),
                 to_ratify=sum(
                     item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED for item in items

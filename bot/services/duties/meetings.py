@@ -156,6 +156,9 @@ def _own(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due)
     follows = form is not None and form.due.days_after is not None
     if meeting.held_at <= here.now and (not follows or sitting is None or sitting.began_at is None):
         return None
+    was_called_later = sitting is not None and sitting.called_by and here.end(due.on) <= sitting.called_at
+    if was_called_later and form is not None and form.met_by is None:  # No one could have done it in time.
+        return None
     if f"{due.name}:{meeting.id}" in here.done or _is_met(here, meeting, form):
         return None
     return _made(here, meeting, due, here.owing(due), DUTY_DONE)

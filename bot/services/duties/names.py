@@ -38,7 +38,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     "stand-down": ("meeting-stand-down",),
     "begin": ("meeting-begin",),
     **dict.fromkeys(("run", "financial-log"), ("meeting-run",)),
-    "held": ("meeting-held", "duty-done"),
+    "held": ("meeting-held", "meeting-outcome", "duty-done"),
     "minutes": ("meeting-begin", "meeting-run", "meeting-minutes"),
     **dict.fromkeys(("minutes-approval", "minutes-approval-earlier"), ("minutes-approval", "minutes-approval-later")),
     **{name: (name,) for name in ("minutes-copies", "minutes-release")},

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from bot.services.alternates.mandate_messages import describe_instruction, told_of
 from bot.services.common.messages import notify_about_body
 from bot.services.common.visibility import Shown, can_see
 from bot.services.duties.drafts import on_drafts
@@ -70,6 +71,14 @@ def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
             line = DutyLine(owed=duty, body=owning_body, late=duty.due <= now, mine=True)
             return TaskBrief(line=line, question=describe_question(tx, question, person) if question else {})
     return None
+
+
+def find_request(tx: Transaction, query: TaskQuery) -> Mapping[str, object]:
+    """Return the data of the request for cover that a task is about, also once the reader has answered it."""
+    mandate, body = tx.mandate(query.key.partition(":")[2]), tx.body(query.body)
+    if mandate is None or body is None or (mandate.body, mandate.person) != (body.id, query.act.person):
+        return {}
+    return {**told_of(tx, body, mandate), **describe_instruction(tx, body, mandate), "to": mandate.person}
 
 
 def remind_owners(tx: Transaction, command: RemindOwners) -> OwnersReminded:

@@ -499,6 +499,7 @@ outcome-disputed = Nid oes modd cadarnhau hyn tra bod anghydfod am y canlyniad.
 outcome-against = Pwy bleidleisiodd yn erbyn?
     .hint = Mae pawb arall oedd yn bresennol yn cyfrif o blaid, oni bai eu bod wedi ymatal.
 outcome-abstained = Pwy ymataliodd?
+outcome-not-saved = Heb ei gadw eto. Atebwch y cwestiynau newydd isod, yna cadwch eto.
 outcome-proxy-against = Dewiswch “Nodi’r pleidleisiau”. Mae procsi yn erbyn, felly nid oedd consensws.
 outcome-inquorate = Gwiriwch y rhestr bresenoldeb, neu dewiswch “Heb ei drafod”. { $why }
 outcome-too-few = Gwiriwch y pleidleisiau, neu dewiswch “Heb ei gadarnhau”. { $why }

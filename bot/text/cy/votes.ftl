@@ -143,6 +143,7 @@ request-no-channel = Ni all Quorate bostio yn sianel y pwyllgor, felly pleidleis
 request-typed-vote = Nid pleidlais yw eich neges
 request-typed-response = Nid ymateb yw eich neges
 request-typed-why = Dim ond y botymau sy’n cyfrif.
+choose-decision = Dewiswch gynnig.
 request-voted = Rydych wedi pleidleisio.
 request-settled = Nid oes angen i chi wneud dim arall.
 request-discussion-over = Mae’r cyfnod trafod wedi dod i ben.

@@ -527,6 +527,7 @@ outcome-disputed = This can’t be ratified while the result is disputed.
 outcome-against = Who voted against?
     .hint = Everyone else present counts as in favour, unless they abstained.
 outcome-abstained = Who abstained?
+outcome-not-saved = Not saved yet. Answer the new questions below, then save again.
 outcome-proxy-against = Choose “Enter the votes”. A proxy is against, so there was no consensus.
 outcome-inquorate = Check the attendance, or choose “Not reached”. { $why }
 outcome-too-few = Check the votes, or choose “Not ratified”. { $why }

@@ -164,6 +164,7 @@ request-no-channel = Quorate can’t post in the committee’s channel, so vote 
 request-typed-vote = Your message is not a vote
 request-typed-response = Your message is not a response
 request-typed-why = Only the buttons count.
+choose-decision = Choose a proposal.
 request-voted = You’ve voted.
 request-settled = Nothing more is needed from you.
 request-discussion-over = The discussion period has ended.

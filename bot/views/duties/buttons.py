@@ -67,6 +67,10 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     "meeting-cover": (("away.open", "button-arrange-cover"),),
     "meeting-begin": (("meeting.run", "button-run"),),
     "meeting-held": (("meeting.run", "button-held"), ("meeting.stand-down", "button-not-go-ahead")),
+    "meeting-outcome": (
+        ("ratification.record", "title-record-outcome"),
+        ("meeting.stand-down", "button-not-go-ahead"),
+    ),
     "meeting-run": (("meeting.run", "button-run"),),
     "meeting-minutes": (("minutes.show", "title-minutes"), ("minutes.send", "button-send-minutes")),
     "minutes-approval": (("minutes.show", "title-minutes"), ("minutes.approve", "button-approve-minutes")),
@@ -94,6 +98,7 @@ _OPENING_LABELS = {
     **dict.fromkeys(("consent", "consent-or-block", "confirm-membership", "same-matter", "second"), "respond"),
     **dict.fromkeys(("answer-nomination", "answer-proxy", "answer-mandate", "answer-mandate-proxy"), "respond"),
     **dict.fromkeys(("meeting-alternate", "meeting-deputy", "meeting-held", "meeting-stand-down"), "respond"),
+    "meeting-outcome": "respond",
     "sign": "sign",
 }
 """By act, the label of the button that opens the task. Another act's only button goes on the row itself."""

@@ -132,7 +132,8 @@ def _render_meeting(entry: HomeMeeting, words: Words) -> Block:
         apologies = words.say("home-apologies", count=entry.apologies) if entry.apologies else ""
         to_ratify = words.say("home-to-ratify", count=entry.to_ratify) if entry.to_ratify else ""
         detail, key = join_facts(committee, apologies, to_ratify), "button-home-edit-agenda"
-    return render_row([when, detail], row_button("agenda.show", key, entry.meeting.id, when, words))
+    away = words.say("absent-sent") if entry.is_away else ""
+    return render_row([when, detail, away], row_button("agenda.show", key, entry.meeting.id, when, words))
 
 
 def _render_meeting_now(entry: HomeMeeting, words: Words) -> Block:

@@ -139,6 +139,8 @@ def which(why: Finding, verb: str, several: tuple[Decision, ...], words: Words) 
     said = words.say("pair", first=words.finding(why, None), second=words.bare(why, None, "next"))
     if not several:
         return note([said], actions("register", button("home.decisions", words.say("title-page-decisions"), "all")))
+    if why.code in {"which-decision", "decision-elsewhere"}:
+        said = words.say("choose-decision")
     rows = [actions(f"which.{one.id}", _chosen(why, verb, one, words)) for one in several[:MAX_DECISIONS]]
     return note([said], *rows)
 

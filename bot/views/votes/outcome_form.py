@@ -37,11 +37,12 @@ def render_form(
         blocks += _render_attendance(pending, _read_ticked(entered) if entered else _list_recorded(pending), words)
     for item in pending.items:
         answer = entered.get(name_field("outcome", item.decision.id), "")
-        blocks.append(_render_outcome(pending, item, answer, words))
-        if answer == Answer.VOTES:
-            blocks += _render_votes(pending, item, entered, words)
+        questions = _render_votes(pending, item, entered, words) if answer == Answer.VOTES else []
         if answer in {Answer.VOTES, Answer.CONSENSUS}:
-            blocks += _render_free_proxies(pending, item, entered, words)
+            questions += _render_free_proxies(pending, item, entered, words)
+        if any(field["block_id"] not in entered for field in questions):
+            blocks.append(form.render_error(words.say("outcome-not-saved")))
+        blocks += [_render_outcome(pending, item, answer, words), *questions]
     return form.sheet(CALLBACK, "record-outcome", [*blocks, *extra], words, about=meeting.id)
 
 

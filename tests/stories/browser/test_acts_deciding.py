@@ -83,10 +83,10 @@ def around_the_open_one(day: str) -> tuple[Step, ...]:
         Step(who=LEAD, on=("The deadline can’t be changed",), taps="decision.again", shows=("Start a new vote",)),
         Step(who=LEAD, types=f"/quorate again {REF}", fills={"date": day, "time": "17:00"}, sees=("Vote started",)),
         Step(who=LEAD, types=f"/quorate again {REF}", fills={"date": day, "time": "17:00"}, sees=("Vote started",)),
-        Step(who=GP, types="/quorate vote", sees=("More than one decision matches",)),
+        Step(who=GP, types="/quorate vote", sees=("Choose a proposal.",)),
         Step(
             who=GP,
-            on=("More than one decision matches",),
+            on=("Choose a proposal.",),
             taps="decision.chosen",
             sees=("Only visible to you", "in favour to carry"),
         ),

@@ -46,14 +46,14 @@ async def test_where_several_decisions_could_be_meant_one_is_chosen_by_a_tap(wor
     await opens(workspace, CHANNEL)
     await workspace.until(lambda: len(workspace.cards()) == 2, "the second card")
     await workspace.slack.command("U0GP", CHANNEL, "/quorate vote")
-    shown = answered(workspace, "U0GP", CHANNEL, "More than one decision matches")
+    shown = answered(workspace, "U0GP", CHANNEL, "Choose a proposal.")
     labels = [one["text"]["text"] for block in shown["blocks"] for one in block.get("elements", ()) if "value" in one]
     assert [label.partition(":")[0] for label in labels] == [f"cluster-{YEAR}-2", f"cluster-{YEAR}-1"]
     second = shown["blocks"][-1]["block_id"]
     await workspace.slack.press("U0GP", CHANNEL, shown["ts"], "decision.chosen", block_id=second)
     assert "5 of 12 have voted" in workspace.slack.messages(CHANNEL, "U0GP")[-1]["text"]
     await workspace.slack.command("U0LEAD", CHANNEL, "/quorate withdraw")
-    shown = answered(workspace, "U0LEAD", CHANNEL, "More than one decision matches")
+    shown = answered(workspace, "U0LEAD", CHANNEL, "Choose a proposal.")
     await workspace.slack.press("U0LEAD", CHANNEL, shown["ts"], "decision.chosen")
     assert f"cluster-{YEAR}-2" in page(workspace, "U0LEAD")
 

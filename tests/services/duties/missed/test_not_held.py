@@ -124,3 +124,9 @@ async def test_a_gap_that_the_terms_do_not_allow_is_said_to_whoever_presides_onc
     # After the first time it is only an overdue row in weekly lists that are sent anyway.
     assert set(heard[1:]).isdisjoint(await list_digests_only_about(planning, key))
     assert named(await owed(planning), "no-meeting") == []
+
+
+async def test_a_meeting_called_at_short_notice_makes_no_one_overdue(world):
+    """The cluster calls for items 12 clear days ahead, and this meeting is called with 8."""
+    meeting = await called(world)
+    assert [name for name, task in (await about(world, meeting)).items() if task.due <= world.now] == []
