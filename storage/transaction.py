@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
@@ -79,15 +79,6 @@ class Transaction(
         """
         if place[1] and outbox.detach_request(self._link, self.team, decision, self.act.person, place[1]):
             self._replacements[key] = place
-
-    def replace_first_of(self, key: str, requests: Iterable[str]) -> None:
-        """Make the message posted under `key` replace the first of these messages that is safe to overwrite.
-
-        `requests` are keys of messages to the same person. This does nothing if the message already has a place.
-        """
-        for request in requests:
-            if key not in self._replacements and (place := outbox.detach_if_at_rest(self._link, self.team, request)):
-                self._replacements[key] = place
 
     def put_in_place(self, key: str, earlier: str) -> bool:
         """Make the message posted under `key` replace the same person's message with the key `earlier`.

@@ -154,7 +154,6 @@ _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
 _REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
 _FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
 _DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
-_DETACH_AT_REST = Prepared(update(TABLE).where(*_of_key, _is_at_rest).values(sent_channel="", sent_ts=""))
 
 
 def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:
@@ -185,14 +184,6 @@ def detach_message(link: DbConnection, team: str, key: str) -> tuple[str, str] |
     if place is not None:
         link.change(_DETACH, by_team=team, by_key=key)
     return None if place is None else (place[0], place[1])
-
-
-def detach_if_at_rest(link: DbConnection, team: str, key: str) -> tuple[str, str] | None:
-    """Like `detach_message`, but return None and change nothing if an update of the message is due or in flight."""
-    place = link.row(_FIND_LOCATION, by_team=team, by_key=key)
-    if place is None or link.change(_DETACH_AT_REST, by_team=team, by_key=key) != 1:
-        return None
-    return place[0], place[1]
 
 
 def enqueue(

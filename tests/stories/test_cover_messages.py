@@ -126,17 +126,6 @@ async def test_a_deputys_vote_replaces_their_request_and_the_member_is_shown_it(
     assert "You voted For on behalf of" in shown(await away.workspace.told(DEPUTY, "Voting has closed."))
 
 
-async def test_a_vote_on_the_card_turns_the_request_into_the_receipt(away):
-    request = await away.workspace.told(MEMBER, "Your vote is needed")
-    await away.workspace.move(seconds=1)
-    await away.workspace.tap(MEMBER, "vote.for")
-    await away.workspace.told(MEMBER, "You voted For.")
-    await away.workspace.advance(timedelta(days=6))
-    await away.workspace.told(MEMBER, "Voting has closed.")
-    receipts = [m for m in away.slack.dms(MEMBER) if "You voted" in shown(m) or "You’ve voted" in shown(m)]
-    assert [message["ts"] for message in receipts] == [request["ts"]]
-
-
 async def test_a_free_proxy_is_not_offered_once_the_member_has_voted(away):
     await ask(away, "vote", "proxy", instruction="free")
     await answer(away, HOLDER)

@@ -104,7 +104,7 @@ async def _proxy(workspace):
 
 
 async def _outsiders(workspace):
-    before = (await workspace.card_says("7 of 11"))["text"]
+    before = (await workspace.card_says("8 of 11"))["text"]
     for outsider, clause in (("U0FINANCE", "2.2"), ("U0GUEST", "2.2"), ("U0STRANGER", "2.2")):
         await workspace.tap(outsider, "vote.for")
         refused = await workspace.told(outsider, "Your vote was not recorded")

@@ -22,17 +22,13 @@ from bot.services.people.room import not_in_the_room
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.periods import still_discussed
 from bot.services.votes.calling import call_vote_if_opposed
-from storage.facts import Act, CastBallotFact, OfferState
+from storage.facts import Act, CastBallotFact
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from storage.facts import Decision
     from storage.transaction import Transaction
-
-MAX_REPLACING_VOTERS = 40
-"""In a larger committee, a vote cast elsewhere gets a new receipt. Slack allows only about fifty updates a minute."""
-_REQUESTS = ("reminder:", "vote-asked:", "nudge:", "card-direct:")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -108,29 +104,10 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
             reason=reason,
         )
     )
-    receipt = f"receipt:{decision.id}:{ballot.id}:{person}"
-    tx.answer_in_place(receipt, decision.id, command.asked_at)
-    if previous is None:
-        _settle_requests(tx, decision, ballot, receipt)
+    tx.answer_in_place(f"receipt:{decision.id}:{ballot.id}:{person}", decision.id, command.asked_at)
+    if previous is None and not is_crowd(terms.voters):
+        refresh_cover_messages(tx, decision, right.seat)
     return _log_and_notify(tx, decision, ballot, previous)
-
-
-def _settle_requests(tx: Transaction, decision: Decision, ballot: CastBallotFact, receipt: str) -> None:
-    """After a seat's first vote, put the receipt in place of its request and update its messages about cover."""
-    voters = tx.terms_on(decision).voters
-    if len(voters) <= MAX_REPLACING_VOTERS:
-        tx.replace_first_of(receipt, _list_requests(tx, ballot))
-    if not is_crowd(voters):
-        refresh_cover_messages(tx, decision, ballot.seat)
-
-
-def _list_requests(tx: Transaction, ballot: CastBallotFact) -> list[str]:
-    """List the keys of the messages that asked for this vote: a deputy's own first, then the latest."""
-    sent = tx.sent_requests(ballot.decision, ballot.cast_by)
-    latest = sorted((key for key in sent if key.startswith(_REQUESTS)), key=lambda key: float(sent[key]), reverse=True)
-    nominations = tx.nominations(decision=ballot.decision) if ballot.capacity is Capacity.ALTERNATE else ()
-    own = (n for n in nominations if n.person == ballot.cast_by and n.state is OfferState.ACCEPTED)
-    return [*(f"alternate-answered:{nomination.id}:{nomination.person}" for nomination in own), *latest]
 
 
 def validate_reason(terms: Terms, choice: Choice, typed: str) -> str | FieldErrors | None:

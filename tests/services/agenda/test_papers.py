@@ -88,7 +88,8 @@ async def test_what_is_put_to_a_meeting_begins_with_the_papers_of_its_item_and_k
     item = (await matters(world, meeting))[0].id
     await adds(world, item, SECRETARY)
     found = await world.ask(meeting_of_item, ItemQuery, LEAD, about=item)
-    field = next(one for one in forms.put(*found, words())["blocks"] if one.get("block_id") == "papers")
+    options = forms.render_put_options(*found, words(), is_open=True)
+    field = next(block for block in options if block.get("block_id") == "papers")
     papers = field["element"]["initial_value"]
     assert papers == "Rota: https://files.example/rota"
     decision = (await put(world, meeting, papers=papers)).decision

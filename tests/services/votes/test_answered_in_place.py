@@ -1,4 +1,4 @@
-"""The receipt replaces the request to vote, unless that could later overwrite it."""
+"""Whoever votes on the message that asked them finds the receipt in its place, and gets no second message."""
 
 from __future__ import annotations
 
@@ -41,19 +41,16 @@ async def test_the_receipt_takes_the_place_of_the_question(either):
 async def test_only_the_question_to_the_voter_gives_its_place_up(world, who):
     """A tap on the card in the channel has no place; another person's message is none of the voter's."""
     decision, place = await asked(world)
-    at, own = ("", "") if who == GP else place, (await places(world, who))["reminder"][:2]
+    at = ("", "") if who == GP else place
     await world.do(cast_ballot, CastBallot, who, decision=decision, choice=Choice.FOR, asked_at=at)
     found = await places(world, who)
-    assert found["receipt"] == (*own, "pending")
-    assert found["reminder"] == ("", "", "sent")
-    assert who == GP or (await places(world, GP))["reminder"] == (*place, "sent")
+    assert found["receipt"] == ("", "", "pending")
+    assert found["reminder"][1]
 
 
-@pytest.mark.parametrize("is_pressed", [True, False])
-async def test_a_request_that_is_being_updated_is_not_replaced(either, is_pressed):
+async def test_a_request_that_is_being_updated_is_not_replaced(either):
     decision, place = await asked(either)
     await either.store.run(lambda tx, _: tx.redraw(decision=decision), Query(act=either.act("")))
-    at = place if is_pressed else ("", "")
-    await either.do(cast_ballot, CastBallot, GP, decision=decision, choice=Choice.FOR, asked_at=at)
+    await either.do(cast_ballot, CastBallot, GP, decision=decision, choice=Choice.FOR, asked_at=place)
     found = await places(either, GP)
     assert (found["receipt"], found["reminder"][:2]) == (("", "", "pending"), place)

@@ -113,8 +113,7 @@ async def test_a_first_vote_takes_the_buttons_from_the_reminder_and_a_changed_on
     decision = await reminded(world)
     await delivered(world, "reminder")
     await world.vote(decision, "gp")
-    # There were two requests, and the receipt replaces the later one.
-    assert [to for kind, to in await redrawn(world) if kind == "reminder"] == [PEOPLE["gp"]]
+    assert [to for kind, to in await redrawn(world) if kind == "reminder"] == [PEOPLE["gp"]] * 2
     await world.vote(decision, "gp", Choice.AGAINST)
     assert [to for kind, to in await redrawn(world) if kind == "reminder"] == []
 

@@ -136,7 +136,7 @@ async def minutes_and_actions(workspace):
     await workspace.advance(timedelta(days=4))
     await workspace.slack.command(GP, CHANNEL, "/quorate actions")
     listed = workspace.slack.messages(CHANNEL, GP)[-1]
-    assert listed["text"].startswith("⚠️ Overdue: Book the hall")
+    assert listed["text"].startswith("Actions\n⚠️ Overdue: Book the hall")
     await workspace.slack.press(GP, CHANNEL, listed["ts"], "action.done")
     await workspace.slack.command(GP, CHANNEL, "/quorate actions")
     assert workspace.slack.messages(CHANNEL, GP)[-1]["text"] == "There are no open actions."
