@@ -66,12 +66,12 @@ async def _remind(demo, window):
         await expect(requests).to_have_count(2)
         await window.tap(requests.last, "vote.for")
         await window.sees(TITLE, "You voted For")
-    # These get no reminder. Siân and Anita have cover, and keep only the request sent when the vote opened.
-    for name, count in {"Carys Llewellyn": 0, "Huw Bevan": 0, "Siân Maddocks": 1, "Anita Desai": 1}.items():
+    # These get no reminder. Siân’s deputy and Anita’s proxy have voted, which settled their requests.
+    for name in ("Carys Llewellyn", "Huw Bevan", "Siân Maddocks", "Anita Desai"):
         await window.become(name)
         await window.go(MESSAGES)
         await expect(window.message(TITLE)).to_be_visible()
-        await expect(requests).to_have_count(count)
+        await expect(requests).to_have_count(0)
 
 
 async def _close(window):
