@@ -113,14 +113,15 @@ async def test_an_unanswered_request_lapses_when_the_member_votes_or_voting_clos
     await wait_until_gone(away, (MEMBER, ASKED[cover]), CLAIMS, ANSWERS | ENDS)
 
 
-async def test_a_deputys_vote_replaces_their_request_and_the_member_is_shown_it(away):
+async def test_a_deputys_vote_settles_their_request_and_the_member_is_shown_it(away):
     await ask(away, "vote", "deputy")
     await answer(away, DEPUTY)
-    request = await away.workspace.told(DEPUTY, "You’re voting on behalf")
+    await away.workspace.told(DEPUTY, "You’re voting on behalf")
     await wait_until_gone(away, [MEMBER], buttons={"vote.for"})
     await away.workspace.move(seconds=1)
     await away.workspace.tap(DEPUTY, "vote.for")
-    assert (await away.workspace.told(DEPUTY, "You voted For on behalf of"))["ts"] == request["ts"]
+    await away.workspace.told(DEPUTY, "You voted For on behalf of")
+    await wait_until_gone(away, [DEPUTY], buttons={"vote.for"})
     await away.workspace.told(MEMBER, "Dr Ffion Morris has voted on your behalf.")
     await away.workspace.advance(timedelta(days=6))
     assert "You voted For on behalf of" in shown(await away.workspace.told(DEPUTY, "Voting has closed."))
