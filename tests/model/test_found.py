@@ -31,6 +31,21 @@ def test_a_deputy_votes_once_the_ruling_that_stopped_them_is_changed(person, rul
     assert life.model.get_result(life.decisions["d1"]) == "carried"
 
 
+def test_a_predecessors_vote_stands_through_rulings_on_the_successor():
+    steps = [
+        ["start_vote", "d1", VAN, "financial", 4000, False],
+        ["vote", "for", [*OTHERS, "dental"]],
+        ["replace_member", "lead", "lead-2"],
+        ["declare", VAN, "lead-2"],
+        ["rule", VAN, "lead-2", "no-part"],
+        ["rule", VAN, "lead-2", "may-vote"],
+        ["vote", "against", ["lead-2"]],
+        ["close_vote"],
+    ]
+    life = replay("cluster", steps)
+    assert life.model.get_result(life.decisions["d1"]) == "carried"
+
+
 def test_an_item_that_was_deferred_on_a_tie_is_on_the_next_agenda():
     steps = [
         ["add_item", VAN],

@@ -12,7 +12,7 @@ from bot.rules.days.local_times import begins
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import end_choices_of, end_nomination, nominations_for
 from bot.services.common.messages import refresh_card
-from bot.services.decisions.matter_interests import follow_new_holder
+from bot.services.decisions.successors import reseat_interests
 from bot.services.meetings.attendance import note, noted
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_hours import dispersed
@@ -244,7 +244,7 @@ def _sit(tx: Transaction, appointment: Appointment) -> None:
         case PlaceKind.SEAT:
             tx.appoint(appointment.body, appointment.place, appointment.person)
             for decision in tx.decisions(appointment.body, DecisionState.OPEN, limit=LOOKED_THROUGH):
-                follow_new_holder(tx, decision)
+                reseat_interests(tx, decision)
         case PlaceKind.ATTENDEE:
             tx.attend(appointment.body, appointment.place, appointment.person)
         case PlaceKind.OFFICE:

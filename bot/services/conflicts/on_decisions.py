@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Capacity, Ruling
+from bot.rules.facts.record import Ruling
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import get_body, notify, refresh_notification
 from bot.services.common.permissions import check_permission, check_timing, not_met
@@ -17,6 +17,7 @@ from bot.services.conflicts.own_rulings import rule_for_oneself
 from bot.services.conflicts.standing_rulings import check_reason
 from bot.services.decisions.matter_interests import apply_interests, ask_for_ruling, record_ruling
 from bot.services.decisions.ruling_effects import carry_out_ruling, rule_after_close, too_late_to_rule
+from bot.services.decisions.successors import can_bar_seat
 from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presiding import presiding_over
 from storage.facts import Act, Conflict, DecisionState
@@ -105,7 +106,7 @@ def declare_conflict(tx: Transaction, command: DeclareConflict) -> ConflictDecla
         kind=command.kind,
         nature=nature,
         declared_at=now,
-        bars_seat=right.capacity is Capacity.SELF,
+        bars_seat=can_bar_seat(tx, decision, right.seat, command.act.person),
     )
     if not terms.conflicts.members_decide:
         return enter_conflict(tx, decision, conflict)

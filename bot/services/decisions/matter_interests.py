@@ -14,11 +14,12 @@ from bot.services.agenda.item_interests import apply_to_item
 from bot.services.common.messages import notify, refresh_card
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.ruling_effects import carry_out_ruling, redraw_receipts, rule_after_close, too_late_to_rule
+from bot.services.decisions.successors import can_bar_seat
 from bot.services.matters.entries import choose_seat, copy_fields
 from bot.services.matters.interests import get_interest_id, list_interests
-from bot.services.people.on_decision import get_seat_holders, seats_of
+from bot.services.people.on_decision import seats_of
 from bot.services.people.presiding import Presiding, presiding_over
-from bot.services.record.ruling_notices import announce_earlier_ruling, announce_predecessors_ruling
+from bot.services.record.ruling_notices import announce_earlier_ruling
 from bot.services.votes.calling import call_vote_if_opposed, start_as_vote_if_contested
 from storage.facts import Conflict, DecisionState, ItemConflict, MatterRuling
 
@@ -115,7 +116,9 @@ def _add_to_decision(tx: Transaction, decision: Decision, interest: MatterIntere
     if seat not in terms.seat_ids or is_irrelevant:
         return None
     fields = copy_fields(tx, interest, is_confidential=decision.confidential is not None)
-    conflict = Conflict(**fields, decision=decision.id, seat=seat, bars_seat=bool(held))
+    conflict = Conflict(
+        **fields, decision=decision.id, seat=seat, bars_seat=can_bar_seat(tx, decision, seat, interest.declared_by)
+    )
     if interest.ruling is None and not is_alone:
         ask_for_ruling(tx, decision, conflict)
         return conflict
@@ -140,24 +143,3 @@ def ask_for_ruling(tx: Transaction, decision: Decision, conflict: Conflict) -> P
         notify(tx, "conflict-ruling", decision, presiding.person, conflict.id, data=asked)
     refresh_card(tx, decision)
     return presiding
-
-
-def follow_new_holder(tx: Transaction, decision: Decision) -> None:
-    """Keep each interest in an open decision with its person after a seat has changed hands.
-
-    A successor starts clear, and the person who rules is told of the predecessor's ruling.
-    """
-    conflicts = tx.conflicts(decision.id)
-    holders = get_seat_holders(tx, decision, tx.electorate(decision.id)) if conflicts else {}
-    for conflict in conflicts:
-        held = seats_of(tx, decision, conflict.declared_by)
-        seat = choose_seat(conflict.seat, held)
-        bars_seat = bool(held) or (conflict.bars_seat and holders.get(seat) is None)
-        if (seat, bars_seat) == (conflict.seat, conflict.bars_seat):
-            continue
-        tx.reseat_conflict(conflict.id, seat, bars_seat=bars_seat)
-        data = {"conflict": conflict.id, "of_seat": seat, "bars_seat": bars_seat}
-        tx.log(decision.body, "slack:conflict:reseated", data, decision=decision.id)
-        refresh_card(tx, decision)
-        if conflict.bars_seat and holders.get(conflict.seat) not in (None, conflict.declared_by):
-            announce_predecessors_ruling(tx, decision, conflict, holders[conflict.seat])

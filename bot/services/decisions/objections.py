@@ -12,6 +12,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.ratification import redraw_requests, settle_answer
 from bot.services.decisions.signature import ask_signatories
+from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presider
 from bot.services.record.disputes import dispute_of, list_successors
@@ -93,6 +94,7 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
     voided = in_time and standing is not None and standing.id == vote.ballot
     if voided:
         tx.void_ballots(decision.id, vote.seat, "objected")
+        reseat_interests(tx, decision)
     dispute = dispute_of(tx, load_facts(tx, decision))
     disputed = dispute is not None and not dispute.stands
     data = {"ballot": vote.ballot, "of_seat": vote.seat, "voided": voided, "disputed": disputed}

@@ -27,6 +27,8 @@ from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
 from bot.services.decisions.proposals import take_up
 from bot.services.decisions.reopening import (
     again_of,
+    check_free_to_restart,
+    find_reopened,
     redraw_earlier,
     skip_consensus,
     tell_everybody,
@@ -141,7 +143,9 @@ def ready_to_open(tx: Transaction, command: OpenDecision, *, corrects: str = "")
     own = sorted(matters) if command.channel is Channel.URGENT else []
     barred = check_not_ruled_out(tx, body, own, command.act.person) or still_in_dispute(tx, command.after)
     if barred is None and links.questions is None and command.channel is not Channel.URGENT:
-        barred = check_no_waiting_tie(tx, sorted(matters), draft.text, command.after)
+        earlier = find_reopened(tx, body.id, draft.text, command.after)
+        barred = check_free_to_restart(tx, earlier, command.act.person)
+        barred = barred or check_no_waiting_tie(tx, sorted(matters), draft.text, command.after)
         barred = barred or check_no_open_vote(tx, sorted(matters), command.after, corrects=corrects)
     if barred is not None:
         return refuse_in(tx, "decision", barred, body=body.id)

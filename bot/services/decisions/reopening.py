@@ -5,16 +5,17 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal, Result, Waiting
+from bot.rules.facts.findings import Finding, Refusal, Result, Waiting
 from bot.services.common.crowds import is_crowd
 from bot.services.common.looking import find_visible_decision
 from bot.services.common.messages import list_deputies, notify, refresh_card, refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.matters.interests import list_ruled_out
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.consensus_sought import seeks_consensus
 from bot.services.record.lost_before import LOOKED_THROUGH, bare
-from bot.services.record.outcomes import ended, list_versions
+from bot.services.record.outcomes import ended, list_versions, opened_again
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, Step, StepKind
 
@@ -70,6 +71,17 @@ def _repeated(tx: Transaction, body: str, text: str, under: str) -> Decision | N
         waits = one.outcome is not None and not one.outcome.waiting_for.isdisjoint(_UNDECIDED)
         if (one.id == under or waits) and bare(one.text) == bare(text):
             return one
+    return None
+
+
+def check_free_to_restart(tx: Transaction, earlier: Decision | None, person: str) -> Finding | None:
+    """Return a finding if someone who is ruled out would discard a vote whose result is still to come."""
+    if earlier is None or person not in list_ruled_out(tx, earlier.matter):
+        return None
+    for version in list_versions(tx, earlier):
+        outcome = ended(tx, version)
+        if outcome is not None and not outcome.waiting_for.isdisjoint(_UNDECIDED) and not opened_again(tx, version):
+            return not_met(tx.terms_on(version), "ruled-out-of-withdrawing", "conflicts")
     return None
 
 

@@ -17,6 +17,7 @@ from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
+from bot.services.decisions.successors import reseat_interests
 from bot.services.people.recusals import Recusals, find_stopped_deputies, recusals_on
 from bot.services.record.awaited_rulings import awaited, redraw_ruling, redraw_rulings
 from bot.services.record.facts import CONSENSUS_ANSWERS
@@ -66,8 +67,10 @@ def withhold(tx: Transaction, decision: Decision, told: str = "") -> tuple[str, 
 
     `told`: who hears of their own vote with the ruling.
     """
+    voided = _ballots(tx, decision, recusals_on(tx, decision.id), told)
+    if voided and decision.channel is Channel.REMOTE:
+        reseat_interests(tx, decision)
     ruled = recusals_on(tx, decision.id)
-    voided = _ballots(tx, decision, ruled, told)
     for statement in tx.statements(decision.id):
         if (
             statement.kind in CONSENSUS_ANSWERS

@@ -253,6 +253,34 @@ class TestWhoseInterestItIs:
         assert (await rule(world, conflict)).voided == 1
         await world.votes(decision, [OTHER])
 
+    @pytest.mark.parametrize("voter", [DENTAL, COLLEAGUE])
+    @pytest.mark.parametrize("ruling", [Ruling.WITHDRAW, Ruling.SEND_ALTERNATE, None])
+    async def test_a_successors_interest_leaves_the_predecessors_vote_standing(self, world, voter, ruling):
+        if voter == COLLEAGUE:
+            await naming.answer(world, await naming.name(world))
+        decision = await world.opened(**VAN)
+        await world.votes(decision, [voter])
+        await split(world, decision)
+        await replace_dental(world)
+        conflict = await declare(world, decision, OTHER)
+        if ruling is not None:
+            assert (await rule(world, conflict, ruling)).voided == 0
+        await world.close(decision)
+        assert await tally(world, decision) == (Result.CARRIED, 9, 9)
+        await assert_verifies(world)
+
+    async def test_a_successors_ruling_bars_the_seat_once_the_predecessors_vote_is_set_aside(self, world):
+        """With both ruled out, 11 members may vote. An ordinary majority of them is 6, and of 12 it is 7."""
+        decision = await world.opened(decision_class="ordinary", amount="")
+        predecessors = await declare(world, decision)
+        await world.votes(decision, ["dental", *EIGHT[:6]])
+        await replace_dental(world)
+        await rule(world, await declare(world, decision, OTHER))
+        assert (await rule(world, predecessors)).voided == 1
+        await world.close(decision)
+        assert await tally(world, decision) == (Result.CARRIED, 6, 6)
+        await assert_verifies(world)
+
     async def test_a_successor_starts_clear_on_the_next_vote_and_the_lead_is_told(self, world):
         first = await lost_after_ruling(world)
         await replace_dental(world)
@@ -363,3 +391,19 @@ async def test_a_lead_who_is_ruled_out_can_withdraw_before_anyone_else_has_voted
     await world.votes(decision, ["lead"])
     await rule(world, await declare(world, decision, LEAD), by=SECRETARY)
     assert isinstance(await withdraw_as(world, decision, LEAD), Withdrawn)
+
+
+@pytest.mark.parametrize("is_named", [True, False])
+async def test_a_lead_who_is_ruled_out_cannot_restart_a_vote_until_it_has_a_result(world, is_named):
+    """Her deputy makes the quorum. Dental's vote is the ninth of 12, so the result waits for his ruling."""
+    named = await world.do(name_alternate, NameAlternate, LEAD, body=world.body, scope="standing", person=COLLEAGUE)
+    await world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=named.mandate, accept=True)
+    first = await world.opened(**VAN)
+    await rule(world, await declare(world, first, LEAD), Ruling.SEND_ALTERNATE, by=SECRETARY)
+    conflict = await declare(world, first)
+    await world.votes(first, [COLLEAGUE, *EIGHT[1:], "dental"])
+    assert (await world.close(first)).result is Result.UNDETERMINED
+    form = {**VAN, "after": first if is_named else "", "date": f"{SECOND_DEADLINE:%Y-%m-%d}"}
+    refused(await world.open(**form), "ruled-out-of-withdrawing")
+    await rule(world, conflict, by=(await world.look(lambda tx: tx.conflict(conflict))).asked)
+    assert await again(world, first)
