@@ -2,7 +2,7 @@
 
 The product survives its own bugs: it logs an incident, a missing sentence or a message that it cannot render, and
 carries on. Without this pytest plugin a test could pass over that. A test that causes a fault on purpose names the log
-event: `@pytest.mark.provokes("incident")`.
+event: `@pytest.mark.provokes("incident")`. With `only="some text"`, the fault's details must also contain that text.
 
 Faults are appended to a file, so that bots in other processes can report theirs too.
 """
@@ -106,9 +106,13 @@ def fault_log() -> Iterator[TextIO]:
 @pytest.fixture(autouse=True)
 def fail_on_logged_faults(request: pytest.FixtureRequest, fault_log: TextIO) -> Iterator[None]:
     yield
-    expected = tuple(event for marker in request.node.iter_markers("provokes") for event in marker.args)
+    markers = list(request.node.iter_markers("provokes"))
     faults = [json.loads(line) for line in fault_log.read().splitlines()]
-    unexpected = [f"{event}: {details}" for event, details in faults if not event.startswith(expected)]
+    unexpected = [
+        f"{event}: {details}"
+        for event, details in faults
+        if not any(event.startswith(marker.args) and marker.kwargs.get("only", "") in details for marker in markers)
+    ]
     if unexpected:
         advice = 'If the test causes this on purpose, add @pytest.mark.provokes("<event>").'
         summary = f"The product logged {len(unexpected)} unexpected fault(s). {advice}"

@@ -86,6 +86,14 @@ def test_passes_declared():
 @pytest.mark.provokes("sweep")
 def test_fails_declared_another():
     log.error("incident")
+
+@pytest.mark.provokes("sweep", only="lock timeout")
+def test_passes_declared_cause():
+    log.error("sweep", exc_info=OSError("lock timeout"))
+
+@pytest.mark.provokes("sweep", only="lock timeout")
+def test_fails_declared_another_cause():
+    log.error("sweep", exc_info=KeyError("seat"))
 """
 
 
@@ -96,7 +104,7 @@ def test_the_guard_fails_the_tests_that_log_an_undeclared_fault(tmp_path):
     command = [sys.executable, "-m", "pytest", "-p", "tests.log_guard", "-rA"]
     output = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False).stdout
     passed, errors = (set(re.findall(rf"^{word} \S+::(\S+)", output, re.MULTILINE)) for word in ("PASSED", "ERROR"))
-    assert len(passed) == 17, output
+    assert len(passed) == 19, output
     assert errors == {name for name in passed if "fails" in name}, output
     assert "KeyError: 'the cause'" in output.partition("Captured")[0], "the report shows the traceback"
 

@@ -27,16 +27,19 @@ async def _on_checkout(engine: Engine, inject: Callable[[Any, Any, Any], None]) 
     for pool in pools:
         event.listen(pool, "checkout", inject)
     try:
-        await _reconnect(engine)
+        await reconnect(engine)
         yield
     finally:
         for pool in pools:
             event.remove(pool, "checkout", inject)
-        await _reconnect(engine)
+        await reconnect(engine)
 
 
-async def _reconnect(engine: Engine) -> None:
-    """Make SQLite's writer check out a new connection. It keeps its current one until that fails."""
+async def reconnect(engine: Engine) -> None:
+    """Make SQLite's writer check out a new connection. It keeps its current one until that fails.
+
+    The connection is closed between two commits. Closing it while a thread is committing crashes the interpreter.
+    """
 
     def close(link: DbConnection) -> None:
         link.driver.close()  # type: ignore[attr-defined]  # a sqlite3 connection

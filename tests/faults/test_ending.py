@@ -100,6 +100,7 @@ def _lock(other):
 
 
 @pytest.mark.provokes("incident")
+@pytest.mark.provokes("sweep", only="lock")  # A sweep may start while the database is locked.
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
 async def test_a_database_that_somebody_holds_keeps_it_no_longer_and_the_waiting_vote_is_not_acknowledged(
     tmp_path, kind

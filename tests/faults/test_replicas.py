@@ -25,7 +25,8 @@ from tests.services.world import DEADLINE, PEOPLE, SEATS, World
 from tests.waiting import patient
 
 __all__ = ["patient"]
-pytestmark = pytest.mark.usefixtures("patient")
+# On a busy machine, one bot can hold a lock for longer than another waits for it. The next sweep repeats the step.
+pytestmark = [pytest.mark.usefixtures("patient"), pytest.mark.provokes("sweep", only="lock timeout")]
 A_MINUTE = timedelta(minutes=1)
 
 

@@ -9,13 +9,12 @@ from contextlib import asynccontextmanager, closing
 from pathlib import Path
 
 import pytest
-from sqlalchemy import event
 
 from bot.app import Quorate
 from bot.jobs import sweep
 from bot.settings import Settings
 from bot.web import server
-from storage.database.faults import FaultSwitch
+from storage.database.faults import FaultSwitch, only_reads, reconnect
 from tests.commands import SECRET, slack, until_status
 from tests.databases import sqlite_url
 from tests.faults.bot_process import BotProcess
@@ -49,25 +48,17 @@ async def _held(path, _bot):
         yield
 
 
-@asynccontextmanager
-async def _only_reads(_path, bot):
-    def forbid(connection, _record, _pooled):
-        connection.execute("PRAGMA query_only = ON")
-
-    database = bot.store._engine.database
-    event.listen(database, "checkout", forbid)
-    bot.store._engine._discard_connection()
-    yield
-    event.remove(database, "checkout", forbid)
+def _only_reads(_path, bot):
+    return only_reads(bot.store._engine)
 
 
 @asynccontextmanager
 async def _gone(path, bot):
     """The disk was unmounted: the file is not there for whoever connects, and every connection is lost."""
     _swap(Path(path), away=True)
-    bot.store._engine._discard_connection()
     bot.store._engine.database.dispose()
     bot.store._engine.read_only.dispose()
+    await reconnect(bot.store._engine)
     yield
     _swap(Path(path), away=False)
 
