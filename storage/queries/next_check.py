@@ -76,13 +76,13 @@ class NextCheckQueries(AuditLogQueries):
         row = self._link.row(_STATE, by_team=self.team, by_origin=self.origin(body))
         return None if row is None else (row[0], row[1])
 
-    def cache_for(self, body: str, found: object) -> None:
+    def cache_for(self, body: str, found: object, name: str = "found") -> None:
         """Cache a value derived from the body's record, in this process, until its audit log grows."""
-        self._link.known[f"found/{self.team}/{body}"] = (self.audit_head(body), found)
+        self._link.known[f"{name}/{self.team}/{body}"] = (self.audit_head(body), found)
 
-    def cached_for(self, body: str) -> Any:
+    def cached_for(self, body: str, name: str = "found") -> Any:
         """Return the value cached for a body, or None if there is none or the audit log has grown since."""
-        head, value = self._link.known.get(f"found/{self.team}/{body}", (None, None))
+        head, value = self._link.known.get(f"{name}/{self.team}/{body}", (None, None))
         return value if head == self.audit_head(body) else None
 
     def record_check(self, body: str, *, size: int, at: datetime, look_at: datetime) -> bool:

@@ -123,7 +123,10 @@ class PeopleQueries(TransactionScope):
 
     def people(self, ids: Iterable[str]) -> dict[str, Person]:
         """The people among these who are known, by id."""
-        found = (self.person(one) for one in dict.fromkeys(ids))
+        ids = dict.fromkeys(ids)
+        if self._link.remembers:
+            self.together("people", ids)
+        found = (self.person(one) for one in ids)
         return {person.id: person for person in found if person is not None}
 
     def add_body(self, body: Body) -> None:
@@ -134,6 +137,8 @@ class PeopleQueries(TransactionScope):
         return self._find(BODIES, body)
 
     def body_by_key(self, key: str) -> Body | None:
+        if self._link.remembers:  # Pages that batch their reads list every body anyway.
+            return next((body for body in self._all(BODIES, _ALL_BODIES) if body.key == key), None)
         return self._one(BODIES, _BY_KEY, key=key)
 
     def body_in_channel(self, channel: str) -> Body | None:

@@ -9,12 +9,14 @@ from functools import partial
 from pathlib import Path
 from statistics import median
 from time import perf_counter
+from unittest.mock import patch
 from urllib.parse import parse_qs, urlsplit
 
 from sqlalchemy import select
 
 from bot.app import tune_python
 from bot.jobs import sweep
+from bot.services.duties import task_cache
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.meetings.beginning import Begin, begin
@@ -22,6 +24,7 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.read_models.register import RegisterQuery, register
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
+from bot.services.votes.ballots import BallotCast
 from storage import tables as t
 from tests.bench.slow_line import slow_line
 from tests.databases import postgres_url, sqlite_url
@@ -38,8 +41,8 @@ BODIES = 20
 READERS = 1_000
 LINE = 1.0
 MEMBER = "U0ONECOMMITTEE"
+HOME = (home_of, partial(HomeQuery, tab_only=True))
 ASKED = {
-    "Home": (home_of, partial(HomeQuery, tab_only=True)),
     "/quorate duties": (duties_of, DutiesQuery),
     "/quorate decisions": (register, RegisterQuery),
 }
@@ -120,13 +123,23 @@ def _spread(world: World) -> None:
 async def _waits(world: World, said: str) -> None:
     tune_python()
     found = [f"{name} {await _middle(world, *asked):.0f}" for name, asked in ASKED.items()]
-    found.append(f"Home for a member of one committee {await _middle(world, *ASKED['Home'], MEMBER):.0f}")
     print(f"  {said:<34}{'   '.join(found)}", flush=True)
+    decisions = await world.look(lambda tx: tx.unsettled(world.body))
+    vote = partial(world.vote, next(decision.id for decision in decisions if decision.title == "Open still"), "nursing")
+    for reader, person in (("the secretary", SECRETARY), ("a member of one", MEMBER)):
+        again, changed = await _middle(world, *HOME, person), await _middle(world, *HOME, person, before=vote)
+        with patch.object(task_cache, "_is_valid", lambda *_: False):
+            first = await _middle(world, *HOME, person)
+        print(
+            f"    Home for {reader:<23}again {again:.0f}   after a vote {changed:.0f}   first {first:.0f}", flush=True
+        )
 
 
-async def _middle(world: World, query, kind, person: str = SECRETARY) -> float:
+async def _middle(world: World, query, kind, person: str = SECRETARY, before=None) -> float:
     times = []
     for _ in range(12):
+        if before is not None:
+            assert isinstance(await before(), BallotCast)
         began = perf_counter()
         assert await world.ask(query, kind, person)
         times.append((perf_counter() - began) * 1000)

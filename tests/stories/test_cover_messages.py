@@ -124,7 +124,12 @@ async def test_a_deputys_vote_settles_their_request_and_the_member_is_shown_it(a
     await wait_until_gone(away, [DEPUTY], buttons={"vote.for"})
     await away.workspace.told(MEMBER, "Dr Ffion Morris has voted on your behalf.")
     await away.workspace.advance(timedelta(days=6))
-    assert "You voted For on behalf of" in shown(await away.workspace.told(DEPUTY, "Voting has closed."))
+
+    def is_receipt_closed():
+        texts = map(shown, away.slack.dms(DEPUTY))
+        return any("You voted For on behalf of" in text and "Voting has closed." in text for text in texts)
+
+    await away.workspace.until(is_receipt_closed, "the receipt after the close")
 
 
 async def test_a_free_proxy_is_not_offered_once_the_member_has_voted(away):
@@ -142,10 +147,49 @@ async def test_apologies_follow_the_chairs_deputy_and_their_withdrawal(away):
     await wait_until_gone(away, (CHAIR, HOLDER), ["No one is named to chair", "not accepted yet"])
     await tap(away, CHAIR, {"meeting.come"})
     withdrawn = shown(await away.workspace.told(CHAIR, "You’ve withdrawn your apologies."))
-    assert f"Your deputy: <@{DEPUTY}>" in withdrawn
+    assert "Your cover stays in place until you end it." in withdrawn
+    assert "Your deputy:" in withdrawn
     assert "pologies sent" not in inbox(away, CHAIR)[0]
-    await tap(away, CHAIR, {"mandate.end"})
+    await away.workspace.answer(CHAIR, "You’ve withdrawn your apologies.", "mandate.end")
     await wait_until_gone(away, [CHAIR], CLAIMS)
+
+
+async def read_home(away, user):
+    return read((await away.slack.home(user))["blocks"])
+
+
+async def test_home_and_the_form_show_the_cover_for_a_meeting_and_the_form_ends_it(away):
+    await ask(away, "meeting", "deputy")
+    assert "Your deputy: Dr Ffion Morris (not accepted yet)" in await read_home(away, MEMBER)
+    await answer(away, DEPUTY)
+    assert "Your deputy: Dr Ffion Morris" in await read_home(away, MEMBER)
+    await away.enter(MEMBER, "away.open meeting")
+    assert "Your deputy: Dr Ffion Morris" in read(away.slack.view(MEMBER)["blocks"])
+    await away.slack.press_view(MEMBER, "away.end")
+    assert "Your deputy" not in str(away.slack.view(MEMBER))
+    assert await away.stored() == {"apologies": [MEMBER]}
+    assert "Your deputy" not in str(await read_home(away, MEMBER))
+
+
+@pytest.mark.parametrize("kind", ["meeting", "period"])
+async def test_an_unanswered_request_loses_its_buttons_and_its_task_when_its_time_is_over(away, kind):
+    await ask(away, kind, "deputy", **({"last": away.last_day} if kind == "period" else {}))
+    await away.workspace.move(to=(away.meeting.held_at - timedelta(hours=2)).isoformat(), settle=True)
+    assert "mandate.accept" in inbox(away, DEPUTY)[1]
+    assert "task.open" in str(await away.slack.home(DEPUTY))
+    await away.workspace.move(to=(away.meeting.held_at + timedelta(days=2)).isoformat(), settle=True)
+    await wait_until_gone(away, (MEMBER, DEPUTY), ["not covered until"], ANSWERS | ENDS)
+    assert "task.open" not in str(await away.slack.home(DEPUTY))
+
+
+async def test_a_member_who_has_sent_a_deputy_to_a_vote_is_not_offered_as_a_proxy(away):
+    async def is_offered():
+        await away.enter(MEMBER, "proxy.give VOTE")
+        return HOLDER in str(away.fields(MEMBER)["holder"])
+
+    assert await is_offered()
+    await ask(away, "vote", "deputy", HOLDER)
+    assert not await is_offered()
 
 
 async def test_the_request_shows_the_proxy_their_instruction_but_not_in_the_notification(away):

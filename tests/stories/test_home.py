@@ -156,3 +156,29 @@ async def test_a_second_tap_cannot_vote_on_the_next_proposal(workspace):
     assert "Vote" in [button["text"]["text"] for button in buttons(blocks)]
     await workspace.advance(JUST_VOTED)
     assert "vote.for" in str((await slack.home(MEMBER))["blocks"])
+
+
+async def test_show_all_lists_homes_tasks_first_and_the_later_ones_apart(workspace):
+    home = read((await workspace.slack.home(LEAD))["blocks"])
+    await workspace.slack.command(LEAD, workspace.slack.dm_channel(LEAD), "/quorate todo")
+    blocks = (await workspace.told(LEAD, "Your tasks"))["blocks"]
+    later = next(place for place, block in enumerate(blocks) if read([block]) == ["Coming up"])
+    assert home[0] == f"To do ({later - 1})"
+    assert blocks[later + 1]["accessory"]
+
+
+async def test_papers_say_what_they_wait_for(workspace):
+    await workspace.slack.home(SECRETARY)
+    await workspace.slack.press_view(SECRETARY, "agenda.show", home=True)
+    assert "Papers can be sent once the agenda is agreed." in window(workspace, SECRETARY)
+
+
+async def test_ratify_says_when_nothing_is_waiting(workspace):
+    await workspace.slack.command(LEAD, CHANNEL, "/quorate ratify")
+    await workspace.shown_privately(LEAD, "No ratification is waiting for you to record.")
+
+
+async def test_a_refused_vote_gives_its_reason_where_it_was_tapped(workspace):
+    await workspace.tap(SIGNATORY, "vote.for")
+    refusal = shown(await workspace.shown_privately(SIGNATORY, "recorded."))
+    assert "You’re not a member of this committee (clause 2.2)." in refusal

@@ -10,6 +10,7 @@ from bot.rules.facts.record import Channel
 from tests.stories.deciding.talks import talks
 from tests.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
 from tests.stories.meetings.running import day
+from tests.stories.test_home import press_row
 from tests.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.views.reading import buttons
 
@@ -154,6 +155,9 @@ async def test_a_member_proposes_and_the_chair_starts_the_vote(workspace):
     assert list_buttons(workspace, MEMBER) == ["Propose", "Request", "Add item"]
     await workspace.slack.press_view(MEMBER, "decision.open")
     await submit(workspace, MEMBER, **FRIDGE, amount="450")
+    await press_row(workspace, LEAD, "Review a member’s proposal")
+    assert all(part in str(workspace.slack.view(LEAD)) for part in (FRIDGE["text"], MEMBER, "450"))
+    await workspace.slack.close(LEAD)
     await workspace.answer(LEAD, "Will you start this vote?", "proposal.take")
     await submit(workspace, LEAD)
     assert (await find_decision(workspace, FRIDGE["title"])).decision_class == "financial"

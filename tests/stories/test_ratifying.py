@@ -70,8 +70,11 @@ async def test_every_entry_point_stores_the_same_outcome(workspace, route):
     if route == "prompt":
         await workspace.answer(LEAD, QUESTION, "ratification.record")
     elif route == "home":
-        await slack.home(LEAD)
-        await slack.press_view(LEAD, "ratification.record", home=True)
+        blocks = (await slack.home(LEAD))["blocks"]
+        assert "ratification.record" not in str(blocks)  # The meeting has one row, whatever it was to ratify.
+        row = next(block for block in blocks if QUESTION in str(block) and "Rhydfelin Cluster" in str(block))
+        await slack.press_view(LEAD, "task.open", block_id=row["block_id"], home=True)
+        await slack.press_view(LEAD, "ratification.record")
     else:
         await slack.command(LEAD, CHANNEL, "/quorate ratify")
     (outcome,) = (name for name in list_fields(workspace, LEAD) if name.startswith("outcome."))

@@ -276,3 +276,7 @@ def test_the_register_says_where_a_change_was_declared_later_than_the_terms_ask(
 
 def test_whoever_changes_a_declaration_is_asked_when_it_changed():
     assert "changed_on" in _names(interests.changing(i.interest(), SAY))
+
+
+def test_an_interest_that_ends_in_a_full_stop_gets_no_second_one():
+    assert "“I own a third of it”. " in interests.entry(i.interest(nature="I own a third of it."), SAY)

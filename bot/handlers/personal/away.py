@@ -31,7 +31,7 @@ from bot.services.votes.proxies import RevokeProxy, revoke_proxy
 from bot.views.components import pages
 from bot.views.components.blocks import Block
 from bot.views.components.fields import AUTHORITY, FREE
-from bot.views.people.away import CHANGE, FORM, VIEWS_ONLY, render_confirmation, render_form
+from bot.views.people.away import CHANGE, END, FORM, VIEWS_ONLY, render_confirmation, render_form
 
 _FIELD_BY_REFUSAL = FIELD_BY_REFUSAL | dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "chair")
 _FIELD_BY_REFUSAL |= dict.fromkeys(("already-named", "rules-on-the-seat"), "person")
@@ -76,6 +76,11 @@ async def _render_again(desk: HandlerContext, tap: Interaction) -> Block:
 async def redraw_form(desk: HandlerContext, tap: Interaction) -> Answer:
     await desk.update_modal(tap, await _render_again(desk, tap))
     return None
+
+
+async def end_cover(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(end_mandate, EndMandate(act=tap.act, mandate=tap.value))
+    return await redraw_form(desk, replace(tap, value=tap.view["private_metadata"]))
 
 
 async def redraw_old_form(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -149,6 +154,7 @@ open_for_vote_views = _make_opener(VOTE, VIEWS_ONLY, names_target=True)
 ACTIONS = {
     "away.open": _make_opener(),
     CHANGE: redraw_form,
+    END: end_cover,
     "away.cancel": cancel_request,
     "acting.name": open_for_deputy,
     "acting.proxy": open_for_proxy,

@@ -9,6 +9,7 @@ from bot.handlers.core.naming import make_decision_command
 from bot.handlers.decisions import choosing, looking_up, ratifying
 from bot.handlers.personal import away, duties, home_buttons
 from bot.rules.facts.findings import Waiting
+from bot.services.meetings.ratification import STILL_OPEN
 from bot.services.votes.my_votes import MeantQuery, meant_here
 
 
@@ -25,6 +26,16 @@ def _make_details_command(otherwise: Handler) -> Handler:
     return handle
 
 
+async def _ratify(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open Record outcome for the decision that is named, or else for the latest that may await ratification."""
+    query = MeantQuery(act=tap.act, typed="", channel=tap.channel, ended=True, waits=Waiting.RATIFICATION)
+    if not tap.text:
+        outcomes = (decision.outcome for decision in await desk.read(meant_here, query))
+        if all(outcome is None or outcome.waiting_for.isdisjoint(STILL_OPEN) for outcome in outcomes):
+            return (await desk.words(tap)).say("outcome-nothing")
+    return await make_decision_command(ratifying.open_outcome_form, ended=True, waits=query.waits)(desk, tap)
+
+
 VERBS = {
     "away": away.ACTIONS["away.open"],
     "new": choosing.open_chooser,
@@ -33,5 +44,5 @@ VERBS = {
     "todo": duties.show,
     "status": _make_details_command(duties.show),
     "quorum": _make_details_command(written_terms.read),
-    "ratify": make_decision_command(ratifying.open_outcome_form, ended=True, waits=Waiting.RATIFICATION),
+    "ratify": _ratify,
 }

@@ -10,7 +10,7 @@ import aiohttp
 from slack_sdk.errors import SlackClientError
 from slack_sdk.webhook.async_client import AsyncWebhookClient
 
-from bot.handlers.core.answers import open_decision_modal, render_refusal_page
+from bot.handlers.core.answers import open_decision_modal, read_refusal_context, render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal
@@ -22,6 +22,7 @@ from bot.views.decisions.translation import read_in
 from bot.views.decisions.wording import running
 from bot.views.votes import explanation
 from bot.views.votes.receipts import render_own_vote
+from bot.views.votes.refused import knowing
 from bot.views.votes.vote_details import CALLBACK_ID, render_details
 
 RECEIPT_DELAY_SECONDS = 0.1
@@ -35,11 +36,14 @@ def show_outcome(desk: HandlerContext, tap: Interaction, result: object) -> None
     refresh_details(desk, tap, result)
     is_in_channel = tap.message and (tap.is_ephemeral or not tap.channel.startswith("D"))
     if is_in_channel:
-        desk.run_in_background(_show_refusal(desk, tap) if isinstance(result, Refusal) else _show_receipt(desk, tap))
+        reply = _show_refusal(desk, tap, result) if isinstance(result, Refusal) else _show_receipt(desk, tap)
+        desk.run_in_background(reply)
 
 
-async def _show_refusal(desk: HandlerContext, tap: Interaction) -> None:
-    await desk.send_ephemeral(tap, (await desk.words(tap)).say("vote-refused-here"))
+async def _show_refusal(desk: HandlerContext, tap: Interaction, refusal: Refusal) -> None:
+    words, context = await desk.words(tap), await read_refusal_context(desk, tap)
+    reason = knowing(words, context).reason(refusal.finding, context.terms if context else None)
+    await desk.send_ephemeral(tap, reason)
 
 
 def refresh_details(desk: HandlerContext, tap: Interaction, result: object) -> None:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Channel
 from bot.services.alternates.offers import nominations_for, proxies_of
-from bot.services.common.looking import LIVE_OFFER_STATES
+from bot.services.common.looking import LIVE_OFFER_STATES, MEETING_LENGTH
 from bot.services.common.messages import notify, refresh_card
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.people.at_meeting import lasts
@@ -125,9 +125,15 @@ def begun_since(tx: Transaction, body: str, since: datetime | None, now: datetim
 
 
 def beginnings(tx: Transaction, body: str) -> tuple[datetime, ...]:
-    """Return when each accepted period of cover begins and ends."""
-    accepted = (one for one in tx.mandates(body) if one.state is OfferState.ACCEPTED)
-    return tuple(moment for one in accepted for moment in (one.begins_at, one.ends_at) if moment is not None)
+    """Return when each accepted period of cover begins and ends, and when each unanswered request lapses."""
+    moments: list[datetime | None] = []
+    for mandate in tx.mandates(body):
+        if mandate.state is OfferState.ACCEPTED:
+            moments += [mandate.begins_at, mandate.ends_at]
+        else:
+            meeting = tx.meeting(mandate.meeting) if mandate.meeting else None
+            moments.append(meeting.held_at + MEETING_LENGTH if meeting else mandate.ends_at)
+    return tuple(filter(None, moments))
 
 
 def _wanted(tx: Transaction, decision: Decision, mandate: Mandate) -> bool:

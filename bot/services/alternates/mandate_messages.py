@@ -6,9 +6,10 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.by_class import has_secret_ballots
+from bot.services.common.looking import has_lapsed
 from bot.services.people.at_meeting import lasts
 from bot.services.people.meeting_notices import refresh_chair_warning
-from storage.facts import MandateKind
+from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
     from storage.facts import Body, Mandate
@@ -40,7 +41,7 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
     said: dict[str, object] = {
         "mandate": mandate.id,
         "kind": mandate.kind.value,
-        "state": mandate.state.value,
+        "state": (OfferState.ENDED if has_lapsed(tx, mandate) else mandate.state).value,
         "seat": terms.seat(mandate.seat).title if mandate.seat in terms.seat_by_id else mandate.seat,
         "person": mandate.person,
         "given_by": mandate.given_by,

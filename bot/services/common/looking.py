@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -49,6 +50,11 @@ def is_current(tx: Transaction, mandate: Mandate) -> bool:
     if state is not SittingState.CALLED:
         return state is SittingState.SITTING
     return any(meeting.id == mandate.meeting for meeting in tx.meetings(mandate.body, tx.now() - MEETING_LENGTH))
+
+
+def has_lapsed(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether a request for cover is still unanswered although its meeting or period is over."""
+    return mandate.state is OfferState.OFFERED and not is_current(tx, replace(mandate, state=OfferState.ACCEPTED))
 
 
 def can_see_in_body(tx: Transaction, shown: Shown, body: str, person: str, channel: str = "") -> bool:

@@ -160,7 +160,7 @@ def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, ref: st
     reason = tx.text(said.reason) if said.reason else None
     tx.log(body.id, "slack:proposal:answered", {"proposal": said.id, "decision": said.decision, "reason": reason})
     _tell(tx, body, said, ref)
-    told = _told(body, said, ref)
+    told = describe_proposal(body, said, ref)
     notify_about_body(tx, "proposal-answered", body, said.proposed_by, said.id, data=told)
 
 
@@ -168,11 +168,18 @@ def _tell(tx: Transaction, body: Body, one: Proposal, ref: str = "") -> None:
     """Those who may open it get it with its buttons, and see afterwards what became of it."""
     for person in openers(tx, body):
         notify_about_body(
-            tx, "proposal-made", body, person, one.id, data=_told(body, one, ref), anew=one.answered_at is not None
+            tx,
+            "proposal-made",
+            body,
+            person,
+            one.id,
+            data=describe_proposal(body, one, ref),
+            anew=one.answered_at is not None,
         )
 
 
-def _told(body: Body, one: Proposal, ref: str) -> dict[str, object]:
+def describe_proposal(body: Body, one: Proposal, ref: str = "") -> dict[str, object]:
+    """Return the data of a message about a proposal. `ref` is that of the vote that was started for it."""
     return {
         "proposal": one.id,
         "body": body.name,

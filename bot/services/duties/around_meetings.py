@@ -7,17 +7,16 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING, Unpack
 
 from bot.rules.conduct.meetings import stands_down
-from bot.rules.facts.findings import Waiting
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.agenda.agreement import anything_on
 from bot.services.agenda.coming import waiting_from_before
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
 from bot.services.duties.owners import MEMBERS
 from bot.services.meetings.apologies import arranged, chair_is_covered
+from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.minutes.copies import copying_of
 from bot.services.people.meeting_hours import TAKEN_DOWN
-from bot.services.record.ratification_meetings import may_be_asked
 from storage.facts import MinutesState, PresenceState, SittingState
 
 if TYPE_CHECKING:
@@ -72,18 +71,11 @@ def _begin(here: BodyThatDay, house: MeetingFacts, held_on: date) -> Iterator[Du
         "helpers": here.running(house),
     }
     act = "meeting-begin" if not over else "meeting-held" if here.now <= meeting.held_at + TAKEN_DOWN else DUTY_DONE
-    if act == "meeting-held" and _has_ratifications(here, meeting):
+    pending = find_pending_ratifications(here.tx, here.body.id, here.now)
+    if act == "meeting-held" and any(asked.id == meeting.id for _, asked in pending):
         act = "meeting-outcome"
     made = here.about(meeting, HELD if over else "begin", held_on, here.presiding, act, **run)
     yield replace(made, ladder=replace(made.ladder, before=(0,), again=0))
-
-
-def _has_ratifications(here: BodyThatDay, meeting: Meeting) -> bool:
-    return any(
-        Waiting.RATIFICATION in decision.outcome.waiting_for and may_be_asked(here.tx, decision, here.now) == meeting
-        for decision in here.tx.unsettled(here.body.id)
-        if decision.outcome is not None and here.tx.ratification(decision.id) is None
-    )
 
 
 def during(here: BodyThatDay, meeting: Meeting) -> Duty:

@@ -11,10 +11,9 @@ from bot.rules.terms.interests import NOTHING
 from bot.services.common.batch_reads import read_decisions
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetings, list_open_votes, list_roles
-from bot.services.duties.lists import AT_HOME, build_lines, list_task_bodies, load_names, merge_owners, select_for_home
-from bot.services.duties.owed import to_do
+from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
 from bot.services.duties.owners import is_chair_or_secretary
-from bot.services.duties.reading_ahead import read_ahead
+from bot.services.duties.task_cache import load_tasks
 from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
@@ -171,13 +170,10 @@ def home_of(tx: Transaction, query: HomeQuery) -> HomeBrief:
 
 def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     bodies, own = list_task_bodies(tx, person), bodies_of(tx, person)
-    read_ahead(tx, bodies, person)
     roles = list_roles(tx, bodies, person)
     chased = {role.body.id for role in roles if role.is_officer and is_chair_or_secretary(tx, role.body, person)}
-    lines: list[DutyLine] = []
-    for body in bodies:
-        duties = to_do(tx, body, now, now + AT_HOME, only=person, with_overdue=body.id in chased)
-        lines += build_lines(duties, body, person, now)
+    duties = load_tasks(tx, bodies, chased)
+    lines = [line for body in bodies for line in build_lines(duties[body.id], body, person, now)]
     tasks = select_for_home(tx, lines, person, now)
     overdue = merge_owners(line for line in lines if line.late and not line.mine and line.body.id in chased)
     overdue = tuple(sorted(overdue, key=lambda line: not line.owed.decision))  # These hold up a decision.
@@ -194,6 +190,8 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     )
     people = [owner for line in overdue[:MAX_OVERDUE] for owner in line.owed.owners]
     people += [cover.member for role in roles for cover in role.deputises]
+    meetings = list_meetings(tx, roles, tasks)
+    people += [mandate.person for meeting in meetings for mandate in meeting.cover]
     return HomeBrief(
         person=tx.person(person),
         open=(),
@@ -205,6 +203,6 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
         overdue=overdue,
         vote=vote,
         open_votes=briefs,
-        meetings=list_meetings(tx, roles, tasks),
+        meetings=meetings,
         names=load_names(tx, people),
     )

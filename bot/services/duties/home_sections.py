@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import day_of
 from bot.services.common.looking import is_current
 from bot.services.duties.duty import NO_DAY
+from bot.services.people.at_meeting import lasts
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import DecisionState, ItemKind, ItemState, MandateKind, PresenceState, SittingState
 
@@ -19,7 +20,7 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from bot.services.duties.lists import DutyLine
-    from storage.facts import Body, Decision, Meeting
+    from storage.facts import Body, Decision, Mandate, Meeting
     from storage.transaction import Transaction
 
 MAX_MEETINGS = MAX_OPEN_VOTES = 3
@@ -79,6 +80,8 @@ class HomeMeeting:
     is_present: bool = False
     is_away: bool = False
     """The reader has sent apologies."""
+    cover: tuple[Mandate, ...] = ()
+    """The reader's deputies and proxies for it, if they are away."""
     apologies: int = 0
     to_ratify: int = 0
 
@@ -121,6 +124,9 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
         is_now, can_run = index < current, meeting.id in runs or role.is_officer
         presences = tx.presences(meeting.id) if (not can_run if is_now else role.is_secretary or role.seats) else ()
         items = tx.items(meeting.id) if role.is_secretary and not is_now else ()
+        is_away = any(entry.seat in role.seats and entry.state is PresenceState.APOLOGIES for entry in presences)
+        given = [mandate for mandate in tx.mandates_of(tx.act.person) if mandate.given_by == tx.act.person]
+        cover = (m for m in given if is_away and m.body == meeting.body and lasts(m, meeting.held_at, meeting.id))
         result.append(
             HomeMeeting(
                 meeting=meeting,
@@ -129,7 +135,8 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 has_started=has_started,
                 can_run=can_run,
                 is_present=any(entry.person == tx.act.person and entry.state in _HERE for entry in presences),
-                is_away=any(entry.seat in role.seats and entry.state is PresenceState.APOLOGIES for entry in presences),
+                is_away=is_away,
+                cover=tuple(cover),
                 apologies=sum(entry.state is PresenceState.APOLOGIES for entry in presences),
                 to_ratify=sum(
                     item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED for item in items

@@ -89,6 +89,8 @@ class DutiesBrief:
     mine: tuple[DutyLine, ...]
     bodies: tuple[BodyDuties, ...]
     said: tuple[SaidLine, ...] = ()
+    later: frozenset[tuple[str, str]] = frozenset()
+    """The body ID and key of each task in `mine` that is too far ahead to be on Home."""
 
 
 def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
@@ -107,7 +109,8 @@ def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
         else:
             said += [one for one in _done(tx, body, now) if one.done.person == person]
     mine += () if here else _of_drafts(tx, person)
-    return DutiesBrief(mine=_each_once(mine), bodies=tuple(run), said=tuple(said))
+    later = frozenset((line.body.id, line.owed.key) for line in mine if not _is_near(line.owed, now))
+    return DutiesBrief(mine=_each_once(mine), bodies=tuple(run), said=tuple(said), later=later)
 
 
 def duties_at_home(tx: Transaction, person: str, now: datetime) -> tuple[DutyLine, ...]:
@@ -151,7 +154,9 @@ def _each_once(lines: Iterable[DutyLine]) -> tuple[DutyLine, ...]:
     for line in sorted(lines, key=lambda line: (line.owed.due, line.owed.key)):
         one = line.owed
         found.setdefault((one.body, one.act, one.subject) if one.since is not None else (one.body, one.key, ""), line)
-    return tuple(found.values())
+    # Record outcome covers all of a meeting's ratifications.
+    unrecorded = {line.owed.meeting for line in found.values() if line.owed.act == "meeting-outcome"}
+    return tuple(line for line in found.values() if line.owed.act != "ratify" or line.owed.meeting not in unrecorded)
 
 
 def duties_to_say(tx: Transaction, query: DutiesQuery) -> tuple[DutyLine, ...]:

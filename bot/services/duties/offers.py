@@ -8,6 +8,7 @@ from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.record import Channel
 from bot.services.agenda.items import too_late
 from bot.services.bodies.handovers import seconders
+from bot.services.common.looking import has_lapsed
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
 from bot.services.duties.meetings import LAST
@@ -84,7 +85,7 @@ def _mandates(here: BodyThatDay) -> Iterator[Duty]:
     acts = {MandateKind.ALTERNATE: "answer-mandate", MandateKind.PROXY: "answer-mandate-proxy"}
     rules = {MandateKind.ALTERNATE: here.terms.alternates, MandateKind.PROXY: here.terms.proxies}
     for one in here.tx.mandates(here.body.id):
-        if one.state is OfferState.OFFERED and one.seat in here.terms.seat_by_id:
+        if one.state is OfferState.OFFERED and one.seat in here.terms.seat_by_id and not has_lapsed(here.tx, one):
             rule = rules[one.kind]
             yield here.owed(
                 acts[one.kind],

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.alternates.mandate_messages import describe_instruction, told_of
 from bot.services.common.messages import notify_about_body
 from bot.services.common.visibility import Shown, can_see
+from bot.services.decisions.proposals import describe_proposal
 from bot.services.duties.drafts import on_drafts
 from bot.services.duties.lists import SAYABLE, DutyLine, load_names
 from bot.services.duties.owed import to_do
@@ -39,6 +40,8 @@ class TaskBrief:
     line: DutyLine
     question: Mapping[str, object] = field(default_factory=dict)
     """The data of the question, if the task is to say whether two matters are the same."""
+    proposal: Mapping[str, object] = field(default_factory=dict)
+    """The data of the proposal, if the task is to review one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,6 +72,8 @@ def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
         if duty.key == query.key and duty.concerns(person):
             question = tx.matter_question(duty.subject) if duty.name == "same-matter" else None
             line = DutyLine(owed=duty, body=owning_body, late=duty.due <= now, mine=True)
+            if duty.name == "proposal" and (proposal := tx.proposal(duty.subject)) is not None:
+                return TaskBrief(line=line, proposal=describe_proposal(owning_body, proposal))
             return TaskBrief(line=line, question=describe_question(tx, question, person) if question else {})
     return None
 

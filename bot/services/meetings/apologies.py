@@ -28,6 +28,7 @@ from storage.facts.around_meetings import ViewShared
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from storage.facts import Mandate
     from storage.transaction import Transaction
 
 WORDS_LIMIT = 1500
@@ -61,6 +62,8 @@ class Absent:
     view: bool
     proxy_holder: str = ""
     """The member who has accepted the proxy, if one has."""
+    mandates: tuple[Mandate, ...] = ()
+    """Every deputy and proxy for the meeting, including those who have not yet accepted."""
 
 
 def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
@@ -79,6 +82,7 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
         alternates=tuple(one.person for one in accepted or named),
         accepted=bool(accepted),
         proxy_holder=next(holders, ""),
+        mandates=tuple(alive),
         proxy=any(one.kind is MandateKind.PROXY for one in alive),
         view=any(one.seat == seat for one in tx.views_shared(meeting)),
     )

@@ -17,7 +17,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES, find_visible_decision
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
 from bot.services.meetings.apologies import sent_apologies
-from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.at_meeting import lasts, load_meeting, unfit_at
 from bot.services.people.came import sent_enough
 from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_for, body_asked
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
-    from storage.facts import Body, Decision
+    from storage.facts import Body, Decision, Mandate
     from storage.transaction import Transaction
 
 MAX_VOTES, MAX_MEETINGS = 4, 4
@@ -97,6 +97,9 @@ class AwayBrief:
     """The members whom the Chair could ask to take the chair."""
     items: tuple[ItemBrief, ...] = ()
     can_share_views: bool = False
+    cover: tuple[Mandate, ...] = ()
+    """The deputies and proxies that the person already has for the chosen meeting, or for periods."""
+    names: Mapping[str, str] = field(default_factory=dict)
 
 
 def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
@@ -124,9 +127,21 @@ def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
     if chosen.kind == VOTE:
         return _add_vote_options(tx, away, query)
     acting = acting_in(tx, ActingQuery(act=query.act, channel=query.channel, body=body.id))
+    away = _add_own_cover(tx, away)
     if chosen.kind == MEETING:
         return _add_meeting_options(tx, away, acting, query)
     return None if acting is None else replace(add_standing_options(away, acting), barred=acting.barred)
+
+
+def _add_own_cover(tx: Transaction, away: AwayBrief) -> AwayBrief:
+    chosen, person = away.chosen, tx.act.person
+    given = [mandate for mandate in tx.mandates(away.body.id) if mandate.given_by == person]
+    if chosen.at is None:
+        cover = [mandate for mandate in given if mandate.ends_at is not None and mandate.ends_at > tx.now()]
+    else:
+        cover = [mandate for mandate in given if chosen.is_settled and lasts(mandate, chosen.at, chosen.id)]
+    known = tx.people(mandate.person for mandate in cover)
+    return replace(away, cover=tuple(cover), names={ident: each.name for ident, each in known.items()})
 
 
 def _rank(absence: Absence, preferred_kind: str) -> tuple[bool, bool, int, float]:
@@ -216,11 +231,13 @@ def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
     terms, seats = vote.terms, tuple(vote.reader.seats if vote.reader else ())
     live = [proxy for proxy in vote.proxies if proxy.state in LIVE_OFFER_STATES]
     limit = terms.proxies.per_holder if terms.proxies else 0
+    live_deputies = (offer for offer in vote.nominations if offer.state in LIVE_OFFER_STATES and not offer.standing)
+    away_seats = {offer.seat for offer in live_deputies} | {proxy.grantor for proxy in live}
     holders = tuple(
         Carrier(person=seat.person, name=vote.names.get(seat.person, ""), seat=seat.title)
         for seat in vote.seats
         if seat.person and seat.seat in terms.voters and seat.seat not in seats and not seat.recused
-        if all(proxy.grantor != seat.seat for proxy in live)
+        if seat.seat not in away_seats
         if sum(proxy.holder == seat.seat and proxy.grantor not in seats for proxy in live) < limit
     )
     obstacles = _check_rules(terms, seats)

@@ -169,6 +169,7 @@ paper-title = Teitl y papur
 paper-link = Dolen
 paper-added-done = Mae’r papur wedi’i ychwanegu.
 papers-none = Dim papur eto: { $items }
+papers-wait = Gellir anfon y papurau ar ôl cytuno ar yr agenda.
 papers-late = Aeth yr agenda a’r papurau allan { $days ->
     [one] ddiwrnod
     [two] { $days } ddiwrnod

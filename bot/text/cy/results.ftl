@@ -503,7 +503,7 @@ outcome-not-saved = Heb ei gadw eto. Atebwch y cwestiynau newydd isod, yna cadwc
 outcome-proxy-against = Dewiswch “Nodi’r pleidleisiau”. Mae procsi yn erbyn, felly nid oedd consensws.
 outcome-inquorate = Gwiriwch y rhestr bresenoldeb, neu dewiswch “Heb ei drafod”. { $why }
 outcome-too-few = Gwiriwch y pleidleisiau, neu dewiswch “Heb ei gadarnhau”. { $why }
-outcome-nothing = Nid oes dim o’r cyfarfod hwn yn aros i chi ei gofnodi.
+outcome-nothing = Nid oes cadarnhad yn aros i chi ei gofnodi.
 outcome-saved = Canlyniad wedi’i gofnodi.
 outcome-recorded = { $ref }: { $outcome ->
     [ratified] cadarnhawyd

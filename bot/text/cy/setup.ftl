@@ -60,6 +60,7 @@ setup-blank-proposed = Yn ôl y cymal: { $number }.
 setup-no-organisation = Dim un
 button-setup-defaults = Gweld y rhagosodiadau
 button-setup-later = Llenwi eto
+setup-later-note = Bydd angen y manylion hyn cyn i chi anfon y rheolau i’w cymeradwyo.
 
 setup-questions-intro = Newidiwch unrhyw ateb parod sy’n wahanol i’ch rheolau.
 asked-name = Beth yw enw’r pwyllgor?

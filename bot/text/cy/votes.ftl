@@ -205,7 +205,6 @@ you-rule = Buddiannau sy’n aros am eich dyfarniad yn y tab Home: { $count }.
 you-sign = Os caiff hyn ei dderbyn, cewch gais i lofnodi{ $cited }. Ni allwch bleidleisio a llofnodi.
 against-done = Rydych wedi pleidleisio Yn erbyn. Mae eich rheswm wedi’i gofnodi.
 refusal-about = { $decision }
-vote-refused-here = Ni chofnodwyd y dewis hwnnw. Mae Quorate wedi anfon neges atoch i egluro pam.
 refusal-about-open = { $decision }. Dyddiad cau: { $moment }.
 
 ## Vote details

@@ -168,6 +168,7 @@ paper-title = Title of the paper
 paper-link = Link
 paper-added-done = Paper added.
 papers-none = No paper yet: { $items }
+papers-wait = Papers can be sent once the agenda is agreed.
 papers-late = The agenda and papers were sent { $days ->
     [one] 1 day
    *[other] { $days } days

@@ -531,7 +531,7 @@ outcome-not-saved = Not saved yet. Answer the new questions below, then save aga
 outcome-proxy-against = Choose “Enter the votes”. A proxy is against, so there was no consensus.
 outcome-inquorate = Check the attendance, or choose “Not reached”. { $why }
 outcome-too-few = Check the votes, or choose “Not ratified”. { $why }
-outcome-nothing = Nothing from this meeting is waiting for you to record.
+outcome-nothing = No ratification is waiting for you to record.
 outcome-saved = Outcome recorded.
 outcome-recorded = { $ref }: { $outcome ->
     [ratified] ratified

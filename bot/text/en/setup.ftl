@@ -60,6 +60,7 @@ setup-blank-proposed = The clause works out at { $number }.
 setup-no-organisation = None
 button-setup-defaults = Review defaults
 button-setup-later = Complete later
+setup-later-note = You’ll need these details before you send the rules for approval.
 
 setup-questions-intro = Change any preset answer that doesn’t apply.
 asked-name = What is the committee called?

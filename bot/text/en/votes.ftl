@@ -229,7 +229,6 @@ you-rule = { $count ->
 you-sign = If this is carried, you’ll be asked to sign{ $cited }. You can’t both vote and sign.
 against-done = You voted Against. Your reason is recorded.
 refusal-about = { $decision }
-vote-refused-here = That tap was not recorded. Quorate has sent you a message that says why.
 refusal-about-open = { $decision }. Voting closes { $moment }.
 
 ## Vote details

@@ -132,6 +132,7 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
     for key, group in groupby(shown, _get_heading):
         asked += [header(words.say(key))] if key else []
         asked += [_blank(blank, brief.terms, draft, words, later=later) for blank in group]
+    asked += [context(words.say("setup-later-note"))] if later else []
     buttons = _render_back(brief, page, words)
     if is_short and page.number == page.count:
         buttons.append(button("setup.defaults", words.say("button-setup-defaults"), draft.id))

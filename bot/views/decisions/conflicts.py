@@ -101,7 +101,7 @@ def _on_matter(one: DeclaredOn, terms: Terms, words: Words) -> str:
         about = words.say("interests-item", title=title, date=words.past(one.held_at, terms.time_zone))
     line = words.say(
         "interests-on-matter",
-        entry=words.say("interest-entry", kind=kind, nature=own(one.made.nature, NATURE)),
+        entry=words.say("interest-entry", kind=kind, nature=own(one.made.nature, NATURE).removesuffix(".")),
         date=words.past(one.made.declared_at, HOME_ZONE),
         about=about,
         ruling=words.say(_ruled(one.made, one.closed_at), **body_words(terms)),

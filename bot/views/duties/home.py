@@ -20,6 +20,7 @@ from bot.views.components.blocks import (
     section,
     select_menu,
 )
+from bot.views.components.cover import describe_cover
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.presence import count_turnout
 from bot.views.decisions.translation import read_in
@@ -58,7 +59,7 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
     sections = {
         "home-overdue": overdue,
         "home-open": [_render_open_vote(read_in(vote, words), words) for vote in brief.open_votes],
-        "home-coming": [_render_meeting(meeting, words) for meeting in brief.meetings if not meeting.is_now],
+        "home-coming": [_render_meeting(each, brief.names, words) for each in brief.meetings if not each.is_now],
     }
     blocks = _render_to_do(brief, words, several=several)
     for key, rows in sections.items():
@@ -125,7 +126,7 @@ def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
     return render_row(lines, row_button("decision.needed", "button-details", vote.id, title, words))
 
 
-def _render_meeting(entry: HomeMeeting, words: Words) -> Block:
+def _render_meeting(entry: HomeMeeting, names: Mapping[str, str], words: Words) -> Block:
     when, committee = _format_start(entry, words), own(entry.role.body.name, MAX_COMMITTEE_LENGTH)
     detail, key = words.say("home-meeting", committee=committee), "button-agenda"
     if entry.role.is_secretary:
@@ -133,7 +134,8 @@ def _render_meeting(entry: HomeMeeting, words: Words) -> Block:
         to_ratify = words.say("home-to-ratify", count=entry.to_ratify) if entry.to_ratify else ""
         detail, key = join_facts(committee, apologies, to_ratify), "button-home-edit-agenda"
     away = words.say("absent-sent") if entry.is_away else ""
-    return render_row([when, detail, away], row_button("agenda.show", key, entry.meeting.id, when, words))
+    cover = [describe_cover(mandate, entry.role.terms, names, words) for mandate in entry.cover]
+    return render_row([when, detail, away, *cover], row_button("agenda.show", key, entry.meeting.id, when, words))
 
 
 def _render_meeting_now(entry: HomeMeeting, words: Words) -> Block:

@@ -48,7 +48,9 @@ def duties(brief: DutiesBrief, words: Words) -> Message:
     """Render the reader's tasks and then, for each committee that they run, everyone else's."""
     several = len({line.body.id for line in brief.mine}) > 1
     text, blocks = [words.say("duties-mine")], [header(words.say("duties-mine"))]
-    for line in brief.mine[:MINE]:
+    later = [line for line in brief.mine if (line.body.id, line.owed.key) in brief.later]
+    for line in [*(line for line in brief.mine if line not in later), *later][:MINE]:
+        blocks += [header(words.say("home-coming"))] if later and line is later[0] else []
         text.append(duty_name(line.owed, words))
         blocks.append(render_row(describe_task(line, words, several=several), render_row_button(line.owed, words)))
     if not brief.mine or len(brief.mine) > MINE:

@@ -18,6 +18,7 @@ from bot.views.components.blocks import (
     section,
     top_text,
 )
+from bot.views.components.cover import render_cover_rows
 from bot.views.components.message_data import text_of
 from bot.views.meetings.items import item_title
 
@@ -47,7 +48,11 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     if brief.sitting.state != "called":
         return render_about_meeting(brief, words, words.say("absent-sent"), [_describe_state(brief, words)])
     if seat not in brief.around.absent:
-        return render_about_meeting(brief, words, words.say("absent-comes"), _list_remaining_cover(brief, words))
+        # Withdrawing apologies does not end cover, so show what is left.
+        cover = brief.around.own_cover.mandates if brief.around.own_cover else ()
+        notes = [words.say("absent-cover-remains")] if cover else []
+        rows = render_cover_rows(cover, brief.terms, brief.names, words)
+        return render_about_meeting(brief, words, words.say("absent-comes"), notes, *rows)
     notes = _list_arrangements(brief, seat, words)
     absent = brief.around.absent[seat]
     has_stand_in = seat == brief.terms.chair and brief.stand_in
@@ -68,19 +73,12 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_about_meeting(brief, words, words.say("absent-sent"), notes, row)
 
 
-def _list_remaining_cover(brief: MeetingBrief, words: Words) -> list[str]:
-    """Withdrawing apologies does not end cover, so say what is left and where to end it."""
-    cover = brief.around.own_cover
-    lines = _list_cover(cover, brief, words) if cover else []
-    return [*lines, words.say("absent-cover-remains")] if lines else []
-
-
 def _list_cover(absent: Absent, brief: MeetingBrief, words: Words) -> list[str]:
     lines = []
     if absent.alternates:
-        key = "absent-alternate-comes" if absent.accepted else "absent-alternate-asked"
         names = words.listing([person(deputy) for deputy in absent.alternates])
-        lines.append(words.say(key, names=names, **body_words(brief.terms)))
+        line = words.say("acting-given-alternate", who=names, **body_words(brief.terms))
+        lines.append(line if absent.accepted else words.say("acting-not-accepted", line=line))
     if absent.proxy_holder:
         return [*lines, words.say("acting-given-proxy", who=person(absent.proxy_holder))]
     return [*lines, words.say("absent-proxy-given")] if absent.proxy else lines

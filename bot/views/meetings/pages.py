@@ -175,6 +175,8 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     blocks = [context(said)] if said else []
     runs = brief.reader is not None and brief.reader.may_run and brief.sitting.state == "called"
     lines = [kind_of(brief, words), *where(brief, words), _how_far(brief, words), *papers_lines(brief, words)]
+    is_held_up = brief.around.papers.due is not None and brief.sitting.agenda_agreed_at is None
+    lines += [words.say("papers-wait")] if runs and is_held_up else []
     lines += presence(brief, words, seats=False) if runs else []
     blocks += [header(heading(brief, words)), rich(*(paragraph(line) for line in spaced(lines)))]
     blocks.append(rich(bullets(shown, numbered=True)) if shown else rich(paragraph(words.say("agenda-empty"))))

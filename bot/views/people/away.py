@@ -12,6 +12,7 @@ from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
 from bot.text import Words, body_words, own, strong, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, Message, context, message, section
+from bot.views.components.cover import render_cover_rows
 from bot.views.components.form import Field, question
 from bot.views.meetings.items import item_title
 from bot.views.people.names import name_both_ways
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
     from bot.services.meetings.absences import AbsenceRecorded
     from bot.services.read_models.away import Absence, AwayBrief
 
-FORM, CHANGE = "away.send", "away.change"
+FORM, CHANGE, END = "away.send", "away.change", "away.end"
 VIEWS_ONLY = "views"
 """A preset like NO_ONE, for someone who came to share views. It gives the Chair the views field too."""
 MAX_NAME, MAX_TITLE = 70, 60
@@ -42,6 +43,7 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
     blocks = [
         _ask_committee(away, words),
         _ask_absence(away, words),
+        *render_cover_rows(away.cover, away.terms, away.names, words, END),
         *_ask_dates(away, chosen, words),
         *_ask_cover(away, covers, chosen, words),
         *_explain_missing_cover(away, cover, words),

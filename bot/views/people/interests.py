@@ -103,7 +103,7 @@ def entry(interest: Interest, words: Words, terms: Terms | None = None) -> str:
     With the `terms`: whether it was declared later than they ask.
     """
     kind = words.say(f"conflict-kind-{interest.kind}")
-    said = [words.say("interest-entry", kind=kind, nature=own(interest.nature, NATURE))]
+    said = [words.say("interest-entry", kind=kind, nature=own(interest.nature, NATURE).removesuffix("."))]
     if interest.organisation:
         said.append(words.say("interest-organisation.named", organisation=own(interest.organisation, ORGANISATION)))
     if interest.starts_on is not None:

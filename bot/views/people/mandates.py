@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
-from bot.views.components.blocks import Block, Message, actions, asking_first, button, message, quote, rich, section
+from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
+from bot.views.components.cover import end_button, end_label, span
 from bot.views.components.message_data import text_of
 from bot.views.decisions.wording import running
 from bot.views.people.cover_requests import (
@@ -32,18 +33,6 @@ Data = Mapping[str, object]
 CHOICES = ("for", "against", "abstain")
 NAME = 40
 MAX_PROPOSAL = 600
-
-
-def span(words: Words, zone: str, held: datetime | None, begins: datetime | None, ends: datetime | None) -> str:
-    """Describe what a mandate covers: one meeting, a period including its last day, or everything until it is ended."""
-    if held is not None:
-        return words.say("span-meeting", moment=words.deadline(held, zone))
-    if ends is None:
-        return words.say("span-standing")
-    last = words.past(ends - timedelta(microseconds=1), zone)
-    if begins is None:
-        return words.say("span-until", last=last)
-    return words.say("span-period", first=words.past(begins, zone), last=last)
 
 
 def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
@@ -217,19 +206,6 @@ def proxy_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message:
     subject, footer = describe_vote(brief, words), words.say("proxy-vote-receipt", receipt=text_of(data, "vote"))
     notification = [words.say("proxy-receipt-notified"), subject.lines[0]]
     return message(notification, [section(strong(subject.lines[0])), section(*lines)], footer=footer)
-
-
-def end_label(kind: str, side: str, name: str, member: str, words: Words) -> str:
-    """Return what a screen reader says for the End button. `side` is "given" for the member, or else "held"."""
-    other = member if side == "held" else name
-    return words.say(f"end-{kind}-{side}", who=own(other, NAME)) if other else words.say("button-mandate-end")
-
-
-def end_button(mandate: str, label: str, words: Words) -> Block:
-    """Return the button that ends a mandate after asking. `label` is its accessibility label."""
-    end = button("mandate.end", words.say("button-mandate-end"), mandate, label)
-    title, warning = words.say("mandate-end-sure"), words.say("mandate-end-sure.text")
-    return asking_first(end, title, warning, words.say("button-mandate-end"), words.say("close-form"))
 
 
 def _find_proxy(brief: DecisionBrief, data: Data) -> LodgedProxy | None:

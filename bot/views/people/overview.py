@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words, own, person, strong, title_of
 from bot.views.components.blocks import Block, Message, actions, button, context, header, message, section
-from bot.views.people.mandates import end_button, end_label, span
+from bot.views.components.cover import end_button, end_label, span
 from bot.views.people.names import name_both_ways
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from unittest.mock import patch
 
-from bot.services.duties import closed_decisions, home
+from bot.services.duties import closed_decisions, task_cache
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import to_do
 from bot.services.meetings.beginning import Begin, begin
@@ -30,10 +30,12 @@ async def compare(world, person):
     """Return a person's Home, after checking it against one that skips no task and batches no query."""
     brief = await load(world, person)
     with (
-        patch.object(home, "to_do", lambda tx, body, now, until, **_: to_do(tx, body, now, until)),
+        patch.object(task_cache, "_is_valid", lambda *_: False),
+        patch.object(task_cache, "to_do", lambda tx, body, now, until, **_: to_do(tx, body, now, until)),
         patch.object(BatchReadConnection, "together", lambda *_: None),
     ):
         assert brief == await load(world, person), person
+    await world.look(lambda tx: [tx.cache_for(body.id, None, "tasks") for body in tx.bodies()])
     return brief
 
 
@@ -106,7 +108,7 @@ async def test_a_member_pays_for_neither_other_committees_nor_the_tasks_of_offic
     await world.adopt(key="north", channel="C0NORTH", name="North", seats={**PEOPLE, "gp": "U77"})
     await carried(world)
     with (
-        patch.object(home, "to_do", wraps=to_do) as bodies,
+        patch.object(task_cache, "to_do", wraps=to_do) as bodies,
         patch.object(closed_decisions, "load_facts", wraps=closed_decisions.load_facts) as closed,
     ):
         await load(world, GP)

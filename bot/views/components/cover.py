@@ -1,0 +1,68 @@
+"""Deputies and proxies for a meeting or period: what they cover, and the button that ends it."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import TYPE_CHECKING
+
+from bot.text import body_words, own, person
+from bot.views.components.blocks import asking_first, button, section
+from storage.facts import OfferState
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from bot.rules.terms.parts import Terms
+    from bot.text import Words
+    from bot.views.components.blocks import Block
+    from storage.facts import Mandate
+
+MAX_ROWS = 3
+MAX_NAME_LENGTH = 40
+
+
+def span(words: Words, zone: str, held: datetime | None, begins: datetime | None, ends: datetime | None) -> str:
+    """Describe what a mandate covers: one meeting, a period including its last day, or everything until it is ended."""
+    if held is not None:
+        return words.say("span-meeting", moment=words.deadline(held, zone))
+    if ends is None:
+        return words.say("span-standing")
+    last = words.past(ends - timedelta(microseconds=1), zone)
+    if begins is None:
+        return words.say("span-until", last=last)
+    return words.say("span-period", first=words.past(begins, zone), last=last)
+
+
+def end_label(kind: str, side: str, name: str, member: str, words: Words) -> str:
+    """Return what a screen reader says for the End button. `side` is "given" for the member, or else "held"."""
+    other = member if side == "held" else name
+    return (
+        words.say(f"end-{kind}-{side}", who=own(other, MAX_NAME_LENGTH)) if other else words.say("button-mandate-end")
+    )
+
+
+def end_button(mandate: str, label: str, words: Words) -> Block:
+    """Return the button that ends a mandate after asking. `label` is its accessibility label."""
+    end = button("mandate.end", words.say("button-mandate-end"), mandate, label)
+    title, warning = words.say("mandate-end-sure"), words.say("mandate-end-sure.text")
+    return asking_first(end, title, warning, words.say("button-mandate-end"), words.say("close-form"))
+
+
+def describe_cover(mandate: Mandate, terms: Terms, names: Mapping[str, str], words: Words) -> str:
+    """Name a deputy or proxy, and say so if they have not yet accepted."""
+    name = own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person)
+    line = words.say(f"acting-given-{mandate.kind.value}", who=name, **body_words(terms))
+    return line if mandate.state is OfferState.ACCEPTED else words.say("acting-not-accepted", line=line)
+
+
+def render_cover_rows(
+    mandates: Sequence[Mandate], terms: Terms, names: Mapping[str, str], words: Words, action: str = "mandate.end"
+) -> list[Block]:
+    """Render each deputy or proxy with End cover. One who covers more than a single meeting has their dates."""
+    rows = []
+    for mandate in mandates[:MAX_ROWS]:
+        dates = "" if mandate.meeting else span(words, terms.time_zone, None, mandate.begins_at, mandate.ends_at)
+        label = end_label(mandate.kind.value, "given", names.get(mandate.person, ""), "", words)
+        end = {**end_button(mandate.id, label, words), "action_id": action}
+        rows.append(section(describe_cover(mandate, terms, names, words), dates, accessory=end))
+    return rows

@@ -1,0 +1,88 @@
+"""Home keeps a committee's tasks between visits, and never shows one that is out of date."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from unittest.mock import patch
+
+import pytest
+
+from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.duties import task_cache
+from tests.services import reminded
+from tests.services.duties.test_home_shortcuts import GP, LEAD, load
+from tests.services.duties.test_years import busy, carried
+from tests.services.meeting_world import called
+from tests.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, SIGNATORY, Query
+
+
+async def list_tasks(world, person):
+    brief = await load(world, person)
+    return [(line.owed.key, line.owed.act, line.owed.owners, line.late) for line in (*brief.duties, *brief.overdue)]
+
+
+async def work_out_tasks(world, person):
+    with patch.object(task_cache, "_is_valid", lambda *_: False):
+        return await list_tasks(world, person)
+
+
+async def test_only_a_committee_that_has_changed_is_worked_out_again(either):
+    await either.adopt(key="north", channel="C0NORTH", name="North", meetings=())
+    await load(either, SECRETARY)
+    with patch.object(task_cache, "to_do", wraps=task_cache.to_do) as to_do:
+        await load(either, SECRETARY)
+        key = await reminded.give(either, SECRETARY)
+        assert key in str(await list_tasks(either, SECRETARY))
+        await reminded.done(either)
+        assert key not in str(await list_tasks(either, SECRETARY))
+    assert [call.args[1].id for call in to_do.call_args_list] == [either.body] * 2
+
+
+async def test_a_task_follows_a_new_chair_in_the_committee_above(world):
+    seats = {**PEOPLE, "lead": GP, "gp": "U77"}
+    above = (await world.adopt(key="pcpg", channel="C0PCPG", name="Planning Group", seats=seats)).body
+    await world.do(lambda tx, _: tx.release_officer(world.body, "signatory", SIGNATORY), Query, "U00")
+    await carried(world)
+    assert "'appoint'" in str(await list_tasks(world, GP))
+    await world.do(appoint, Appoint, GP, body=above, place="seat:lead", person=OTHER, agreed="By the board")
+    assert "'appoint'" not in str(await list_tasks(world, GP))
+
+
+@pytest.mark.parametrize(("age", "calls"), [(timedelta(minutes=59), 0), (timedelta(hours=1), 1)])
+async def test_nothing_is_kept_for_more_than_an_hour(world, age, calls):
+    await load(world, GP)
+    world.now += age
+    with patch.object(task_cache, "to_do", wraps=task_cache.to_do) as to_do:
+        await load(world, GP)
+    assert to_do.call_count == calls
+
+
+async def leave_unattended(world):
+    """A meeting that no one starts, with a decision to ratify and an unanswered request to deputise."""
+    meeting = await called(world)
+    await world.do(
+        name_alternate, NameAlternate, GP, body=world.body, scope="meeting", meeting=meeting, person=COLLEAGUE
+    )
+    await carried(world)
+    await world.opened(title="Parking permits", text="That we buy parking permits.", date="2026-12-20")
+
+
+@pytest.mark.e2e
+@pytest.mark.parametrize("scene", [busy, leave_unattended])
+@pytest.mark.parametrize("person", [LEAD, GP, SECRETARY, COLLEAGUE])
+async def test_no_task_changes_while_an_entry_is_in_use(world, monkeypatch, scene, person):
+    """Step through 40 days from one expiry to the next, without the hourly limit that would hide a missed moment."""
+    monkeypatch.setattr(task_cache, "MAX_AGE", timedelta(days=2))
+    await scene(world)
+    end, seen = world.now + timedelta(days=40), set()
+    while world.now < end:
+        await work_out_tasks(world, person)
+        entry = await world.look(lambda tx: (tx.cached_for(world.body, "tasks") or {}).get(person))
+        expires = entry.expires if entry else end
+        world.now = expires - timedelta.resolution
+        cached = await list_tasks(world, person)
+        assert cached == await work_out_tasks(world, person), world.now
+        seen.add(str(cached))
+        world.now = expires
+    assert len(seen) > 1
