@@ -89,7 +89,8 @@ def in_doubt(draw, one):
     unruled = frozenset(draw.sample(sorted({ballot.seat for ballot in one.ballots}), min(doubts, len(one.ballots))))
     sent = draw.sample(range(len(one.alternates)), min(draw.randint(0, 3), len(one.alternates)))
     told = tuple(replace(alt, unconfirmed=at in sent) for at, alt in enumerate(one.alternates))
-    return replace(one, unruled=unruled, alternates=told)
+    ballots = tuple(replace(ballot, unruled=doubts == 1 and at == 0) for at, ballot in enumerate(one.ballots))
+    return replace(one, unruled=unruled, alternates=told, ballots=ballots)
 
 
 def written(one):

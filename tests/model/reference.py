@@ -529,25 +529,38 @@ class Model:
 
     def get_commitment(self, decision: Decision) -> int:
         """Return what a decision takes from the budget. A proposal and its replacements are counted once."""
+        stopped = (later for later in self.list_replacements(decision) if self._find_larger_replaced(later) is decision)
+        return self._get_own_commitment(decision) + sum(map(self._get_excess, stopped))
+
+    def _get_own_commitment(self, decision: Decision) -> int:
         cost = self.get_cost(decision)
         if decision.ratified is False:
             return cost if decision.already_committed is None else min(cost, decision.already_committed)
-        if self.was_carried(decision) and not self.is_replaced(decision):
-            return cost
-        return sum(
-            max(0, (cost if later.already_committed is None else later.already_committed) - self.get_cost(later))
-            for later in self.list_replacements(decision)
-            if self._find_larger_replaced(later) is decision
-        )
+        return cost if self.was_carried(decision) and not self.is_replaced(decision) else 0
+
+    def _get_excess(self, stopped: Decision) -> int:
+        """Return what was committed under the larger sum that this one replaced, and that nothing later covers."""
+        larger, covered = self._find_larger_replaced(stopped), self.get_cost(stopped)
+        if larger is None:
+            return 0
+        if stopped.ratified is not False and self.is_replaced(stopped):
+            later = self.list_replacements(stopped)
+            covered = sum(self._get_own_commitment(each) + self._get_excess(each) for each in later)
+        held = self.get_cost(larger) if stopped.already_committed is None else stopped.already_committed
+        return max(0, held - covered)
 
     def _find_larger_replaced(self, decision: Decision) -> Decision | None:
         """Find the signed, larger sum that a stopped decision replaced. Only what was not committed of it returns."""
-        if decision.ratified is not False and (decision.signed is not False or self.is_replaced(decision)):
+        if decision.ratified is not False and decision.signed is not False:
             return None
         signed = []
         for earlier in self.decisions[: decision.number]:
-            if decision in self.list_replacements(earlier) and (earlier.signed or earlier.ratified is False):
-                signed = [] if earlier.ratified is False else [*signed, earlier]
+            if decision not in self.list_replacements(earlier):
+                continue
+            if earlier.ratified is False or self._find_larger_replaced(earlier):
+                signed = []  # That stop accounts for everything before it.
+            elif earlier.signed:
+                signed.append(earlier)
         largest = max((decision, *signed), key=self.get_cost)
         return None if largest is decision else largest
 

@@ -43,8 +43,8 @@ def unanswered(record: Any, question: str) -> list[tuple[str, int]]:
     if question == "sent":
         return [("alternates", at) for at, one in enumerate(record["alternates"]) if one["unconfirmed"]]
     seats = [(seat, -1) for seat in sorted({*record["unruled"]} - {*record["recused"]})]
-    lists = ("alternates", "proxies")
-    return seats + [(name, at) for name in lists for at, one in enumerate(record[name]) if one["unruled"]]
+    lists = ("alternates", "proxies", "ballots")
+    return seats + [(name, at) for name in lists for at, one in enumerate(record[name]) if one.get("unruled")]
 
 
 def whatever(terms: Terms, record: Any, questions: tuple[str, ...]) -> Ended:
@@ -82,7 +82,7 @@ def barred(record: Any, noes: tuple[tuple[str, int], ...]) -> Any:
             {**one, "unruled": False, "recused": one["recused"] or (name, at) in noes}
             for at, one in enumerate(record[name])
         ]
-    return ruled
+    return {**ruled, "ballots": [ballot for at, ballot in enumerate(record["ballots"]) if ("ballots", at) not in noes]}
 
 
 def unsent(record: Any, noes: set[int]) -> Any:

@@ -63,7 +63,9 @@ def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
             return seat
         acting = tuple(_alternate_key(alternate) for alternate in record.alternates if alternate.seat == seat)
         voted = tuple(
-            (ballot.choice, ballot.capacity, is_late(ballot)) for ballot in record.ballots if ballot.seat == seat
+            (ballot.choice, ballot.capacity, ballot.unruled, is_late(ballot))
+            for ballot in record.ballots
+            if ballot.seat == seat
         )
         organisation = _organisation_key(terms, record, seat, comparisons, seats_per_organisation)
         votes = (terms.seat_by_id[seat].votes, terms.weights.get(seat), organisation)

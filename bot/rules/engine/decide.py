@@ -20,7 +20,7 @@ from bot.rules.decision.sufficiency import find_missing_facts
 from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
 from bot.rules.engine.ends import make_cached_decider
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
-from bot.rules.facts.record import THIRD_EDITION, Alternate, Proxy, Record, Weighed
+from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Proxy, Record, Weighed
 from bot.rules.schema.basics import Said
 from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
@@ -30,8 +30,8 @@ MAX_MISSING_ANSWERS = 6
 
 With more, the same number of scenarios is allowed, counting only those that differ in more than interchangeable seats.
 """
-_Subject = str | Alternate | Proxy
-"""The subject of a missing answer: a seat's holder (by seat ID), an alternate or a proxy."""
+_Subject = str | Alternate | Proxy | Ballot
+"""The subject of a missing answer: a seat's holder (by seat ID), an alternate, a proxy or a ballot."""
 _Decider = Callable[[Record], Outcome]
 """A function that decides a record with no missing answers."""
 _Strategy = Literal["every", "alike", "none"]
@@ -48,7 +48,8 @@ def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
     terms.decision_class(record.decision_class)  # An unknown class is an error, whatever else is missing.
     if gaps := find_missing_facts(terms, record):
         return Outcome(result=Result.UNDETERMINED, findings=gaps)
-    if not (record.unsure or record.unruled or record.alternates or record.proxies):
+    has_unruled_ballot = any(ballot.unruled for ballot in record.ballots)
+    if not (record.unsure or record.unruled or record.alternates or record.proxies or has_unruled_ballot):
         outcome = decide_certain(terms, record)  # No answer can be missing.
     else:
         decider = make_cached_decider(terms)
@@ -185,7 +186,7 @@ def _enumerate_attend_only(terms: Terms, record: Record, sent: Collection[str]) 
 
 
 def _get_seat(subject: _Subject) -> str:
-    return subject if isinstance(subject, str) else subject.seat if isinstance(subject, Alternate) else subject.grantor
+    return subject if isinstance(subject, str) else subject.grantor if isinstance(subject, Proxy) else subject.seat
 
 
 def _list_unconfirmed(record: Record) -> tuple[_Subject, ...]:
@@ -209,12 +210,13 @@ def _apply_not_sent(record: Record, not_sent: Collection[_Subject]) -> Record:
 
 
 def _list_unruled(record: Record) -> tuple[_Subject, ...]:
-    """Return the seats, alternates and proxies affected by a declared interest that has no ruling yet."""
+    """Return the seats, alternates, proxies and ballots affected by a declared interest that has no ruling yet."""
     alternates = (alternate for alternate in record.alternates if alternate.unruled)
     return (
         *sorted(record.unruled - record.recused),
         *alternates,
         *(proxy for proxy in record.proxies if proxy.unruled),
+        *(ballot for ballot in record.ballots if ballot.unruled),
     )
 
 
@@ -231,6 +233,7 @@ def _apply_recusals(record: Record, barred: Collection[_Subject]) -> Record:
         proxies=tuple(
             replace(proxy, unruled=False, recused=proxy.recused or proxy in barred) for proxy in record.proxies
         ),
+        ballots=tuple(ballot for ballot in record.ballots if not (ballot.unruled and ballot in barred)),
     )
 
 

@@ -91,6 +91,8 @@ class Ballot:
     choice: Choice
     capacity: Capacity = Capacity.SELF
     cast_at: datetime | None = None
+    unruled: bool = False
+    """It was cast by a former member whose interest has no ruling yet. A ruling would bar it, but not the seat."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -226,7 +226,7 @@ CODES: Mapping[str, str] = {
     "no-one-to-confirm": "No one who is free of the conflict can confirm that a chair's action is a different matter.",
     "not-the-reviewer": "Only someone who rules on interests, and has none in either matter, says if two are the same.",
     "matter-answered": "Someone has already said whether the two matters are the same.",
-    "matter-being-voted-on": "A vote on spending in the same matter is still open. Facts: ref.",
+    "matter-being-voted-on": "A vote on spending in the same matter has no result yet. Facts: ref.",
     "same-matter-unanswered": "The form must say whether it continues an earlier matter. Facts: title, ref or held_at.",
     "recused-on-matter": "Nobody decides alone a matter on which they were ruled to have a conflict. Facts: ref.",
     # --- ballots -------------------------------------------------------------------------------------

@@ -26,6 +26,7 @@ from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.retired_messages import retire
 from bot.services.decisions.signature import ask_signatories
+from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.unconfirmed_alternates import doubted
 from bot.services.record.awaited_rulings import ask_to_rule
@@ -162,6 +163,8 @@ def close_and_announce(
     terms = tx.terms_on(decision)
     if decision.edition <= THIRD_EDITION:  # it was open during the upgrade, so it may lack its matter's earlier rulings
         apply_to_decision(tx, decision)
+    if decision.channel is Channel.REMOTE:  # A predecessor's proxy may have ended since the successor declared.
+        reseat_interests(tx, decision)
     facts = load_facts(tx, replace(decision, closed_at=closed_at))
     record = build_record(facts, at_close=True)
     outcome = decide(terms, record, at=closed_at)

@@ -4,27 +4,34 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Finding
-from bot.services.record.outcomes import list_versions
+from bot.rules.facts.findings import Finding, Result
+from bot.services.record.outcomes import ended, list_versions, opened_again
 from bot.services.record.spending import is_spending
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from storage.facts import Decision
     from storage.transaction import Transaction
 
 
 def check_no_open_vote(tx: Transaction, matters: Iterable[str], after: str, *, corrects: str = "") -> Finding | None:
-    """Return a finding if spending on one of these matters is being voted on, and a new vote would count on top.
+    """Return a finding if spending on one of these matters has no result yet, and a new vote would count on top.
 
     `after` is the ID of the decision that the new vote replaces. Versions of one proposal are counted once anyway.
     `corrects` is the ID of an open vote that is withdrawn as the new one starts.
     """
     earlier = tx.decision(after) if after else None
-    versions = list_versions(tx, earlier) if earlier else ()
+    versions = list_versions(tx, earlier) if earlier and earlier.state is not DecisionState.OPEN else ()
     allowed = {corrects, *(version.id for version in versions)}
     for decision in (decision for matter in matters for decision in tx.matter_decisions(matter)):
-        if decision.state is DecisionState.OPEN and decision.id not in allowed and is_spending(tx, decision):
+        if decision.id not in allowed and _is_undecided(tx, decision) and is_spending(tx, decision):
             return Finding(code="matter-being-voted-on", met=False, facts={"ref": decision.ref}, reading="state")
     return None
+
+
+def _is_undecided(tx: Transaction, decision: Decision) -> bool:
+    outcome = ended(tx, decision)
+    is_pending = outcome is not None and outcome.result is Result.UNDETERMINED and not opened_again(tx, decision)
+    return is_pending or decision.state is DecisionState.OPEN

@@ -67,10 +67,8 @@ def withhold(tx: Transaction, decision: Decision, told: str = "") -> tuple[str, 
 
     `told`: who hears of their own vote with the ruling.
     """
-    voided = _ballots(tx, decision, recusals_on(tx, decision.id), told)
-    if voided and decision.channel is Channel.REMOTE:
-        reseat_interests(tx, decision)
     ruled = recusals_on(tx, decision.id)
+    voided = _ballots(tx, decision, ruled, told)
     for statement in tx.statements(decision.id):
         if (
             statement.kind in CONSENSUS_ANSWERS
@@ -81,7 +79,9 @@ def withhold(tx: Transaction, decision: Decision, told: str = "") -> tuple[str, 
     for proxy in tx.proxies(decision.id):
         if proxy.state in LIVE_OFFER_STATES and (why := _against(proxy, ruled)):
             end_proxy(tx, decision, proxy, why)
-    _alternates(tx, decision, ruled)
+    if decision.channel is Channel.REMOTE:
+        reseat_interests(tx, decision)
+    _alternates(tx, decision, recusals_on(tx, decision.id))
     return voided
 
 

@@ -9,6 +9,7 @@ from bot.services.common.messages import refresh_card
 from bot.services.matters.entries import choose_seat
 from bot.services.people.on_decision import get_seat_holders, seats_of
 from bot.services.record.ruling_notices import announce_predecessors_ruling
+from storage.facts import OfferState
 
 if TYPE_CHECKING:
     from storage.facts import Decision
@@ -20,13 +21,24 @@ def can_bar_seat(tx: Transaction, decision: Decision, seat: str, person: str) ->
     if seat not in seats_of(tx, decision, person):
         return False
     ballot = tx.live_ballot(decision.id, seat)
-    if ballot is None or ballot.cast_by == person:
+    if ballot is None:
+        return not _has_predecessors_proxy_vote(tx, decision, seat, person)
+    if ballot.cast_by == person:
         return True
     if ballot.capacity is Capacity.SELF:
         return False
     named = (offer for offer in tx.nominations(decision=decision.id) if offer.seat == seat)
     senders = {offer.nominated_by for offer in named if offer.person == ballot.cast_by}
     return person in senders or seat in tx.elector_seats(decision.id, person)
+
+
+def _has_predecessors_proxy_vote(tx: Transaction, decision: Decision, seat: str, person: str) -> bool:
+    accepted = (proxy for proxy in tx.proxies(decision.id) if proxy.state is OfferState.ACCEPTED)
+    return any(
+        proxy.instruction or any(vote.proxy == proxy.id for vote in tx.proxy_votes(decision.id))
+        for proxy in accepted
+        if proxy.grantor == seat and proxy.lodged_by != person
+    )
 
 
 def reseat_interests(tx: Transaction, decision: Decision) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
@@ -13,9 +14,11 @@ from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_in_force
 from bot.services.record.lost_before import bare
 from bot.services.record.outcomes import put_before
-from storage.facts import DecisionState
+from storage.facts import DecisionState, ItemKind, ItemState
 
 if TYPE_CHECKING:
+    from datetime import datetime
+
     from bot.rules.terms.parts import Terms
     from bot.services.decisions.proposal import Draft
     from storage.facts import AgendaItem, Decision
@@ -53,18 +56,27 @@ def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str)
 def find_repeated(tx: Transaction, item: AgendaItem, text: str) -> str:
     """Return the ID of the latest closed decision that has the same words, or "" if there is none.
 
-    It is a motion under this item, or a vote between meetings that was still undecided when the item was added.
+    It is a motion under this item, or a vote between meetings that was still undecided when the item was first added.
     """
     motions = {tabled.decision for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id}
+    added_at = _find_first_added(tx, item)
     repeated = [
         decision.id
         for decision in tx.matter_decisions(item.matter)
         if decision.state is DecisionState.CLOSED
-        and (decision.id in motions or _closed_since_added(decision, item))
+        and (decision.id in motions or _closed_since(decision, added_at))
         and bare(decision.text) == bare(text)
     ]
     return repeated[-1] if repeated else ""
 
 
-def _closed_since_added(vote: Decision, item: AgendaItem) -> bool:
-    return vote.channel is Channel.REMOTE and vote.closed_at is not None and vote.closed_at > item.proposed_at
+def _find_first_added(tx: Transaction, item: AgendaItem) -> datetime:
+    """Return when an item was added to an agenda, going back through the meetings that left it unfinished."""
+    items = (other for other in tx.matter_items(item.matter) if other.kind is ItemKind.MATTER)
+    earlier = [other for other in items if other.proposed_at < item.proposed_at]
+    unfinished = takewhile(lambda other: other.state is not ItemState.DONE, reversed(earlier))
+    return min(other.proposed_at for other in (item, *unfinished))
+
+
+def _closed_since(vote: Decision, moment: datetime) -> bool:
+    return vote.channel is Channel.REMOTE and vote.closed_at is not None and vote.closed_at > moment

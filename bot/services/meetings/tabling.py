@@ -27,6 +27,7 @@ from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.open_votes import check_no_open_vote
 from bot.services.decisions.opening import enter
 from bot.services.decisions.proposal import Draft, OpenDecision
+from bot.services.decisions.reopening import find_reopened
 from bot.services.matters.interests import list_ruled_out
 from bot.services.matters.resemblance import Wording
 from bot.services.meetings.closing_checks import check_consensus
@@ -147,7 +148,8 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     finding = _permitted(tx, house, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], draft.text, after)
     finding = finding or inquorate(tx, house, item, draft.decision_class)
-    finding = finding or check_no_open_vote(tx, [item.matter], after)
+    earlier = find_reopened(tx, item.body, draft.text, after)
+    finding = finding or check_no_open_vote(tx, [item.matter], earlier.id if earlier else "")
     if finding is not None:
         return _refuse_motion(tx, house, finding)
     note_asked(tx, house, command.declared)

@@ -325,6 +325,7 @@ def seat_briefs(facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> 
         strangers = {
             seat for seat, person in not_sent(facts.sendings) if seat in answered and answered[seat].cast_by == person
         }
+        outcome = replace(outcome, refused={**outcome.refused, **dict.fromkeys(facts.set_aside, "recused")})
         counted = (
             _counted(b, answered.get(b.seat), proxies.get(b.seat), outcome, disavowed=b.seat in strangers)
             for b in plain

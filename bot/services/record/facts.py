@@ -148,7 +148,22 @@ class DecisionFacts:
     @property
     def recused(self) -> frozenset[str]:
         """Seats barred from the vote."""
-        return self.ruled.barred(self.voted_themselves) - self.cleared
+        return find_barred_seats(self, self.ruled) - self.cleared
+
+    @property
+    def former_voters(self) -> dict[str, str]:
+        """By seat, the member who voted and declared an interest, and has left since. Earlier editions ignored this."""
+        if not self.conflicts or self.decision.edition <= THIRD_EDITION or self.decision.channel is not Channel.REMOTE:
+            return {}
+        declarers = {conflict.declared_by for conflict in self.conflicts}
+        in_post = {(conflict.seat, conflict.declared_by) for conflict in self.conflicts if conflict.bars_seat}
+        voters = self.voted_themselves.items()
+        return {seat: person for seat, person in voters if person in declarers and (seat, person) not in in_post}
+
+    @property
+    def set_aside(self) -> frozenset[str]:
+        """The seats whose ballot was cast by a former member who was ruled out after the close."""
+        return frozenset(seat for seat, person in self.former_voters.items() if person in self.ruled.people)
 
     @property
     def voted_themselves(self) -> dict[str, str]:
@@ -221,6 +236,23 @@ class DecisionFacts:
     @property
     def came(self) -> tuple[Denial, ...]:
         return self.denials
+
+
+def find_barred_seats(facts: DecisionFacts, rulings: Recusals) -> frozenset[str]:
+    """Return the seats that these rulings bar. One on a former member needs another on the successor to do so."""
+    former = facts.former_voters
+    barred = rulings.barred({seat: voter for seat, voter in facts.voted_themselves.items() if seat not in former})
+    if not former:
+        return barred
+    people = rulings.people | facts.ruled.people
+    deputies = {(nomination.seat, nomination.person) for nomination in facts.nominations}
+    return barred | {
+        conflict.seat
+        for conflict in facts.conflicts
+        if former.get(conflict.seat) in people - {conflict.declared_by}
+        and conflict.declared_by in people
+        and (conflict.seat, conflict.declared_by) not in deputies
+    }
 
 
 def find_stopped_seats(

@@ -17,7 +17,13 @@ from bot.services.people.room import room_of
 from bot.services.people.unconfirmed_alternates import latest
 from bot.services.record.called_votes import can_call_vote, can_skip_vote, is_vote_called
 from bot.services.record.consensus_sought import seeks_consensus
-from bot.services.record.facts import CONSENSUS_ANSWERS, DecisionFacts, find_stopped_seats, is_casting_vote_disowned
+from bot.services.record.facts import (
+    CONSENSUS_ANSWERS,
+    DecisionFacts,
+    find_barred_seats,
+    find_stopped_seats,
+    is_casting_vote_disowned,
+)
 from bot.services.record.presence_denials import fallen
 from storage.canonical import canonical
 from storage.facts import OfferState, Said, StepKind
@@ -276,7 +282,7 @@ def _is_unauthorised(facts: DecisionFacts, seat: str, person_by_seat: Mapping[st
 
 def find_unruled_seats(facts: DecisionFacts) -> frozenset[str]:
     """Return the seats that an outstanding ruling could still bar, regardless of who acts in them."""
-    return facts.unruled.barred(facts.voted_themselves) - facts.recused
+    return find_barred_seats(facts, facts.unruled) - facts.recused
 
 
 def build_proxies(facts: DecisionFacts) -> tuple[Proxy, ...]:
@@ -300,9 +306,17 @@ def build_ballots(facts: DecisionFacts) -> tuple[Ballot, ...]:
     """
     if not facts.consenting:
         cast = sorted(facts.ballots, key=lambda ballot: (ballot.cast_at, ballot.id))
+        former, set_aside = facts.former_voters, facts.set_aside
         return tuple(
-            Ballot(seat=ballot.seat, choice=ballot.choice, capacity=ballot.capacity, cast_at=ballot.cast_at)
+            Ballot(
+                seat=ballot.seat,
+                choice=ballot.choice,
+                capacity=ballot.capacity,
+                cast_at=ballot.cast_at,
+                unruled=ballot.seat in former and ballot.cast_by in facts.unruled.people,
+            )
             for ballot in cast
+            if ballot.seat not in set_aside
         )
     choices = {Said.AGREE: Choice.FOR}
     return tuple(

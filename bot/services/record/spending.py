@@ -146,23 +146,28 @@ def _list_claims(tx: Transaction, decision: Decision, until: datetime | None) ->
         return ()
     answer = ratified_since(tx, decision) if outcome.result is Result.NOT_RATIFIED else None
     refused = answer is not None and _is_by(answer.at, until)
-    if not refused and _is_replaced(tx, decision, until):
-        return ()
-    costed = with_cost(tx, decision)
-    cost, committed = costed.amount_pence or 0, _find_committed(tx, decision, until, refused=refused)
-    pence = committed if refused and committed is not None else cost
-    own = Commitment(decision=costed, budget=find_budget(tx, decision), pence=pence, refused=refused)
     larger = _find_held(tx, decision, until, refused=refused)
-    excess = 0 if larger is None else ((larger.amount_pence or 0) if committed is None else committed) - cost
+    committed = _find_committed(tx, decision, until, refused=refused)
+    successors = () if refused else [later for later in list_successors(tx, decision) if _is_by(later.closed_at, until)]
+    if successors:
+        claims = (claim for later in successors for claim in _list_claims(tx, later, until)) if larger else ()
+        return _hold_excess(tx, larger, committed, sum(claim.pence for claim in claims), refused=False)
+    costed = with_cost(tx, decision)
+    cost = costed.amount_pence or 0
+    held = _hold_excess(tx, larger, committed, cost, refused=refused)
+    pence = committed if refused and committed is not None and not held else cost
+    return *held, Commitment(decision=costed, budget=find_budget(tx, decision), pence=pence, refused=refused)
+
+
+def _hold_excess(
+    tx: Transaction, larger: Decision | None, committed: int | None, counted: int, *, refused: bool
+) -> tuple[Commitment, ...]:
+    """Return what was, or may have been, committed under `larger` above the pence that its replacements count."""
+    excess = 0 if larger is None else ((larger.amount_pence or 0) if committed is None else committed) - counted
     if larger is None or excess <= 0:
-        return (own,)
+        return ()
     budget = find_budget(tx, tx.decision(larger.id) or larger)
-    held = Commitment(decision=larger, budget=budget, pence=excess, refused=refused, replaced=True)
-    return held, replace(own, pence=cost)
-
-
-def _is_replaced(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
-    return any(_is_by(successor.closed_at, until) for successor in list_successors(tx, decision))
+    return (Commitment(decision=larger, budget=budget, pence=excess, refused=refused, replaced=True),)
 
 
 def _is_declined(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
@@ -186,23 +191,28 @@ def _find_held(tx: Transaction, decision: Decision, until: datetime | None, *, r
     """
     if decision.again_of is None:
         return None
-    is_stopped = _is_declined(tx, decision, until) or _is_by(decision.committed_at, until)
-    if not refused and (not is_stopped or _is_replaced(tx, decision, until)):
+    if not (refused or _is_declined(tx, decision, until) or _is_by(decision.committed_at, until)):
         return None
-    versions = [with_cost(tx, each) for each in list_versions(tx, decision) if _is_accounted_for(tx, each, decision)]
+    earlier = (version for version in list_versions(tx, decision) if _is_accounted_for(tx, version, decision, until))
+    versions = [with_cost(tx, version) for version in earlier]
     largest = max((with_cost(tx, decision), *versions), key=lambda version: version.amount_pence or 0)
     return None if largest.id == decision.id else largest
 
 
-def _is_accounted_for(tx: Transaction, earlier: Decision, decision: Decision) -> bool:
-    """Return whether `earlier` could be spent until `decision` replaced it, and no refusal in between covers it."""
+def _is_accounted_for(tx: Transaction, earlier: Decision, decision: Decision, until: datetime | None) -> bool:
+    """Return whether `earlier` could be spent until `decision` replaced it, and no stop in between covers it."""
+    if get_closing_order(earlier) >= get_closing_order(decision):
+        return False
     outcome = outcome_now(tx, load_facts(tx, earlier))
     if outcome is None or outcome.result is not Result.CARRIED or Waiting.SIGNATURE in outcome.waiting_for:
         return False
     for replacement in list_replacements(tx, earlier):
         if replacement.id == decision.id:
             return True
-        if (answer := ratified_since(tx, replacement)) is not None and not answer.ratified:
+        if get_closing_order(replacement) > get_closing_order(decision):
+            break
+        answer = ratified_since(tx, replacement)
+        if (answer is not None and not answer.ratified) or _find_held(tx, replacement, until, refused=False):
             break
     return False
 

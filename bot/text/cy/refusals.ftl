@@ -508,8 +508,8 @@ finding-casting-ended = { $why ->
    *[other] Nid oes neb ar ôl a all roi’r bleidlais fwrw
  }
     .next = Nid yw’r cynnig wedi’i dderbyn. Gall fynd i bleidlais newydd.
-finding-matter-being-voted-on = Mae pleidlais ar yr un busnes, { $ref }, ar agor o hyd
-    .next = Arhoswch am ei chanlyniad, neu trefnwch ei thynnu’n ôl yn gyntaf.
+finding-matter-being-voted-on = Nid oes canlyniad eto i bleidlais ar yr un busnes, { $ref }
+    .next = Arhoswch am y canlyniad. Gellir tynnu pleidlais sydd ar agor o hyd yn ôl yn lle hynny.
 finding-casting-vote-first = Mae pleidlais flaenorol ar hyn, { $ref }, yn gyfartal ac yn aros am bleidlais fwrw
     .next = Rhaid ei rhoi neu ei gwrthod yn gyntaf. Neu rhowch y cynnig cyfartal gerbron eto, heb ei newid.
 finding-casting-awaits-ruling = Rydych wedi datgan buddiant yn yr eitem hon, ac nid oes dyfarniad arno eto

@@ -548,8 +548,8 @@ finding-casting-ended = { $why ->
    *[other] No one is left who can give the casting vote
  }
     .next = The proposal is not carried. It can go to a new vote.
-finding-matter-being-voted-on = A vote on the same business, { $ref }, is still open
-    .next = Wait for its result, or have it withdrawn first.
+finding-matter-being-voted-on = A vote on the same business, { $ref }, has no result yet
+    .next = Wait for the result. A vote that is still open can be withdrawn instead.
 finding-casting-vote-first = An earlier vote on this, { $ref }, is tied and waiting for a casting vote
     .next = That must be given or declined first. Or put the tied proposal again, unchanged.
 finding-casting-awaits-ruling = You have declared an interest in this item, and it has no ruling yet

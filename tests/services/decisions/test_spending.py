@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.rules.facts.record import Channel, Choice
+from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.decisions.committed import CommittedRecorded, RecordCommitted, record_committed
 from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
@@ -15,6 +15,7 @@ from bot.services.decisions.signature import Signed
 from bot.services.duties.owed import to_do
 from bot.services.duties.settled_decisions import is_settled
 from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
 from bot.services.record.budgets import budgets_of
@@ -29,7 +30,9 @@ from bot.views.papers import minutes
 from bot.views.papers.financial_log import financial_log as render_log
 from bot.views.papers.in_short import in_short
 from bot.views.votes import committed, statement_forms
+from storage.facts import ItemState
 from tests.services.bodies.test_budgets import enters, left
+from tests.services.conflicts.test_matters import EIGHT, declare, rule
 from tests.services.meeting_world import LEAD, add, attended, close, gathered, look, matters, put
 from tests.services.meetings.test_following import ratifies, signs
 from tests.services.votes.test_urgent import URGENT
@@ -437,7 +440,7 @@ async def test_a_motion_waits_until_an_open_vote_on_its_matter_has_ended(world):
     vote, meeting, motion = await add_open_vote_to_agenda(world)
     await begin_meeting(world)
     finding = refused(await put(world, meeting, consensus="agreed", **motion), "matter-being-voted-on")
-    assert "cluster-2026-1, is still open" in words().finding(finding, None)
+    assert "cluster-2026-1, has no result yet" in words().finding(finding, None)
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=vote, reason="For the meeting")
     assert (await put(world, meeting, consensus="agreed", **motion)).result == "carried"
     assert await get_spent(world) == 6000
@@ -518,3 +521,60 @@ async def test_a_replaced_decision_that_was_never_signed_holds_nothing(world):
     second = await carry(world, 1000, after=await carry(world, 6000))
     await refuse_ratification(world, second)
     assert await get_spent(world) == 1000
+
+
+async def test_an_open_vote_on_spending_cannot_be_started_again_beside_itself(world):
+    vote = await start(world, amount="6000")
+    day = (world.now + timedelta(days=6)).date().isoformat()
+    refused(await world.open(amount="6000", date=day, after=vote), "matter-being-voted-on")
+
+
+@pytest.mark.parametrize("text", ["That we fund a foot clinic.", "That we fund the foot clinic."])
+async def test_a_motion_replaces_or_waits_for_a_vote_whose_result_needs_a_ruling(world, text):
+    await enters(world)
+    wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
+    vote = await start(world, **wording)
+    conflict = await declare(world, vote)
+    await finish(world, vote, seats=(*EIGHT, "dental"))
+    meeting = await begin_meeting(world)
+    item = await add(world, meeting, "lead", "Foot clinic", same_matter={vote: "same"}, can_ask=True)
+    motion = await put(world, meeting, item=item.item, decision_class="financial", **{**wording, "text": text})
+    if text == wording["text"]:
+        await world.votes(motion.decision, SEATS)
+        await close(world, motion.decision)
+    else:
+        refused(motion, "matter-being-voted-on")
+    await rule(world, conflict, Ruling.TAKE_PART)
+    assert await get_spent(world) == 6000
+
+
+async def test_a_motion_replaces_a_vote_in_its_words_although_the_item_was_deferred(world):
+    await enters(world)
+    await world.meets(MEETING + timedelta(days=28))
+    wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
+    vote = await start(world, **wording)
+    first, second = await world.look(lambda tx: tx.meetings(world.body)[:2])
+    item = await add(world, first.id, "lead", "Foot clinic", same_matter={vote: "same"}, can_ask=True)
+    await finish(world, vote)
+    await begin_meeting(world)
+    await world.do(settle_item, SettleItem, LEAD, item=item.item, outcome=ItemState.DEFERRED)
+    await world.do(close_meeting, CloseMeeting, LEAD, meeting=first.id, confirmed=True)
+    world.now = second.held_at
+    await world.do(begin, Begin, LEAD, meeting=second.id)
+    await attended(world, second.id, SEATS[1:])
+    assert (await put(world, second.id, decision_class="financial", consensus="agreed", **wording)).result == "carried"
+    assert await get_spent(world) == 6000
+
+
+@pytest.mark.parametrize("is_signed", [True, False])
+@pytest.mark.parametrize(("committed", "third", "spent"), [("5000", 900, 5000), ("", 900, 6000), ("5000", 7000, 7000)])
+async def test_committed_money_still_counts_after_a_further_replacement(world, committed, third, spent, is_signed):
+    await enters(world)
+    first = await carry(world, 6000)
+    await signs(world, first)
+    second = await carry(world, 1000, after=first)
+    await signs(world, second, signed=False, reason="No budget code")
+    if committed:
+        await answer(world, second, committed)
+    await signs(world, await carry(world, third, after=second), signed=is_signed, reason="No budget code")
+    assert await get_spent(world) == spent
