@@ -182,6 +182,24 @@ async def test_an_unanswered_request_loses_its_buttons_and_its_task_when_its_tim
     assert "task.open" not in str(await away.slack.home(DEPUTY))
 
 
+async def test_new_cover_for_a_meeting_replaces_the_old_and_no_one_leaves_it(away):
+    await ask(away, "meeting", "deputy")
+    await answer(away, DEPUTY)
+    await ask(away, "meeting", "proxy")
+    assert (await away.stored())["mandates"] == [(MEMBER, "proxy", HOLDER, True, False, None)]
+    await away.enter(MEMBER, "/apologies")
+    await away.send(MEMBER)
+    await away.confirmed(MEMBER, "Your cover stays in place until you end it.")
+    await tap(away, MEMBER, {"meeting.come"})
+    assert "Your proxy: Bethan Rowlands (not accepted yet)" in await read_home(away, MEMBER)
+
+
+async def test_the_form_names_the_person_who_was_asked_to_cover_a_vote(away):
+    await ask(away, "vote", "deputy")
+    await away.enter(MEMBER, "card")
+    assert "Your deputy: Dr Ffion Morris (not accepted yet)" in read(away.slack.view(MEMBER)["blocks"])
+
+
 async def test_a_member_who_has_sent_a_deputy_to_a_vote_is_not_offered_as_a_proxy(away):
     async def is_offered():
         await away.enter(MEMBER, "proxy.give VOTE")

@@ -180,5 +180,5 @@ async def test_ratify_says_when_nothing_is_waiting(workspace):
 
 async def test_a_refused_vote_gives_its_reason_where_it_was_tapped(workspace):
     await workspace.tap(SIGNATORY, "vote.for")
-    refusal = shown(await workspace.shown_privately(SIGNATORY, "recorded."))
-    assert "You’re not a member of this committee (clause 2.2)." in refusal
+    refusal = shown(await workspace.shown_privately(SIGNATORY, "Your vote was not recorded."))
+    assert "(clause 2.2)" in refusal

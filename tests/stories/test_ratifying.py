@@ -82,3 +82,5 @@ async def test_every_entry_point_stores_the_same_outcome(workspace, route):
     ratification = await read_ratification(workspace)
     assert (ratification.ratified, ratification.recorded_by) == (True, LEAD)
     await workspace.said("Carried and final")
+    await slack.command(LEAD, CHANNEL, "/quorate ratify")
+    await workspace.shown_privately(LEAD, "No ratification is waiting for you to record.")

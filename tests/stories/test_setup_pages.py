@@ -74,7 +74,7 @@ async def test_complete_later_lasts_for_every_page_and_back_leaves_the_review(wo
     await start(workspace, "pcpg")
     enter(workspace, {"fill.county": "Gwynedd"})
     await slack.press_view(USER, "setup.later")
-    assert "You’ll need these details before you send" in str(slack.view(USER))
+    assert "You’ll need these details before approval." in str(slack.view(USER))
     assert (await submit_pages(workspace, USER, {"fill.meeting_day": "Thursday"})).errors == {}
     fill = (await read_draft(workspace)).fill
     assert (fill["county"], fill["meeting_day"]) == ("Gwynedd", "Thursday")
@@ -82,8 +82,8 @@ async def test_complete_later_lasts_for_every_page_and_back_leaves_the_review(wo
         assert shown(workspace, USER)[0] == f"setup.{step}"
         await slack.submit(USER, {})
     _, missing, fix, *_ = slack.view(USER)["blocks"]
-    assert "Complete this detail of the terms of reference: " in str(missing)
-    assert "clause" not in str(missing)
+    assert str(missing).count("Choose Change rules to complete") == 1
+    assert "no one" not in str(missing)
     assert "Change rules" in str(fix)
     await slack.press_view(USER, "setup.back")
     assert shown(workspace, USER)[0] == "setup.days"

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.handlers.bodies import written_terms
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import make_decision_command
+from bot.handlers.core.naming import build_ephemeral, make_decision_command
 from bot.handlers.decisions import choosing, looking_up, ratifying
 from bot.handlers.personal import away, duties, home_buttons
-from bot.rules.facts.findings import Waiting
-from bot.services.meetings.ratification import STILL_OPEN
+from bot.services.common.refusals import refuse_unknown
+from bot.services.meetings.ratification_outcomes import RatifiableQuery, list_decisions_to_ratify
 from bot.services.votes.my_votes import MeantQuery, meant_here
+from bot.views.votes.further_buttons import which
 
 
 def _make_details_command(otherwise: Handler) -> Handler:
@@ -27,13 +30,18 @@ def _make_details_command(otherwise: Handler) -> Handler:
 
 
 async def _ratify(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Open Record outcome for the decision that is named, or else for the latest that may await ratification."""
-    query = MeantQuery(act=tap.act, typed="", channel=tap.channel, ended=True, waits=Waiting.RATIFICATION)
-    if not tap.text:
-        outcomes = (decision.outcome for decision in await desk.read(meant_here, query))
-        if all(outcome is None or outcome.waiting_for.isdisjoint(STILL_OPEN) for outcome in outcomes):
-            return (await desk.words(tap)).say("outcome-nothing")
-    return await make_decision_command(ratifying.open_outcome_form, ended=True, waits=query.waits)(desk, tap)
+    """Open Record outcome for the decision that is named, or else for the meeting that has some to ratify."""
+    if tap.text:
+        return await make_decision_command(ratifying.open_outcome_form, ended=True)(desk, tap)
+    pending = await desk.read(list_decisions_to_ratify, RatifiableQuery(act=tap.act, channel=tap.channel))
+    if len(pending) == 1:
+        return await ratifying.open_outcome_form(desk, replace(tap, value=pending[0].id))
+    words = await desk.words(tap)
+    if not pending:
+        return words.say("outcome-nothing")
+    refs = tuple(decision.ref for decision in pending)
+    chooser = which(refuse_unknown("which-decision", refs=refs).finding, tap.name, pending, words)
+    return build_ephemeral(chooser.text, chooser.blocks)
 
 
 VERBS = {

@@ -22,7 +22,7 @@ from bot.views.decisions.translation import read_in
 from bot.views.decisions.wording import running
 from bot.views.votes import explanation
 from bot.views.votes.receipts import render_own_vote
-from bot.views.votes.refused import knowing
+from bot.views.votes.refused import decision_of, knowing, name_act
 from bot.views.votes.vote_details import CALLBACK_ID, render_details
 
 RECEIPT_DELAY_SECONDS = 0.1
@@ -42,7 +42,8 @@ def show_outcome(desk: HandlerContext, tap: Interaction, result: object) -> None
 
 async def _show_refusal(desk: HandlerContext, tap: Interaction, refusal: Refusal) -> None:
     words, context = await desk.words(tap), await read_refusal_context(desk, tap)
-    reason = knowing(words, context).reason(refusal.finding, context.terms if context else None)
+    act = name_act("ballot" if tap.name.startswith("vote.") else "consensus", refusal.finding, decision_of(context))
+    reason = knowing(words, context).reason(refusal.finding, context.terms if context else None, act=act)
     await desk.send_ephemeral(tap, reason)
 
 

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.local_times import day_of
 from bot.services.common.looking import is_current
 from bot.services.duties.duty import NO_DAY
-from bot.services.people.at_meeting import lasts
+from bot.services.meetings.apologies import is_cover_shown
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import DecisionState, ItemKind, ItemState, MandateKind, PresenceState, SittingState
 
@@ -81,7 +81,7 @@ class HomeMeeting:
     is_away: bool = False
     """The reader has sent apologies."""
     cover: tuple[Mandate, ...] = ()
-    """The reader's deputies and proxies for it, if they are away."""
+    """The reader's deputies and proxies for it."""
     apologies: int = 0
     to_ratify: int = 0
 
@@ -126,7 +126,8 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
         items = tx.items(meeting.id) if role.is_secretary and not is_now else ()
         is_away = any(entry.seat in role.seats and entry.state is PresenceState.APOLOGIES for entry in presences)
         given = [mandate for mandate in tx.mandates_of(tx.act.person) if mandate.given_by == tx.act.person]
-        cover = (m for m in given if is_away and m.body == meeting.body and lasts(m, meeting.held_at, meeting.id))
+        given = [mandate for mandate in given if mandate.body == meeting.body]
+        cover = (each for each in given if is_cover_shown(each, meeting.id, meeting.held_at, is_away=is_away))
         result.append(
             HomeMeeting(
                 meeting=meeting,

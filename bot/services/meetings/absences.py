@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
+from bot.services.alternates.mandate_answers import end
 from bot.services.alternates.mandate_messages import tell_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, Span, read_span
 from bot.services.alternates.mandates import (
@@ -84,6 +85,8 @@ class AbsenceRecorded:
     apologies: tuple[datetime, ...] = ()
     has_message: bool = False
     """The member gets a direct message about the request or apologies, which is updated as they change."""
+    keeps_cover: bool = False
+    """No cover was chosen, but a deputy or proxy was already in place for the meeting."""
 
 
 class LaterStepRefusedError(Exception):
@@ -125,9 +128,23 @@ def report_absence(tx: Transaction, command: ReportAbsence) -> AbsenceRecorded |
             return result
         outcome = _add_result(outcome, result)
         _confirm_request(tx, body, result)
+    if kind == MEETING:
+        outcome = replace(outcome, keeps_cover=_replace_earlier_cover(tx, body, command, outcome.request))
     names = {person: known.name for person, known in tx.people([outcome.asked, outcome.chair]).items()}
     outcome = replace(outcome, has_message=outcome.has_message or bool(outcome.request))
     return replace(outcome, asked_name=names.get(outcome.asked, ""), chair_name=names.get(outcome.chair, ""))
+
+
+def _replace_earlier_cover(tx: Transaction, body: Body, command: ReportAbsence, request: str) -> bool:
+    """End the cover for this one meeting that a new request replaces. Return whether any remains despite "No one"."""
+    meeting = tx.meeting(command.target.partition(":")[2])
+    own = [mandate for mandate in tx.mandates(body.id) if mandate.given_by == command.act.person]
+    new = next((mandate for mandate in own if f"mandate:{mandate.id}" == request), None)
+    for mandate in own:
+        if new and mandate.id != new.id and (mandate.seat, mandate.meeting) == (new.seat, new.meeting):
+            end(tx, body, mandate, "ended")
+    is_covered = meeting is not None and any(lasts(mandate, meeting.held_at, meeting.id) for mandate in own)
+    return is_covered and command.cover == NO_ONE
 
 
 def _will_confirm(tx: Transaction, meeting: MeetingFacts) -> bool:

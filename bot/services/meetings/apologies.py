@@ -28,6 +28,8 @@ from storage.facts.around_meetings import ViewShared
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from datetime import datetime
+
     from storage.facts import Mandate
     from storage.transaction import Transaction
 
@@ -86,6 +88,12 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
         proxy=any(one.kind is MandateKind.PROXY for one in alive),
         view=any(one.seat == seat for one in tx.views_shared(meeting)),
     )
+
+
+def is_cover_shown(mandate: Mandate, meeting: str, held_at: datetime, *, is_away: bool) -> bool:
+    """Return whether to show a member this cover beside a meeting. A standing deputy matters only if they are away."""
+    is_standing = mandate.meeting is None and mandate.ends_at is None
+    return lasts(mandate, held_at, meeting) and (is_away or not is_standing)
 
 
 def ask_absent(tx: Transaction, house: MeetingFacts, seat: str, person: str) -> None:

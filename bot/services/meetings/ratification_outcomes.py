@@ -12,9 +12,11 @@ from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.items import enter_item, note_outcome
 from bot.services.common.fields import FieldErrors
+from bot.services.common.looking import list_visible_bodies
 from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.common.visibility import Shown
 from bot.services.decisions.ratification import redraw_prompts
 from bot.services.meetings.ratification import (
     Checked,
@@ -126,6 +128,12 @@ def name_field(field: str, decision: str) -> str:
     return f"{field}.{decision}"
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RatifiableQuery:
+    act: Act
+    channel: str = ""
+
+
 def find_pending(tx: Transaction, query: PendingQuery) -> PendingRatifications | Finding | None:
     """Return what the reader can record, or why they cannot. None if `about` is unknown or nothing is pending."""
     now, meeting = tx.now(), tx.meeting(query.about)
@@ -149,6 +157,14 @@ def find_pending(tx: Transaction, query: PendingQuery) -> PendingRatifications |
         present=tuple(tx.present_seats(held.meeting.id)),
         items=items,
     )
+
+
+def list_decisions_to_ratify(tx: Transaction, query: RatifiableQuery) -> tuple[Decision, ...]:
+    """Return one decision that a meeting can ratify now from each committee, or only from the channel's."""
+    here = tx.body_in_channel(query.channel) if query.channel else None
+    bodies = (here,) if here else list_visible_bodies(tx, Shown.DECISION, query.act.person)
+    pending = (next(find_pending_ratifications(tx, body.id, tx.now()), None) for body in bodies)
+    return tuple(decision_told(tx, decision) for decision, _ in filter(None, pending))
 
 
 def _list_pending(tx: Transaction, query: PendingQuery, meeting: Meeting) -> tuple[Pending, ...]:

@@ -16,8 +16,8 @@ from bot.services.alternates.overview import ActingBrief, ActingQuery, Carrier, 
 from bot.services.common.looking import LIVE_OFFER_STATES, find_visible_decision
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
-from bot.services.meetings.apologies import sent_apologies
-from bot.services.people.at_meeting import lasts, load_meeting, unfit_at
+from bot.services.meetings.apologies import is_cover_shown, sent_apologies
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.came import sent_enough
 from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_for, body_asked
@@ -27,7 +27,7 @@ from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presets import rank_committees
 from bot.services.read_models.meeting import meeting_brief, meeting_known_to
 from bot.services.read_models.register import BriefQuery, brief
-from storage.facts import Act, DecisionState, MandateKind, PresenceState, SittingState
+from storage.facts import Act, DecisionState, MandateKind, OfferState, PresenceState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -77,6 +77,15 @@ class Absence:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class VoteCover:
+    """Someone whom the person has already asked to cover the chosen vote."""
+
+    kind: MandateKind
+    person: str
+    state: OfferState
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AwayBrief:
     """The form's options for the `chosen` absence. If `barred` is set, there is no form."""
 
@@ -99,6 +108,7 @@ class AwayBrief:
     can_share_views: bool = False
     cover: tuple[Mandate, ...] = ()
     """The deputies and proxies that the person already has for the chosen meeting, or for periods."""
+    vote_cover: tuple[VoteCover, ...] = ()
     names: Mapping[str, str] = field(default_factory=dict)
 
 
@@ -139,7 +149,7 @@ def _add_own_cover(tx: Transaction, away: AwayBrief) -> AwayBrief:
     if chosen.at is None:
         cover = [mandate for mandate in given if mandate.ends_at is not None and mandate.ends_at > tx.now()]
     else:
-        cover = [mandate for mandate in given if chosen.is_settled and lasts(mandate, chosen.at, chosen.id)]
+        cover = [each for each in given if is_cover_shown(each, chosen.id, chosen.at, is_away=chosen.is_settled)]
     known = tx.people(mandate.person for mandate in cover)
     return replace(away, cover=tuple(cover), names={ident: each.name for ident, each in known.items()})
 
@@ -231,7 +241,7 @@ def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
     terms, seats = vote.terms, tuple(vote.reader.seats if vote.reader else ())
     live = [proxy for proxy in vote.proxies if proxy.state in LIVE_OFFER_STATES]
     limit = terms.proxies.per_holder if terms.proxies else 0
-    live_deputies = (offer for offer in vote.nominations if offer.state in LIVE_OFFER_STATES and not offer.standing)
+    live_deputies = [offer for offer in vote.nominations if offer.state in LIVE_OFFER_STATES and not offer.standing]
     away_seats = {offer.seat for offer in live_deputies} | {proxy.grantor for proxy in live}
     holders = tuple(
         Carrier(person=seat.person, name=vote.names.get(seat.person, ""), seat=seat.title)
@@ -247,6 +257,13 @@ def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
         obstacles.setdefault(PROXY, not_met(terms, "recused", "conflicts", by=seats[0]))
     if terms.alternates is not None and not terms.alternates.votes:
         obstacles[DEPUTY] = not_met(terms, "no-alternates", "alternates")
+    cover = [
+        VoteCover(kind=MandateKind.ALTERNATE, person=n.person, state=n.state) for n in live_deputies if n.seat in seats
+    ]
+    cover += [
+        VoteCover(kind=MandateKind.PROXY, person=p.holder_person, state=p.state) for p in live if p.grantor in seats
+    ]
+    away = replace(away, vote_cover=tuple(cover), names=vote.names)
     return replace(away, terms=terms, seats=seats[:1], holders=holders, obstacles=obstacles, can_share_views=True)
 
 

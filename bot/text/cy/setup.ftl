@@ -60,7 +60,7 @@ setup-blank-proposed = Yn ôl y cymal: { $number }.
 setup-no-organisation = Dim un
 button-setup-defaults = Gweld y rhagosodiadau
 button-setup-later = Llenwi eto
-setup-later-note = Bydd angen y manylion hyn cyn i chi anfon y rheolau i’w cymeradwyo.
+setup-later-note = Bydd angen y manylion hyn cyn cymeradwyo.
 
 setup-questions-intro = Newidiwch unrhyw ateb parod sy’n wahanol i’ch rheolau.
 asked-name = Beth yw enw’r pwyllgor?
@@ -265,6 +265,7 @@ button-setup-terms = Newid yr hanfodion
 button-setup-start = Newid dyddiad dechrau
 review-check = Cymharwch y rheolau hyn â’ch cylch gorchwyl.
 review-not-ready = Cywirwch y rhain cyn anfon
+review-blanks-missing = Dewiswch Newid rheolau i gwblhau manylion y cylch gorchwyl (ar ôl: { $count }).
 review-no-signatory = { $gap } Ni all neb lofnodi { $what ->
     [spending] gwariant
    *[decisions] penderfyniadau

@@ -60,7 +60,7 @@ setup-blank-proposed = The clause works out at { $number }.
 setup-no-organisation = None
 button-setup-defaults = Review defaults
 button-setup-later = Complete later
-setup-later-note = You’ll need these details before you send the rules for approval.
+setup-later-note = You’ll need these details before approval.
 
 setup-questions-intro = Change any preset answer that doesn’t apply.
 asked-name = What is the committee called?
@@ -276,6 +276,10 @@ button-setup-terms = Change basics
 button-setup-start = Change start date
 review-check = Check these rules against your terms of reference.
 review-not-ready = Fix these before you send
+review-blanks-missing = Choose Change rules to complete { $count ->
+    [one] 1 detail
+   *[other] { $count } details
+ } of the terms of reference.
 review-no-signatory = { $gap } { $what ->
     [spending] Spending
    *[decisions] Decisions

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any, cast
 
@@ -53,8 +52,10 @@ def review(brief: DraftBrief, looked: Sequence[Remark] | None, words: Words, *, 
     """Render the review. `looked` holds the linter's remarks, or None while it runs. `public` is of the channel."""
     summary = _summarise(brief, words, is_public=public)
     remarks = looked or ()
-    missing = (replace(each, clause="") if each.code == "blank-open-asked" else each for each in brief.wanting.values())
-    problems = [words.finding(finding, brief.terms) for finding in missing]
+    others_missing = [finding for finding in brief.wanting.values() if finding.code != "blank-open-asked"]
+    blanks = len(brief.wanting) - len(others_missing)
+    problems = [words.say("review-blanks-missing", count=blanks)] if blanks else []
+    problems += [words.finding(finding, brief.terms) for finding in others_missing]
     problems += [_describe(remark, brief.terms, words) for remark in remarks if remark.grade is Grade.ERROR]
     warnings = [_describe(remark, brief.terms, words) for remark in remarks if remark.grade is Grade.WARNING]
     blocks = [header(own(brief.draft.name, 100) or words.say("setup-unnamed"))]

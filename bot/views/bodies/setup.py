@@ -132,7 +132,6 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
     for key, group in groupby(shown, _get_heading):
         asked += [header(words.say(key))] if key else []
         asked += [_blank(blank, brief.terms, draft, words, later=later) for blank in group]
-    asked += [context(words.say("setup-later-note"))] if later else []
     buttons = _render_back(brief, page, words)
     if is_short and page.number == page.count:
         buttons.append(button("setup.defaults", words.say("button-setup-defaults"), draft.id))
@@ -269,7 +268,7 @@ def errors_at(
 
 def step(brief: DraftBrief, name: str, asked: list[Block], words: Words, page: Page = FIRST_PAGE) -> Block:
     """Render a step: its number, an introduction if it has one, and its fields."""
-    key = f"setup-{name}-intro"
+    key = "setup-later-note" if page.later and name == "blanks" else f"setup-{name}-intro"
     intro = [section(words.say(key, **body_words(brief.terms)))] if words.has(key) else []
     counter = number_step(name, words, is_change=brief.draft.body is not None, page=page)
     return _modal(brief, name, [counter, *intro, *asked], words)

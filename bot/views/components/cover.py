@@ -13,6 +13,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
+    from bot.services.read_models.away import VoteCover
     from bot.text import Words
     from bot.views.components.blocks import Block
     from storage.facts import Mandate
@@ -48,7 +49,7 @@ def end_button(mandate: str, label: str, words: Words) -> Block:
     return asking_first(end, title, warning, words.say("button-mandate-end"), words.say("close-form"))
 
 
-def describe_cover(mandate: Mandate, terms: Terms, names: Mapping[str, str], words: Words) -> str:
+def describe_cover(mandate: Mandate | VoteCover, terms: Terms, names: Mapping[str, str], words: Words) -> str:
     """Name a deputy or proxy, and say so if they have not yet accepted."""
     name = own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person)
     line = words.say(f"acting-given-{mandate.kind.value}", who=name, **body_words(terms))
@@ -64,5 +65,7 @@ def render_cover_rows(
         dates = "" if mandate.meeting else span(words, terms.time_zone, None, mandate.begins_at, mandate.ends_at)
         label = end_label(mandate.kind.value, "given", names.get(mandate.person, ""), "", words)
         end = {**end_button(mandate.id, label, words), "action_id": action}
+        if mandate.state is OfferState.OFFERED:
+            end = button(action, words.say("button-cancel-request"), mandate.id)
         rows.append(section(describe_cover(mandate, terms, names, words), dates, accessory=end))
     return rows

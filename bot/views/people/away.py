@@ -12,7 +12,7 @@ from bot.services.votes.statements import WORDS_LIMIT as VOTE_VIEWS_LIMIT
 from bot.text import Words, body_words, own, strong, title_of
 from bot.views.components import fields, form, pages
 from bot.views.components.blocks import Block, Message, context, message, section
-from bot.views.components.cover import render_cover_rows
+from bot.views.components.cover import describe_cover, render_cover_rows
 from bot.views.components.form import Field, question
 from bot.views.meetings.items import item_title
 from bot.views.people.names import name_both_ways
@@ -44,6 +44,7 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
         _ask_committee(away, words),
         _ask_absence(away, words),
         *render_cover_rows(away.cover, away.terms, away.names, words, END),
+        *_describe_vote_cover(away, words),
         *_ask_dates(away, chosen, words),
         *_ask_cover(away, covers, chosen, words),
         *_explain_missing_cover(away, cover, words),
@@ -92,6 +93,11 @@ def _describe(absence: Absence, zone: str, words: Words) -> tuple[str, str]:
         return words.say("away-period"), words.say("away-period.gloss")
     label = words.say("away-meeting", day=words.due(absence.at, zone))
     return label, words.say("away-meeting.sent" if absence.is_settled else "away-meeting.gloss")
+
+
+def _describe_vote_cover(away: AwayBrief, words: Words) -> list[Block]:
+    lines = [describe_cover(cover, away.terms, away.names, words) for cover in away.vote_cover]
+    return [section(*lines)] if lines else []
 
 
 def _ask_dates(away: AwayBrief, cover: str, words: Words) -> list[Block]:
@@ -194,6 +200,7 @@ def render_confirmation(outcome: AbsenceRecorded, words: Words) -> Message:
     if outcome.apologies:
         days = words.listing(words.due(held_at, outcome.zone) for held_at in outcome.apologies)
         lines.append(words.say("away-apologies-sent", days=days))
+    lines += [words.say("absent-cover-remains")] if outcome.keeps_cover else []
     if outcome.chair:
         lines.append(words.say("away-chair-named", who=name_both_ways(outcome.chair, outcome.chair_name)[0]))
     lines += [words.say("away-views-sent")] if outcome.shared_views else []
