@@ -68,7 +68,7 @@ async def _measure(said: str, url: str, doubled: int) -> None:
         parts = urlsplit(url)
         with slow_line(Path(parse_qs(parts.query)["host"][0]), LINE) as folder:
             other = await World.start(f"postgresql://postgres@{parts.path}?host={folder}")
-            other.now, other.body = world.now, world.body
+            other.now, other.body, other.requests = world.now, world.body, world.requests
             await _waits(other, f"{said}, {LINE:.0f} ms away")
             await other.store.stop()
 
