@@ -28,7 +28,7 @@ _STORIES = {
     "test_every_act_about_people_and_bodies_is_done_on_the_page": """
         /appoint /erase record.erase record.erase+ /budgets budget.change budget.change+ budget.enter budget.enter+ budgets.show guidance.enter guidance.enter+ /confirm /interests /members /move /outside /setup /terms
         interest.change interest.change+ interest.declare interest.end+ interests.show
-        home.admin home.go language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept away.open away.change away.send+ away.cancel
+        home.admin home.go language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept away.open away.change away.send+ away.cancel away.end
         /apologies acting.name acting.proxy
         proxy.revoke setup.blanks+ setup.days+ setup.drop setup.new setup.officers+ setup.own+ setup.questions+ setup.people+ setup.list+
         setup.resume setup.review+ setup.take-back setup.terms+ setup.to.blanks terms.change /clauses terms.read

@@ -172,7 +172,7 @@ async def test_it_is_a_vote_if_its_proposer_is_ruled_out(world, seat, needs_no_v
     first = await propose(world)
     conflict = await declare(world, first, seat)
     await rule(world, conflict, who=conflict.asked)
-    await world.close(first)
+    await world.close(first, (await world.brief(first)).closes_at)
     second = await propose(world, after=first, date="2026-12-09")
     assert (await world.brief(second)).needs_no_vote is needs_no_vote
 

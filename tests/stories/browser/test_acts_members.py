@@ -65,6 +65,10 @@ STANDING_IN = (
     Step(who=PHARMACIST, types="/quorate apologies", fills=MEETING_PROXY, sees=("Apologies sent for",)),
     Step(who=CARRIER, at=MESSAGES, on=("Will you be", "Meeting on"), taps="mandate.decline", sees=("You declined",)),
     Step(who=PHARMACIST, at=MESSAGES, on=("can’t cover for you",), taps="acting.proxy", shows=("Ask proxy",)),
+    Step(who=PHARMACIST, types="/quorate apologies", fills=MEETING_PROXY),
+    Step(who=PHARMACIST, types="/quorate apologies", keeps=True, shows=("Your proxy:", "not accepted yet")),
+    Step(who=PHARMACIST, at=OPEN, taps="away.end"),
+    Step(who=CARRIER, at=MESSAGES, sees=("request has ended", "Meeting on")),
 )
 
 INTERESTS = (
