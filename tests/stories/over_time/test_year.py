@@ -27,6 +27,8 @@ MAX_BEFORE = 8
 DUE = re.compile(r"due (\d{4}-\d\d-\d\d)")
 AGAIN = timedelta(days=3)
 """What is overdue is in weekly lists, which holidays can bring closer. A signature is chased every three days."""
+FORTNIGHT = timedelta(days=14)
+"""A task that is long overdue is repeated to officers this often."""
 WORKING = 11
 """Days within which the next weekly list comes, whatever holidays lie between."""
 
@@ -125,7 +127,9 @@ def each_duty_goes_up_its_ladder(workspace, lines):
         first = min(steps["chair"], default=due + timedelta(days=1))
         assert due < first, duty
         assert first <= due + timedelta(days=WORKING) or due < workspace.begun, duty
-        assert all(min(steps["chair"], default=due) <= day for day in steps["secretariat"]), duty
+        # A task that was overdue before the start is past every rung, so each officer sees it in their next list.
+        grace = FORTNIGHT if due < workspace.begun else timedelta()
+        assert all(min(steps["chair"], default=due) <= day + grace for day in steps["secretariat"]), duty
     whole = {duty for duty, steps in found.items() if all(steps.values())}
     assert {duty.partition(" ")[0] for duty in whole} == {"cluster", "pcpg", "pmg"}, "no ladder was gone up to its end"
 
