@@ -87,11 +87,12 @@ async def test_a_bot_killed_after_slack_took_the_message_and_before_it_settled_p
     async with Crashing(database_url) as stage:
         bot = await stage.bot()
         await stage.settled()
-        seen = len(posts(stage.slack))
         stage.through.clear()
         for voter in ("U0GP", "U0DENTAL"):
             await stage.vote(voter)
-        await until(lambda: len(posts(stage.slack)) == seen + 2, "two posts that Slack has taken")
+        # The bot's first sweep may post reminders meanwhile, so wait for these two and do not count posts.
+        first, second = (row["id"] for row in await rows(stage.store, t.Outbox, "id", kind="receipt"))
+        await until(lambda: {first, second} <= posts(stage.slack).keys(), "two receipts that Slack has taken")
         await asyncio.to_thread(bot.kill)
         left = {row["state"] for row in await rows(stage.store, t.Outbox, "state", kind="receipt")}
         assert left == {"pending"}, "it was settled before the kill: nothing is proved"

@@ -55,7 +55,7 @@ async def test_each_short_command_opens_its_screen(visit):
     screens = {"away": "What will you miss?", "new": "Urgent vote", "admin": "Budgets", "status": "Yet to vote"}
     screens |= {"quorum": "Yet to vote", "extraordinary": "Earliest date"}
     await play(window, [Step(who=chair, types=f"/quorate {verb}", shows=(text,)) for verb, text in screens.items()])
-    await play(window, [Step(who=chair, types="/quorate ratify", sees=("has closed here yet",))])
+    await play(window, [Step(who=chair, types="/quorate ratify", sees=("No ratification is waiting",))])
     await window.type("/quorate todo")
     await window.type("/quorate help")
     await window.tap(await window.sees("What do you want to do?"), "open-home")
