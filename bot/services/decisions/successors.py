@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 def can_bar_seat(tx: Transaction, decision: Decision, seat: str, person: str) -> bool:
-    """Return whether the person holds the seat and no predecessor's vote stands in it, so that a ruling can bar it."""
+    """Return whether a ruling on this person can bar the seat: they hold it, and no predecessor's vote counts."""
     if seat not in seats_of(tx, decision, person):
         return False
     ballot = tx.live_ballot(decision.id, seat)
