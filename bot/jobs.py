@@ -9,6 +9,7 @@ import contextlib
 import secrets
 from collections import Counter
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import TypeVar
 
@@ -30,6 +31,7 @@ from bot.services.decisions.closing import CloseDecision, CloseEarly, close_earl
 from bot.services.decisions.discussing import BeginVoting, begin_voting
 from bot.services.decisions.urgent_signature import AskAgain, ask_again
 from bot.services.decisions.vote_reminders import Remind, remind
+from bot.services.duties.home import HomeQuery, prepare_home
 from bot.services.duties.settled_decisions import SettleDecision
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.meetings.ratification import PromptRatification, prompt_ratification
@@ -53,6 +55,8 @@ BATCH_SIZE = 50
 MAX_CHECKS = 3
 """Checks of one committee in one run. The work from one check can make another due, so the loop needs a bound."""
 NO_COOLDOWN = timedelta()
+FEW_BODIES = 8
+"""Home works out the tasks of this many committees while its reader waits, at about 7 ms each."""
 
 
 async def close_due_votes(store: Store) -> None:
@@ -89,6 +93,15 @@ async def offer_new_terms(store: Store) -> None:
     with contextlib.suppress(NotStoredError):
         for body in await store.bodies():
             await _run_step(store, offer_terms, OfferTerms(act=_system_act(body.team), body=body.id))
+
+
+async def prepare_homes(store: Store) -> None:
+    """Work out in advance the tasks of everyone who is an officer of many committees."""
+    for team, person in await store.busy_officers(FEW_BODIES):
+        try:
+            await store.read(prepare_home, HomeQuery(act=replace(_system_act(team), person=person)))
+        except Exception:
+            log.exception("sweep", incident=secrets.token_hex(4), step="prepare_home")
 
 
 async def _close_due_votes(store: Store, now: datetime) -> None:

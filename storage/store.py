@@ -165,6 +165,10 @@ class Store:
         """Return the bodies of all tenants."""
         return await self._read(lambda link: BODIES.all(link, everywhere.BODIES))
 
+    async def busy_officers(self, bodies: int) -> list[tuple[str, str]]:
+        """Return `(team, person)` for everyone who holds an office in more than this many bodies."""
+        return await self._read(lambda link: link.rows(everywhere.BUSY_OFFICERS, bodies=bodies))
+
     def time(self) -> datetime:
         """Estimate the database's time without a query: its time at the last claim, plus the time elapsed since."""
         database_time, read_at = self._last_clock_reading

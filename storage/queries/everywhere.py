@@ -21,4 +21,10 @@ OVERDUE = Prepared(
 )
 OPEN = Prepared(_open.order_by(_decision.closes_at, _decision.team, _decision.id))
 BODIES = Prepared(select(*people.BODIES.columns).order_by(people.BODIES.table.c.team, people.BODIES.table.c.key))
+_office = t.table_of(t.Offices).c
+BUSY_OFFICERS = Prepared(
+    select(_office.team, _office.person)
+    .group_by(_office.team, _office.person)
+    .having(func.count(_office.body.distinct()) > bindparam("bodies"))
+)
 PING = Prepared(update(t.table_of(t.Instance)).values(clock=bindparam("at")))

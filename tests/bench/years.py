@@ -15,7 +15,7 @@ from urllib.parse import parse_qs, urlsplit
 from sqlalchemy import select
 
 from bot.app import tune_python
-from bot.jobs import sweep
+from bot.jobs import prepare_homes, sweep
 from bot.services.duties import task_cache
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
@@ -125,21 +125,31 @@ async def _waits(world: World, said: str) -> None:
     found = [f"{name} {await _middle(world, *asked):.0f}" for name, asked in ASKED.items()]
     print(f"  {said:<34}{'   '.join(found)}", flush=True)
     decisions = await world.look(lambda tx: tx.unsettled(world.body))
-    vote = partial(world.vote, next(decision.id for decision in decisions if decision.title == "Open still"), "nursing")
+    vote = partial(_vote, world, next(decision.id for decision in decisions if decision.title == "Open still"))
     for reader, person in (("the secretary", SECRETARY), ("a member of one", MEMBER)):
         again, changed = await _middle(world, *HOME, person), await _middle(world, *HOME, person, before=vote)
+        later = await _middle(world, *HOME, person, before=partial(_let_tasks_expire, world))
         with patch.object(task_cache, "_is_valid", lambda *_: False):
-            first = await _middle(world, *HOME, person)
-        print(
-            f"    Home for {reader:<23}again {again:.0f}   after a vote {changed:.0f}   first {first:.0f}", flush=True
-        )
+            uncached = await _middle(world, *HOME, person)
+        times = f"again {again:.0f}   after a vote {changed:.0f}   hours later {later:.0f}   uncached {uncached:.0f}"
+        print(f"    Home for {reader:<23}{times}", flush=True)
+
+
+async def _vote(world: World, decision: str) -> None:
+    assert isinstance(await world.vote(decision, "nursing"), BallotCast)
+
+
+async def _let_tasks_expire(world: World) -> None:
+    """Empty the cache, as an hour does, and run the job that the scheduler runs each minute."""
+    await world.look(lambda tx: [tx.cache_for(body.id, None, "tasks") for body in tx.bodies()])
+    await prepare_homes(world.store)
 
 
 async def _middle(world: World, query, kind, person: str = SECRETARY, before=None) -> float:
     times = []
     for _ in range(12):
         if before is not None:
-            assert isinstance(await before(), BallotCast)
+            await before()
         began = perf_counter()
         assert await world.ask(query, kind, person)
         times.append((perf_counter() - began) * 1000)

@@ -21,7 +21,7 @@ from bot.services.read_models.register import LIMIT, may_open_in, register_lines
 from storage.facts import Act, DecisionState, InterestEnd, MandateKind, OfferState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterable, Iterator, Mapping
     from datetime import datetime
 
     from bot.rules.facts.record import Choice
@@ -168,10 +168,22 @@ def home_of(tx: Transaction, query: HomeQuery) -> HomeBrief:
     )
 
 
+def prepare_home(tx: Transaction, query: HomeQuery) -> None:
+    """Bring a person's cached tasks up to date, so that their next visit to Home does not have to."""
+    person = query.act.person
+    bodies = list_task_bodies(tx, person)
+    load_tasks(tx, bodies, _select_chased(tx, list_roles(tx, bodies, person), person))
+
+
+def _select_chased(tx: Transaction, roles: Iterable[HomeRole], person: str) -> set[str]:
+    """Return the IDs of the bodies in which the person is shown other people's overdue tasks."""
+    return {role.body.id for role in roles if role.is_officer and is_chair_or_secretary(tx, role.body, person)}
+
+
 def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     bodies, own = list_task_bodies(tx, person), bodies_of(tx, person)
     roles = list_roles(tx, bodies, person)
-    chased = {role.body.id for role in roles if role.is_officer and is_chair_or_secretary(tx, role.body, person)}
+    chased = _select_chased(tx, roles, person)
     duties = load_tasks(tx, bodies, chased)
     lines = [line for body in bodies for line in build_lines(duties[body.id], body, person, now)]
     tasks = select_for_home(tx, lines, person, now)

@@ -7,6 +7,7 @@ from unittest.mock import patch
 
 import pytest
 
+from bot import jobs
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.duties import task_cache
@@ -56,6 +57,20 @@ async def test_nothing_is_kept_for_more_than_an_hour(world, age, calls):
     with patch.object(task_cache, "to_do", wraps=task_cache.to_do) as to_do:
         await load(world, GP)
     assert to_do.call_count == calls
+
+
+@pytest.mark.parametrize(("limit", "calls"), [(1, 0), (2, 2), (3, 2)])
+async def test_an_officer_of_many_committees_finds_their_tasks_worked_out(either, monkeypatch, limit, calls):
+    monkeypatch.setattr(jobs, "FEW_BODIES", limit)
+    await either.adopt(key="north", channel="C0NORTH", name="North", meetings=())
+    await reminded.give(either, GP)
+    either.now += timedelta(days=40)
+    await jobs.prepare_homes(either.store)
+    with patch.object(task_cache, "to_do", wraps=task_cache.to_do) as to_do:
+        tasks = await list_tasks(either, SECRETARY)
+    assert to_do.call_count == calls
+    assert (GP,) in [owners for _, _, owners, _ in tasks]
+    assert tasks == await work_out_tasks(either, SECRETARY)
 
 
 async def leave_unattended(world):
