@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Awaitable, Callable
+from functools import partial
 from typing import Any
 
 import structlog
@@ -146,6 +147,9 @@ async def run_handler(
         answer = await handler(desk, interaction) if handler else None
         if desk.home_is_stale(interaction):
             desk.run_in_background(_refresh(looking_up.redraw_home, desk, interaction))
+        elif desk.recorded() and not interaction.event and desk.open_homes.is_open(interaction.act):
+            publish = partial(_refresh, looking_up.redraw_home, desk, interaction)
+            desk.run_in_background(desk.open_homes.refresh(interaction.act, publish))
         if tasks.shows_tasks(interaction) and desk.modal_is_stale(interaction):
             desk.run_in_background(_refresh(tasks.refresh_tasks, desk, interaction))
     except Exception as error:  # noqa: BLE001  any fault is logged, and the person is given its incident number

@@ -17,6 +17,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.handlers.core.choices import add_suffixes
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.open_homes import OpenHomes
 from bot.oauth.accounts import Accounts
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.known_people import LanguageQuery, language_of
@@ -67,6 +68,7 @@ class HandlerContext:
     """Whether the single workspace granted `files:read`."""
     accounts: Accounts | None = None
     """The installations, if the app serves many workspaces."""
+    open_homes: OpenHomes = field(default_factory=OpenHomes)
     _languages: dict[tuple[str, str], str] = field(default_factory=dict)
     _changed_at: dict[str, str] = field(default_factory=dict)
     """The time of the latest change in each open form."""

@@ -41,6 +41,7 @@ async def decisions(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
     if tap.event.get("tab", "home") == "home":
+        desk.open_homes.record_visit(tap.act)
         with suppress(TimeoutError):  # Slack takes its time, and the page is on its way
             await desk.call_with_deadline(publish_home(desk, tap))
     return None
