@@ -71,6 +71,7 @@ _CARD_AT = Prepared(
 _GUIDANCE = Prepared(
     GUIDANCE.select().where(GUIDANCE.table.c.body == bindparam("body")).order_by(GUIDANCE.table.c.number)
 )
+_STARTED_AS = Prepared(PROPOSALS.select().where(PROPOSALS.table.c.decision == bindparam("decision")))
 _PROPOSED = Prepared(
     PROPOSALS.select()
     .where(PROPOSALS.table.c.body == bindparam("body"), text("answered_at IS NULL"))
@@ -138,6 +139,10 @@ class StatementQueries(TransactionScope):
 
     def proposal(self, proposal: str) -> Proposal | None:
         return self._find(PROPOSALS, proposal)
+
+    def proposal_behind(self, decision: str) -> Proposal | None:
+        """Return the member's proposal for which this vote was started, if there was one."""
+        return self._one(PROPOSALS, _STARTED_AS, decision=decision)
 
     def proposals_open(self, body: str) -> tuple[Proposal, ...]:
         """What was proposed and not answered, the earliest first."""

@@ -83,6 +83,8 @@ async def test_nothing_stale_is_left_when_a_request_is_cancelled_declined_or_end
     await tap(away, MEMBER, {"away.cancel"})
     await wait_until_gone(away, both, CLAIMS, ANSWERS | ENDS)
     await away.workspace.told(ASKED[cover], "Siân Maddocks’s request has ended.")
+    await away.workspace.move(seconds=1, settle=True)
+    assert [sum("has ended." in shown(message) for message in away.slack.dms(user)) for user in both] == [1, 1]
 
     await ask(away, kind, cover)
     await answer(away, ASKED[cover], "decline")
@@ -294,8 +296,46 @@ async def test_home_opens_the_request_for_a_meeting_and_shows_the_members_apolog
     await ask(away, "meeting", cover)
     assert "You’ve sent apologies." in read((await slack.home(MEMBER))["blocks"])
     row = next(block for block in (await slack.home(asked))["blocks"] if "answer-mandate" in str(block))
+    assert read([row])[1].startswith("Siân Maddocks · Meeting on Thu 17 Dec")
     await slack.press_view(asked, "task.open", block_id=row["block_id"], home=True)
     heading, meeting, *_ = read(slack.view(asked)["blocks"])
     assert ("Siân Maddocks" in heading, meeting.startswith("Meeting on Thu 17 Dec")) == (True, True)
     await slack.press_view(asked, "mandate.accept")
     await away.workspace.until(lambda: "You’re" in read(slack.view(asked)["blocks"])[0], "the outcome")
+
+
+@pytest.mark.parametrize(("kind", "cover"), REQUESTS)
+async def test_the_last_reminder_warns_a_member_whose_request_is_unanswered(away, kind, cover):
+    def list_warnings():
+        texts = map(shown, away.slack.dms(MEMBER))
+        return [text for text in texts if "You’re not covered until" in text and "Request sent" not in text]
+
+    await ask(away, kind, cover)
+    await away.workspace.move(seconds=1, settle=True)
+    assert list_warnings() == []
+    deadline = away.decision.closes_at if kind == "vote" else away.meeting.held_at
+    for hours in (48, 26):
+        await away.workspace.move(to=(deadline - timedelta(hours=hours)).isoformat(), settle=True)
+    (warning,) = list_warnings()
+    assert ("Meeting reminder" in warning) is (kind == "meeting")
+    await answer(away, ASKED[cover], "decline")
+    await wait_until_gone(away, [MEMBER], ["not covered until"])
+
+
+async def test_apologies_name_a_proxy_who_has_not_yet_accepted(away):
+    await ask(away, "meeting", "proxy")
+    await away.workspace.told(MEMBER, "Your proxy: Bethan Rowlands (not accepted yet)")
+
+
+async def test_the_task_for_a_period_gives_the_member_and_the_last_day(away):
+    await ask(away, "period", "deputy", last=away.last_day)
+    subject = (await read_home(away, DEPUTY))[2]
+    assert (subject.startswith("Siân Maddocks · All votes and meetings"), subject.endswith("18 Dec")) == (True, True)
+
+
+async def test_a_deputy_for_one_meeting_sees_only_that_meeting_and_its_date(away):
+    await ask(away, "meeting", "deputy")
+    await answer(away, DEPUTY)
+    lines = await read_home(away, DEPUTY)
+    assert lines.count("Rhydfelin Cluster meeting") == 1
+    assert lines[-1] == "Deputy for Siân Maddocks at the meeting on 17 Dec"

@@ -182,3 +182,21 @@ async def test_a_refused_vote_gives_its_reason_where_it_was_tapped(workspace):
     await workspace.tap(SIGNATORY, "vote.for")
     refusal = shown(await workspace.shown_privately(SIGNATORY, "Your vote was not recorded."))
     assert "(clause 2.2)" in refusal
+
+
+async def test_an_open_home_follows_a_vote_on_the_card_and_an_unopened_one_is_left_alone(workspace):
+    assert "vote.for" in str(await workspace.slack.home(MEMBER))
+    for user in ("U0AHP", MEMBER):
+        await workspace.tap(user, "vote.for")
+    await workspace.until(lambda: "including you" in str(home_blocks(workspace, MEMBER)), "Home with the vote")
+    assert "U0AHP" not in workspace.slack.stage.modals.homes
+
+
+async def test_home_tells_a_barred_member_why_they_cannot_vote(workspace):
+    reason = "You can’t vote, because of an interest."
+    await workspace.tap(MEMBER, "conflict.declare")
+    await workspace.fill_in(MEMBER, kind="financial", nature="My practice would rent the room out.")
+    await press_row(workspace, LEAD, "Rule on Huw Bevan’s interest")
+    await workspace.slack.press_view(LEAD, "conflict.rule.withdraw")
+    assert reason in read((await workspace.slack.home(MEMBER))["blocks"])
+    assert reason not in read((await workspace.slack.home(LEAD))["blocks"])

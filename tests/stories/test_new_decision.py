@@ -155,6 +155,8 @@ async def test_a_member_proposes_and_the_chair_starts_the_vote(workspace):
     assert list_buttons(workspace, MEMBER) == ["Propose", "Request", "Add item"]
     await workspace.slack.press_view(MEMBER, "decision.open")
     await submit(workspace, MEMBER, **FRIDGE, amount="450")
+    receipt = await workspace.told(MEMBER, "Proposal sent to")
+    assert all(part in str(receipt["blocks"]) for part in (FRIDGE["title"], FRIDGE["text"], LEAD))
     await press_row(workspace, LEAD, "Review a member’s proposal")
     assert all(part in str(workspace.slack.view(LEAD)) for part in (FRIDGE["text"], MEMBER, "450"))
     await workspace.slack.close(LEAD)
@@ -162,6 +164,8 @@ async def test_a_member_proposes_and_the_chair_starts_the_vote(workspace):
     await submit(workspace, LEAD)
     assert (await find_decision(workspace, FRIDGE["title"])).decision_class == "financial"
     await workspace.told(MEMBER, "started the vote")
+    card = await workspace.said(FRIDGE["title"])
+    assert "Proposed by Dr Rhodri Pugh and started by Carys Llewellyn" in str(card["blocks"])
 
 
 async def test_a_member_requests_a_meeting_and_the_chair_sets_its_date(workspace):

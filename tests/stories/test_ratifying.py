@@ -54,9 +54,11 @@ async def test_the_secretarys_home_leads_to_the_same_form(workspace):
     slack, secretary = workspace.slack, "U0SECRETARY"
     rows = (block for block in (await slack.home(secretary))["blocks"] if QUESTION in str(block))
     row = next(block for block in rows if "Rhydfelin Cluster" in str(block))  # The planning group met that day too.
+    assert f"1 decision to ratify: {workspace.decision.title}" in str(row)
     await slack.press_view(secretary, "task.open", block_id=row["block_id"], home=True)
     assert "Record outcome" in str(slack.view(secretary)["blocks"])
     await slack.press_view(secretary, "ratification.record")
+    assert not list_fields(workspace, secretary)["present"].get("optional")
     (outcome,) = (name for name in list_fields(workspace, secretary) if name.startswith("outcome."))
     await submit(workspace, secretary, present=PRESENT, **{outcome: "votes"})
     assert "Not saved yet." in read_page(workspace, secretary)
@@ -84,3 +86,9 @@ async def test_every_entry_point_stores_the_same_outcome(workspace, route):
     await workspace.said("Carried and final")
     await slack.command(LEAD, CHANNEL, "/quorate ratify")
     await workspace.shown_privately(LEAD, "No ratification is waiting for you to record.")
+
+
+async def test_the_secretarys_full_list_asks_for_the_outcome_once(workspace):
+    await workspace.slack.command("U0SECRETARY", CHANNEL, "/quorate todo")
+    tasks = str((await workspace.shown_privately("U0SECRETARY", "Your tasks"))["blocks"])
+    assert (tasks.count(QUESTION), tasks.count("For ratification on 17 Dec")) == (1, 0)

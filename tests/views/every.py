@@ -129,6 +129,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
             "person": "U0LEAD",
             "held": True,
         },
+        "proposal-sent": {**dict.fromkeys(("title", "text", "body"), own), "asked": "U0LEAD"},
         "proposal-answered": {"title": own, "reason": own, "by": "U0LEAD"},
         "withdrawn": {"by": "U0LEAD", "reason": own},
         "practice-card": {

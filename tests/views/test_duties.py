@@ -69,7 +69,7 @@ def test_the_list_begins_with_what_the_reader_owes_then_what_everybody_does_the_
     told = read(message.blocks)
     assert told[:6] == [
         *("Your tasks", "Review the terms of reference", "Due Wed 16 Dec"),
-        *("Rhydfelin Cluster", "@U0GP: Send Rhydfelin Cluster papers", "Due 16 Dec"),
+        *("Other tasks: Rhydfelin Cluster", "@U0GP: Send Rhydfelin Cluster papers", "Due 16 Dec"),
     ]
     assert labels(message.blocks) == ["Mark as done", "Remind", "Reopen task"]
     check_message(message.blocks)
@@ -86,7 +86,7 @@ def test_what_each_owes_alike_is_said_once_with_all_who_owe_it():
 def test_a_member_sees_nobody_elses_duties():
     brief = replace(d.brief(d.line(), runs=False), said=(SaidLine(done=d.DONE),))
     message = duty_pages.duties(brief, SAY)
-    assert "Rhydfelin Cluster" not in read(message.blocks)
+    assert "Other tasks: Rhydfelin Cluster" not in read(message.blocks)
     assert labels(message.blocks) == ["Mark as done", "Reopen task"]
     assert read(duty_pages.duties(d.brief(runs=False), SAY).blocks)[1] == "You have nothing due in the next month."
 
@@ -161,7 +161,7 @@ def test_a_list_that_is_cut_says_how_many_more_there_are(owed, more):
     said = read(duty_pages.duties(d.brief(*lines, runs=False), SAY).blocks)
     assert (f"{more} more, due later." in said) is bool(more)
     of_body = "\n".join(read(duty_pages.duties(d.brief(*lines), SAY).blocks))
-    assert (f"{owed - 40} more, due later." in of_body.split("\nRhydfelin Cluster\n")[1]) is (owed > 40)
+    assert (f"{owed - 40} more, due later." in of_body.split("\nOther tasks: Rhydfelin Cluster\n")[1]) is (owed > 40)
 
 
 def test_draft_minutes_can_be_read_where_one_says_that_they_are_accurate():

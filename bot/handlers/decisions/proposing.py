@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import respond_to_form
-from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.context import Answer, HandlerContext, find_origin
 from bot.handlers.core.interactions import Interaction
 from bot.services.decisions.proposals import (
     DeclineProposal,
     ProposalQuery,
     Propose,
+    Proposed,
     decline,
     proposal_to_open,
     propose,
@@ -22,6 +23,8 @@ from bot.views.votes import proposals
 async def send(desk: HandlerContext, tap: Interaction) -> Answer:
     facts = {name: tap.entered(name) for name in ("title", "text", "amount")}
     result = await desk.run(propose, Propose(act=tap.act, body=tap.value, **facts))
+    if isinstance(result, Proposed) and not find_origin(tap):
+        return {"response_action": "clear"}  # A confirmation would be a second direct message, beside the receipt.
     return await respond_to_form(desk, tap, result, "proposed-done")
 
 

@@ -143,7 +143,11 @@ def end_for_later(tx: Transaction, body: Body, mandate: Mandate, why: str) -> No
     ended = replace(mandate, state=OfferState.ENDED, ended_at=now, why=why)
     data = {"mandate": mandate.id, "of_seat": mandate.seat, "why": why}
     tx.log(body.id, f"slack:{_subject(mandate)}:ended", data)
-    for person in sorted({mandate.person, mandate.given_by, tx.act.person} - {""}):
+    told = {mandate.person, mandate.given_by, tx.act.person} - {""}
+    if mandate.state is OfferState.OFFERED:  # The request itself, and the member's copy, will say that it has ended.
+        has_copy = tx.posted_at(f"cover-requested:{mandate.id}:{tx.act.person}") is not None
+        told -= {mandate.person, tx.act.person if has_copy else ""}
+    for person in sorted(told):
         tell_mandate(tx, "mandate-ended", body, ended, person, why=why, was=mandate.state.value)
     refresh_mandate_messages(tx, body, ended)
     tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.common.looking import has_lapsed
-from bot.services.people.at_meeting import lasts
-from bot.services.people.meeting_notices import refresh_chair_warning
+from bot.services.people.at_meeting import lasts, load_meeting
+from bot.services.people.meeting_notices import day_before, refresh_chair_warning
 from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
@@ -81,6 +81,8 @@ def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> N
     for meeting in tx.meetings_at_hand(body.id):
         if meeting.held_at > tx.now() - timedelta(days=1) and lasts(mandate, meeting.held_at, meeting.id):
             tx.redraw(key=f"absent-asked:{meeting.id}:{mandate.given_by}")
+            if (facts := load_meeting(tx, meeting.id, lock=False)) is not None:
+                tx.redraw(key=f"{day_before(tx, facts)}:{mandate.given_by}")
             refresh_chair_warning(tx, body, meeting.id, mandate.given_by)
 
 

@@ -206,8 +206,8 @@ def _answered(tx: Transaction, decision: Decision, nomination: Nomination, *, ac
     }
     notify(tx, "alternate-answered", decision, nomination.nominated_by, nomination.id, data=data)
     refresh_nomination_messages(tx, nomination)
+    tx.redraw(decision=decision.id, to=nomination.nominated_by)
     if accept:
-        tx.redraw(decision=decision.id, to=nomination.nominated_by)
         end_proxies(tx, decision, nomination.seat, "alternate-acts")
         notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         suggest_to_alternate(tx, decision, nomination.person, tx.now())

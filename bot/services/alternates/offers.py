@@ -102,7 +102,8 @@ def end_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, why: str)
     data = {"proxy": proxy.id, "why": why}
     tx.log(decision.body, "slack:proxy:ended", {**data, "grantor": proxy.grantor}, decision=decision.id)
     told = {**data, "seat": proxy.grantor, "was": proxy.state.value}
-    for person in sorted({proxy.holder_person, proxy.lodged_by} - {tx.act.person}):
+    holder = () if proxy.state is OfferState.OFFERED else (proxy.holder_person,)  # A request says itself that it ended.
+    for person in sorted({*holder, proxy.lodged_by} - {tx.act.person}):
         notify(tx, "proxy-void", decision, person, proxy.id, data=told)
     refresh_proxy_messages(tx, proxy)
     for person in sorted({proxy.holder_person, proxy.lodged_by}):  # The vote passes back to the member.

@@ -55,7 +55,7 @@ _PUBLIC_FIELDS = {
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
         corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
-        referred_to
+        referred_to proposed_by
     """,
     "DecisionLine": "decision terms outcome dispute withheld meeting agreed again signature ratification",
     "ItemBrief": """

@@ -121,6 +121,8 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
     tx.add_proposal(made)
     tx.log(body.id, "slack:decision:proposed", {"proposal": made.id, "text": tx.text(f"{title}\n{text}")})
     _tell(tx, body, made)
+    receipt = {**describe_proposal(body, made), "asked": " ".join(asked)}
+    notify_about_body(tx, "proposal-sent", body, made.proposed_by, made.id, data=receipt)
     return Proposed(proposal=made.id, asked=asked)
 
 

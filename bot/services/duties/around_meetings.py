@@ -10,7 +10,8 @@ from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.agenda.agreement import anything_on
 from bot.services.agenda.coming import waiting_from_before
-from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
+from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
+from bot.services.duties.duty import TO_RATIFY
 from bot.services.duties.owners import MEMBERS
 from bot.services.meetings.apologies import arranged, chair_is_covered
 from bot.services.meetings.ratification import find_pending_ratifications
@@ -72,8 +73,9 @@ def _begin(here: BodyThatDay, house: MeetingFacts, held_on: date) -> Iterator[Du
     }
     act = "meeting-begin" if not over else "meeting-held" if here.now <= meeting.held_at + TAKEN_DOWN else DUTY_DONE
     pending = find_pending_ratifications(here.tx, here.body.id, here.now)
-    if act == "meeting-held" and any(asked.id == meeting.id for _, asked in pending):
-        act = "meeting-outcome"
+    if act == "meeting-held" and (waiting := [decision for decision, asked in pending if asked.id == meeting.id]):
+        act, run["words"] = "meeting-outcome", {**here.terms.words, TO_RATIFY: str(len(waiting))}
+        run["title"] = on_decision(waiting[0])["title"] if len(waiting) == 1 else ""
     made = here.about(meeting, HELD if over else "begin", held_on, here.presiding, act, **run)
     yield replace(made, ladder=replace(made.ladder, before=(0,), again=0))
 

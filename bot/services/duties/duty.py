@@ -28,6 +28,9 @@ OF_THE_TERMS = frozenset(
 _OWNERS, _DECLARER, _PENCE = "owners", "declarer", "pence"
 """Stored with a digest line's words, so that its row can still be shown once the task is gone."""
 
+COVER_BEGINS, COVER_ENDS, TO_RATIFY = "cover-begins", "cover-ends", "to-ratify"
+"""Also stored with a task's words: the period of a request for cover, and how many decisions await a meeting."""
+
 NO_DAY = datetime.max.replace(tzinfo=UTC)
 """When something is due for which nobody named a day: it is never late, and nobody is reminded of it."""
 

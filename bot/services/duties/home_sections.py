@@ -37,6 +37,13 @@ class Deputising:
     member: str
     ends_at: datetime | None = None
     is_for_one_vote: bool = False
+    meeting: Meeting | None = None
+    """Set if the cover is for that meeting alone."""
+
+    def covers(self, meeting: Meeting) -> bool:
+        if self.meeting is not None:
+            return self.meeting.id == meeting.id
+        return not self.is_for_one_vote and (self.ends_at is None or meeting.held_at < self.ends_at)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,7 +102,9 @@ def list_roles(tx: Transaction, bodies: Iterable[Body], person: str) -> tuple[Ho
     for mandate in tx.mandates_of(person):
         if mandate.person == person and mandate.kind is MandateKind.ALTERNATE and is_current(tx, mandate):
             member = tx.holders(mandate.body).get(mandate.seat) or mandate.given_by
-            cover.setdefault(mandate.body, {})[member] = Deputising(member=member, ends_at=mandate.ends_at)
+            meeting = tx.meeting(mandate.meeting) if mandate.meeting else None
+            deputising = Deputising(member=member, ends_at=mandate.ends_at, meeting=meeting)
+            cover.setdefault(mandate.body, {})[mandate.id if meeting or mandate.ends_at else member] = deputising
     seats, offices = tx.seats_of(person), tx.offices_of(person)
     roles = (
         HomeRole(
@@ -152,7 +161,8 @@ def _list_unfinished(
 ) -> Iterator[tuple[Meeting, HomeRole, bool]]:
     """Yield each meeting of today or later that is not closed, and any that the reader has still to close."""
     for role in roles:
-        if not (role.seats or role.is_secretary or role.attends_as) and all(c.is_for_one_vote for c in role.deputises):
+        attends_all = bool(role.seats or role.is_secretary or role.attends_as)
+        if not attends_all and all(cover.is_for_one_vote for cover in role.deputises):
             continue
         now, zone = tx.now(), ZoneInfo(role.terms.time_zone)
         states = {sitting.meeting: sitting.state for sitting in tx.sittings_at_hand(role.body.id)}
@@ -160,7 +170,8 @@ def _list_unfinished(
             state = states.get(meeting.id, SittingState.CALLED)
             if state not in (SittingState.CALLED, SittingState.SITTING):
                 continue
-            if meeting.id in runs or day_of(meeting.held_at, zone) >= day_of(now, zone):
+            attends = attends_all or any(cover.covers(meeting) for cover in role.deputises)
+            if meeting.id in runs or (attends and day_of(meeting.held_at, zone) >= day_of(now, zone)):
                 yield meeting, role, state is SittingState.SITTING
 
 

@@ -76,7 +76,7 @@ class BodyDuties:
     @property
     def by_duty(self) -> tuple[DutyLine, ...]:
         """Each duty once, the late first: a vote that twelve members owe stands there with all twelve."""
-        return merge_owners(self.lines)
+        return merge_owners(_fold_ratifications(self.lines))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -154,9 +154,13 @@ def _each_once(lines: Iterable[DutyLine]) -> tuple[DutyLine, ...]:
     for line in sorted(lines, key=lambda line: (line.owed.due, line.owed.key)):
         one = line.owed
         found.setdefault((one.body, one.act, one.subject) if one.since is not None else (one.body, one.key, ""), line)
-    # Record outcome covers all of a meeting's ratifications.
-    unrecorded = {line.owed.meeting for line in found.values() if line.owed.act == "meeting-outcome"}
-    return tuple(line for line in found.values() if line.owed.act != "ratify" or line.owed.meeting not in unrecorded)
+    return _fold_ratifications(found.values())
+
+
+def _fold_ratifications(lines: Collection[DutyLine]) -> tuple[DutyLine, ...]:
+    """Leave out the ratifications of a meeting that has a Record outcome task, which covers them all."""
+    unrecorded = {line.owed.meeting for line in lines if line.owed.act == "meeting-outcome"}
+    return tuple(line for line in lines if line.owed.act != "ratify" or line.owed.meeting not in unrecorded)
 
 
 def duties_to_say(tx: Transaction, query: DutiesQuery) -> tuple[DutyLine, ...]:

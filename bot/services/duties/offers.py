@@ -11,6 +11,7 @@ from bot.services.bodies.handovers import seconders
 from bot.services.common.looking import has_lapsed
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
+from bot.services.duties.duty import COVER_BEGINS, COVER_ENDS
 from bot.services.duties.meetings import LAST
 from bot.services.duties.reading_ahead import find_matter, list_occasion_ids
 from bot.services.people.at_meeting import load_meeting
@@ -86,7 +87,9 @@ def _mandates(here: BodyThatDay) -> Iterator[Duty]:
     rules = {MandateKind.ALTERNATE: here.terms.alternates, MandateKind.PROXY: here.terms.proxies}
     for one in here.tx.mandates(here.body.id):
         if one.state is OfferState.OFFERED and one.seat in here.terms.seat_by_id and not has_lapsed(here.tx, one):
-            rule = rules[one.kind]
+            rule, member = rules[one.kind], here.tx.person(one.given_by)
+            meeting = here.tx.meeting(one.meeting) if one.meeting else None
+            period = {COVER_BEGINS: one.begins_at, COVER_ENDS: one.ends_at}
             yield here.owed(
                 acts[one.kind],
                 one.id,
@@ -95,7 +98,9 @@ def _mandates(here: BodyThatDay) -> Iterator[Duty]:
                 acts[one.kind],
                 since=one.given_at,
                 subject=one.id,
-                title=here.terms.seat(one.seat).title,
+                title=member.name if member else here.terms.seat(one.seat).title,
+                held_at=meeting.held_at if meeting else None,
+                words={**here.terms.words, **{name: at.isoformat() if at else "" for name, at in period.items()}},
                 clause="" if rule is None else rule.clause,
             )
 

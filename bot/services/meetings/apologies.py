@@ -62,10 +62,14 @@ class Absent:
     accepted: bool
     proxy: bool
     view: bool
-    proxy_holder: str = ""
-    """The member who has accepted the proxy, if one has."""
     mandates: tuple[Mandate, ...] = ()
     """Every deputy and proxy for the meeting, including those who have not yet accepted."""
+
+    @property
+    def awaited(self) -> str:
+        """The first person who was asked for cover, as long as no one has accepted."""
+        is_covered = any(mandate.state is OfferState.ACCEPTED for mandate in self.mandates)
+        return self.mandates[0].person if self.mandates and not is_covered else ""
 
 
 def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
@@ -78,12 +82,10 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
     ]
     named = [one for one in alive if one.kind is MandateKind.ALTERNATE]
     accepted = [one for one in named if one.state is OfferState.ACCEPTED]
-    holders = (one.person for one in alive if one.kind is MandateKind.PROXY and one.state is OfferState.ACCEPTED)
     return Absent(
         seat=seat,
         alternates=tuple(one.person for one in accepted or named),
         accepted=bool(accepted),
-        proxy_holder=next(holders, ""),
         mandates=tuple(alive),
         proxy=any(one.kind is MandateKind.PROXY for one in alive),
         view=any(one.seat == seat for one in tx.views_shared(meeting)),

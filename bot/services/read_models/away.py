@@ -296,7 +296,7 @@ def _add_meeting_options(
     seat, seat_of = away.seats[0], {holder: seat for seat, holder in reversed(acting.sitting)}
     span = Span(meeting=meeting_id)
     holders = (h for h in away.holders if cannot_carry(tx, away.body, seat, seat_of[h.person], span) is None)
-    absent = {presence.person for presence in tx.presences(meeting_id) if presence.state is PresenceState.APOLOGIES}
+    absent = _find_absent(tx, facts)
     names_chair = away.terms.stand_in is not None and away.terms.chair in away.seats
     away = replace(
         away,
@@ -308,6 +308,14 @@ def _add_meeting_options(
     in_time = may_send(away.terms, named=tx.now(), until=meeting.named_until)
     limit = sent_enough(tx, away.terms, facts.meeting, seat) if in_time.met else in_time
     return _add_obstacles(away, {DEPUTY: limit} if limit else {})
+
+
+def _find_absent(tx: Transaction, facts: MeetingFacts) -> set[str]:
+    """Return who has sent apologies, or has asked a deputy to cover the meeting and not since said they will attend."""
+    meeting, replies = facts.meeting, {presence.person: presence.state for presence in tx.presences(facts.meeting.id)}
+    deputies = tx.mandates(meeting.body, MandateKind.ALTERNATE)
+    covered = {each.given_by for each in deputies if is_cover_shown(each, meeting.id, meeting.held_at, is_away=False)}
+    return {person for person, state in replies.items() if state is PresenceState.APOLOGIES} | covered - replies.keys()
 
 
 def list_items_ahead(meeting: MeetingBrief) -> tuple[ItemBrief, ...]:

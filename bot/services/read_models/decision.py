@@ -235,6 +235,8 @@ class DecisionBrief:
     """The name of the person who was in each seat at that meeting: its member or a deputy."""
     referred_to: Meeting | None = None
     """The meeting whose agenda has it, if it was referred or deferred."""
+    proposed_by: str = ""
+    """The member who proposed it, if someone else started the vote. It is read only together with `names`."""
 
     @property
     def casting_voter(self) -> str | None:

@@ -81,7 +81,7 @@ def brief_of(
         attendees=tx.attendees(body.id),
         **_describe_turnout(facts, terms),
         chosen=_chosen(facts, reader),
-        names=_names(tx, facts, signing, recorded) if names else {},
+        **(_name_people(tx, facts, signing, recorded) if names else {}),
         **_describe_stage(facts),
         money=money_brief(tx, decision, presiding.person if presiding else None),
         recorded=recorded,
@@ -96,6 +96,15 @@ def brief_of(
         periods=periods_of(tx, decision, outcome, now),
     )
     return decision_shown(tx, brief, decision, reader or tx.act.person)
+
+
+def _name_people(
+    tx: Transaction, facts: DecisionFacts, signing: Mapping[str, Any], recorded: tuple[RecordedVote, ...]
+) -> dict[str, Any]:
+    decision = facts.decision
+    proposal = tx.proposal_behind(decision.id) if decision.channel is Channel.REMOTE else None
+    proposer = proposal.proposed_by if proposal and proposal.proposed_by != decision.opened_by else ""
+    return {"proposed_by": proposer, "names": _names(tx, facts, signing, recorded, proposer)}
 
 
 def _describe_stage(facts: DecisionFacts) -> dict[str, Any]:
@@ -265,13 +274,14 @@ def _chosen(facts: DecisionFacts, reader: str | None) -> dict[str, tuple[Choice,
 
 
 def _names(
-    tx: Transaction, facts: DecisionFacts, signing: Mapping[str, Any], recorded: tuple[RecordedVote, ...]
+    tx: Transaction, facts: DecisionFacts, signing: Mapping[str, Any], recorded: tuple[RecordedVote, ...], proposer: str
 ) -> dict[str, str]:
     """The names of those in the seats, who acted or are asked about `signing`, as they are or were at the close."""
     sitting = [person for person in facts.holders.values() if person is not None]
     acted = [*(one.cast_by for one in facts.ballots), *(one.lodged_by for one in facts.proxies_in_force)]
     acted += [one.person for one in (facts.signature, *facts.steps) if one is not None]
     acted += [facts.decision.opened_by, *(one.declared_by for one in facts.conflicts)]
+    acted += [proposer] if proposer else []
     acted += [one.recorded_by for one in (*recorded, facts.ratification) if one is not None]
     acted += [conflict.ruled_by for conflict in facts.conflicts if conflict.ruled_by]
     acted += [nomination.person for nomination in facts.nominations]

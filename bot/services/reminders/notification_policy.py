@@ -50,7 +50,7 @@ TABLE: tuple[Told, ...] = (
         kinds=(
             *("receipt", "refusal", "private-answer", "nudge", "welcome", "consensus-receipt", "statement-receipt"),
             *("proxy-receipt", "recorded-receipt", "return-noted", "abstention-asked", "practice-receipt"),
-            "cover-requested",
+            *("cover-requested", "proposal-sent"),
         ),
     ),
     Told(
@@ -146,7 +146,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="It is tomorrow: when, where, the link, the agenda",
-        who="every member who has not sent apologies, and the secretary",
+        who="every member who has not sent apologies or whose request for cover is unanswered, and the secretary",
         when="at 8:00 on the last working day before it",
         weight=Weight.ALWAYS,
         kinds=("meeting-tomorrow",),

@@ -37,6 +37,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "petition": (ACTED, "meeting"),
     "petition-due": (OWED, "meeting"),
     "proposal-made": (OWED, "opening"),
+    "proposal-sent": (ACTED, "opening"),
     "proposal-answered": (ACTED, "opening"),
     **dict.fromkeys(("ruling-given", "ruled-after-close"), (ACTED, "conflicts")),
     **dict.fromkeys(("conflict-ruled", "ballot-void", "item-ruled", "interest-suggestion"), (ACTED, "conflicts")),

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import DAY
 from bot.rules.days.hours import morning, working_day
+from bot.services.meetings.apologies import arranged
 from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.clocks import when_awake
 from bot.services.people.meeting_notices import day_before, noticed
@@ -42,7 +43,8 @@ def mornings_before(tx: Transaction, body: Body, now: datetime) -> Iterator[tupl
 def tell_of_meetings(tx: Transaction, command: TellOfMeetings) -> int:
     """Tell of each meeting whose morning before has come since; returns how many people are told.
 
-    Not who sent their apologies, nor of a meeting whose notice was given later than that morning.
+    Someone who has sent apologies is told only if their request for cover is unanswered. No one is told of a meeting
+    whose notice was given later than that morning.
     """
     body = tx.body(command.body)
     if body is None:
@@ -58,7 +60,8 @@ def _tell(tx: Transaction, meeting: Meeting, morning_before: datetime, now: date
         return 0
     if house.sitting.called_by and house.sitting.called_at > morning_before:
         return 0
-    away = {one.person for one in tx.presences(meeting.id) if one.state is PresenceState.APOLOGIES}
+    apologies = (presence for presence in tx.presences(meeting.id) if presence.state is PresenceState.APOLOGIES)
+    away = {presence.person for presence in apologies if not arranged(tx, house, presence.seat).awaited}
     told = [person for person in noticed(tx, house) if person not in away]
     for person in told:
         tx.post(

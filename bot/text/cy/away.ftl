@@ -178,7 +178,6 @@ absent-cover-remains = Bydd y trefniant yn parhau nes i chi ddod ag ef i ben.
 absent-uncovered = Nid oes neb yn eich lle.
 absent-deputy-by = Gallwch enwi { $alternate } cyn { $moment }.
 absent-deputy-too-late = Y dyddiad cau ar gyfer enwi { $alternate } oedd { $moment }.
-absent-proxy-given = Rydych wedi gofyn i aelod ddal eich procsi.
 absent-view-shared = Rydych wedi anfon eich barn.
 button-arrange-cover = Trefnu rhywun arall
 chair-absent-yours = Nid oes neb wedi’i enwi i gadeirio. Enwch { MEDDAL($alternate) }.

@@ -26,6 +26,7 @@ home-present = Rydych wedi’ch nodi’n bresennol
 home-member = aelod
 home-secretary = Ysgrifennydd: { $committees }
 home-deputy-until = { CAP($alternate) } ar ran { $who } tan { $day }
+home-deputy-on = { CAP($alternate) } ar ran { $who } yng nghyfarfod { $day }
 
 ## Buttons
 

@@ -156,6 +156,7 @@ call-lasts = Hyd
 title-propose = Cynnig pleidlais
 submit-propose = Cynnig
 proposed-done = Mae’r cynnig wedi’i anfon. Cewch neges gyda’r ateb.
+proposal-sent = Mae { $who } wedi cael eich cynnig. Cewch neges gyda’r ateb.
 proposal-made = A wnewch chi ddechrau’r bleidlais hon?
     .footer = { $body } · Cynigydd: { $who }
 proposal-amount = Cost: { $amount }

@@ -155,6 +155,7 @@ digest-became-with-others = Gyda rhywun arall nawr
 ## The list of tasks
 
 duties-mine = Eich tasgau
+duties-others = Tasgau eraill: { $committee }
 duties-more = Mae { $count } arall i’w gwneud yn ddiweddarach.
 duties-none = Does gennych ddim byd i’w wneud yn y mis nesaf.
 duties-cut = I weld y gweddill, teipiwch /quorate todo yn sianel y pwyllgor.

@@ -178,7 +178,6 @@ absent-cover-remains = Your cover stays in place until you end it.
 absent-uncovered = No one is covering for you.
 absent-deputy-by = Name any { $alternate } by { $moment }.
 absent-deputy-too-late = The deadline for naming { A($alternate) } was { $moment }.
-absent-proxy-given = You’ve asked a member to hold your proxy.
 absent-view-shared = You’ve sent your views.
 button-arrange-cover = Arrange cover
 chair-absent-yours = No one is named to chair. Name { A($alternate) }.

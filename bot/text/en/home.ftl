@@ -41,6 +41,7 @@ home-present = You’re marked as present
 home-member = member
 home-secretary = Secretary: { $committees }
 home-deputy-until = { CAP($alternate) } for { $who } until { $day }
+home-deputy-on = { CAP($alternate) } for { $who } at the meeting on { $day }
 
 ## Buttons
 

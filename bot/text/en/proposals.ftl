@@ -156,6 +156,7 @@ call-lasts = Length
 title-propose = Propose a vote
 submit-propose = Propose
 proposed-done = Proposal sent. You’ll get a message with the answer.
+proposal-sent = Proposal sent to { $who }. You’ll get a message with the answer.
 proposal-made = Will you start this vote?
     .footer = { $body } · Proposed by { $who }
 proposal-amount = Cost: { $amount }

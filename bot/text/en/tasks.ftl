@@ -158,6 +158,7 @@ digest-became-with-others = Now with someone else
 ## The list of tasks
 
 duties-mine = Your tasks
+duties-others = Other tasks: { $committee }
 duties-more = { $count } more, due later.
 duties-none = You have nothing due in the next month.
 duties-cut = For the rest, type /quorate todo in a committee’s channel.

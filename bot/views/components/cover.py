@@ -56,6 +56,11 @@ def describe_cover(mandate: Mandate | VoteCover, terms: Terms, names: Mapping[st
     return line if mandate.state is OfferState.ACCEPTED else words.say("acting-not-accepted", line=line)
 
 
+def describe_not_covered(asked: str, names: Mapping[str, str], words: Words) -> str:
+    """Warn a member that the person whom they asked for cover has not answered."""
+    return words.say("away-not-covered", first=own(names.get(asked, ""), MAX_NAME_LENGTH) or person(asked))
+
+
 def render_cover_rows(
     mandates: Sequence[Mandate], terms: Terms, names: Mapping[str, str], words: Words, action: str = "mandate.end"
 ) -> list[Block]:

@@ -95,4 +95,7 @@ def name_proposer(brief: DecisionBrief, words: Words) -> str:
     if not name or brief.withheld:
         return ""
     is_free = brief.amount_pence == 0 and not brief.terms.classes[brief.decision_class].financial
-    return words.say("card-proposed-free" if is_free else "card-proposed", who=name)
+    key = "card-proposed-free" if is_free else "card-proposed"
+    if member := own(brief.names.get(brief.proposed_by, ""), MAX_NAME_LENGTH):
+        return words.say(f"{key}.started", who=member, by=name)
+    return words.say(key, who=name)

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from bot.services.duties.home import HomeBrief
-    from bot.services.duties.home_sections import HomeMeeting, HomeRole
+    from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
     from bot.services.duties.lists import DutyLine
     from bot.services.read_models.decision import DecisionBrief
 
@@ -123,6 +123,7 @@ def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
     has_turnout = not (vote.needs_no_vote or vote.periods.discussed_until)
     title = format_title(vote, words)
     lines = [title, closes, words.say(key, voted=voted, total=total) if has_turnout else ""]
+    lines += [words.say("you-are-recused", cited="")] if vote.reader is not None and vote.reader.recused else []
     return render_row(lines, row_button("decision.needed", "button-details", vote.id, title, words))
 
 
@@ -185,19 +186,19 @@ def render_roles(roles: Sequence[HomeRole], names: Mapping[str, str], words: Wor
         secretary_of += [committee] if role.is_secretary else []
         if titles := _list_titles(role, words, is_brief=len(roles) > 1):
             facts.append(words.say("colon", label=committee, said=", ".join(titles)))
-        for cover in role.deputises:
-            until = words.past(cover.ends_at - cover.ends_at.resolution, role.terms.time_zone) if cover.ends_at else ""
-            who = own(names.get(cover.member, ""), MAX_NAME_LENGTH) or words.say("actor-member")
-            facts.append(
-                words.say(
-                    "home-deputy-until" if until else "acting-held-alternate",
-                    who=who,
-                    day=until,
-                    **body_words(role.terms),
-                )
-            )
+        facts += [_describe_deputising(cover, role, names, words) for cover in role.deputises]
     facts += [words.say("home-secretary", committees=", ".join(secretary_of))] if secretary_of else []
     return [context(join_facts(*facts))] if facts else []
+
+
+def _describe_deputising(cover: Deputising, role: HomeRole, names: Mapping[str, str], words: Words) -> str:
+    key, day, zone = "acting-held-alternate", "", role.terms.time_zone
+    if cover.meeting is not None:
+        key, day = "home-deputy-on", words.past(cover.meeting.held_at, zone)
+    elif cover.ends_at is not None:
+        key, day = "home-deputy-until", words.past(cover.ends_at - cover.ends_at.resolution, zone)
+    who = own(names.get(cover.member, ""), MAX_NAME_LENGTH) or words.say("actor-member")
+    return words.say(key, who=who, day=day, **body_words(role.terms))
 
 
 def _list_titles(role: HomeRole, words: Words, *, is_brief: bool) -> list[str]:

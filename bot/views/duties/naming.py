@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import datetime
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.local_times import ends
+from bot.services.duties.duty import COVER_BEGINS, COVER_ENDS, TO_RATIFY
 from bot.text import Words, own, person
+from bot.views.components.cover import span
 from bot.views.decisions.layout import join_facts
 
 if TYPE_CHECKING:
@@ -51,6 +54,12 @@ def split_task(duty: Duty, words: Words, names: Mapping[str, str] | None = None)
     task, subject = name_task(duty.name, duty.title, held_on, duty.words, words)
     if declarer := duty.declared_by or (names or {}).get(duty.declarer):
         task = words.say("duty-rule-on-conflict-of", who=own(declarer, MAX_NAME_LENGTH))
+    if COVER_ENDS in duty.words:
+        period = (duty.words[COVER_BEGINS], duty.words[COVER_ENDS])
+        begins, last = (datetime.fromisoformat(moment) if moment else None for moment in period)
+        subject = join_facts(subject, span(words, duty.zone, duty.held_at, begins, last))
+    if count := int(duty.words.get(TO_RATIFY, 0)):
+        subject = on_one_line(words.say("home-to-ratify", count=count), subject, words)
     return task, join_facts(subject, words.money(duty.amount_pence) if duty.amount_pence else "")
 
 

@@ -31,7 +31,7 @@ from bot.views.components.message_data import text_of
 from bot.views.decisions.layout import join_facts
 from bot.views.duties.buttons import render_remind_button, render_row_button
 from bot.views.duties.naming import duty_line, duty_name, name_task, read_vocabulary, waiting_for
-from bot.views.duties.rows import describe_task, render_row
+from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, describe_task, render_row
 
 if TYPE_CHECKING:
     from bot.services.duties.duty import Duty
@@ -63,7 +63,8 @@ def duties(brief: DutiesBrief, words: Words) -> Message:
 
 def _render_committee(committee: BodyDuties, words: Words) -> list[Block]:
     """Render other people's tasks, the overdue first, and then what was recently marked as done."""
-    lines = [line for line in committee.by_duty if line.owed.owners != (committee.reader,)]
+    reader = committee.reader
+    lines = [line for line in committee.by_duty if line.owed.owners != (reader,) and reader not in line.owed.helpers]
     blocks = [
         render_row(describe_task(replace(line, mine=False), words), render_remind_button(line.owed, words))
         for line in lines[:EACH]
@@ -77,7 +78,8 @@ def _render_committee(committee: BodyDuties, words: Words) -> list[Block]:
     coming += [words.say("duties-more", count=len(lines) - EACH)] if len(lines) > EACH else []
     blocks += [rich(bullets(coming))] if coming else []
     blocks += [_render_done(entry, words) for entry in committee.done[-MINE:]]
-    return [header(own(committee.body.name, NAME)), *blocks] if blocks else []
+    heading = words.say("duties-others", committee=own(committee.body.name, MAX_COMMITTEE_LENGTH))
+    return [header(heading), *blocks] if blocks else []
 
 
 def _render_done(entry: SaidLine, words: Words) -> Block:

@@ -18,14 +18,13 @@ from bot.views.components.blocks import (
     section,
     top_text,
 )
-from bot.views.components.cover import render_cover_rows
+from bot.views.components.cover import describe_cover, render_cover_rows
 from bot.views.components.message_data import text_of
 from bot.views.meetings.items import item_title
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from bot.services.meetings.apologies import Absent
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from storage.facts.around_meetings import ViewShared
@@ -73,17 +72,6 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_about_meeting(brief, words, words.say("absent-sent"), notes, row)
 
 
-def _list_cover(absent: Absent, brief: MeetingBrief, words: Words) -> list[str]:
-    lines = []
-    if absent.alternates:
-        names = words.listing([person(deputy) for deputy in absent.alternates])
-        line = words.say("acting-given-alternate", who=names, **body_words(brief.terms))
-        lines.append(line if absent.accepted else words.say("acting-not-accepted", line=line))
-    if absent.proxy_holder:
-        return [*lines, words.say("acting-given-proxy", who=person(absent.proxy_holder))]
-    return [*lines, words.say("absent-proxy-given")] if absent.proxy else lines
-
-
 def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
     if brief.named_until is None:
         return words.say("absent-uncovered")
@@ -93,7 +81,7 @@ def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
 
 def _list_arrangements(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
     absent = brief.around.absent[seat]
-    lines = _list_cover(absent, brief, words)
+    lines = [describe_cover(mandate, brief.terms, brief.names, words) for mandate in absent.mandates]
     lines += [words.say("absent-view-shared")] if absent.view else []
     if seat == brief.terms.chair and brief.holders.get(brief.stand_in):
         lines.append(words.say("away-chair-named", who=holder_of(brief.terms, brief.stand_in, words)))

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.views.components.blocks import Message, actions, bullets, button, header, menu, message, paragraph, rich
+from bot.views.components.cover import describe_not_covered
 from bot.views.meetings.declarations import asked_to_declare
 from bot.views.meetings.items import item_title
 from bot.views.meetings.meeting import coming, heading, render_buttons, render_facts, render_message, state_of, where
@@ -26,8 +27,10 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     headline, name, place = words.say("tomorrow-headline"), heading(brief, words), where(brief, words)
     status, replies = coming(brief, words)
     agenda = button("agenda.show", words.say("button-agenda"), brief.meeting.id)
-    blocks = [header(headline), render_facts(name, [*place, status])]
-    text = [words.say("colon", label=headline, said=name), *place, status]
+    absences = (absent for seat, absent in brief.around.absent.items() if brief.reader and seat in brief.reader.seats)
+    warnings = [describe_not_covered(absent.awaited, brief.names, words) for absent in absences if absent.awaited]
+    blocks = [header(headline), render_facts(name, [*place, status, *warnings])]
+    text = [words.say("colon", label=headline, said=name), *warnings, *place, status]
     if brief.reader is None or brief.around.absent.keys().isdisjoint(brief.reader.seats):
         items = [
             item_title(entry, words)

@@ -235,7 +235,10 @@ def _describe_declined_signature(brief: DecisionBrief, words: Words) -> str:
 
 def render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
     text = own_lines(brief.text, MAX_TEXT)
-    proposer = words.say("card-proposed", who=by_names(brief, [brief.opened_by], words))
+    starter = by_names(brief, [brief.opened_by], words)
+    proposer = words.say("card-proposed", who=starter)
+    if brief.proposed_by:
+        proposer = words.say("card-proposed.started", who=by_names(brief, [brief.proposed_by], words), by=starter)
     return [
         section(strong(words.say("details-proposal"))),
         *(rich(quote(text[start : start + PIECE])) for start in range(0, len(text), PIECE)),

@@ -23,8 +23,8 @@ PRESENT = "present"
 """The attendance field. Further groups of checkboxes are numbered: `present.2`."""
 DEPUTY = "="
 """A member's option is their seat. A deputy's is the seat, this separator and the deputy's ID."""
-GROUP, MAX_GROUPS = 10, 3
-"""Slack allows 10 checkboxes in a field. A larger committee gets a multi-select."""
+GROUP, MAX_GROUPS = 10, 2
+"""Slack allows 10 checkboxes in a field. The first field is required, so a larger committee gets a multi-select."""
 
 
 def render_form(
@@ -74,7 +74,7 @@ def _render_attendance(pending: PendingRatifications, present: Sequence[str], wo
         deputies = [person for covered, person in pending.asked.named if covered == seat]
         members.append((seat, name))
         members += [(f"{seat}{DEPUTY}{person}", _name_deputy(pending, person, name, words)) for person in deputies]
-    first = question(PRESENT, "outcome-present", words, optional=True)
+    first = question(PRESENT, "outcome-present", words)
     if len(members) > GROUP * MAX_GROUPS:
         return [form.several(first, members, entered=present)]
     blocks = []
@@ -82,8 +82,6 @@ def _render_attendance(pending: PendingRatifications, present: Sequence[str], wo
         field = question(f"{PRESENT}.{number}", "outcome-present-more", words, optional=True) if start else first
         block = form.several(field, members[start : start + GROUP], entered=present)
         blocks.append({**block, "element": {**block["element"], "type": "checkboxes"}})
-    if len(blocks) == 1:
-        blocks[0]["optional"] = False
     return blocks
 
 

@@ -51,6 +51,15 @@ def made(_brief: object, data: Data, words: Words) -> Message:
     return message([question, facts["title"], cost, source, text], [header(question), *proposal, row])
 
 
+def render_receipt(_brief: object, data: Data, words: Words) -> Message:
+    """Give the proposer a copy of their proposal, and say who has it. The answer follows as a message of its own."""
+    facts, text = _facts(data, words), own_lines(text_of(data, "text"), TEXT)
+    asked = words.listing([person(opener, words.say("somebody")) for opener in text_of(data, "asked").split()])
+    outcome = words.say("proposal-sent", who=asked)
+    blocks = [section(strong(facts["title"]), outcome), rich(quote(text))]
+    return message([outcome, facts["title"]], blocks, footer=facts["body"])
+
+
 def answered(_brief: object, data: Data, words: Words) -> Message:
     """Tell the proposer whether the vote has started."""
     facts = _facts(data, words)
@@ -75,4 +84,4 @@ def _facts(data: Data, words: Words) -> dict[str, str]:
     }
 
 
-MESSAGES = {"proposal-made": made, "proposal-answered": answered}
+MESSAGES = {"proposal-made": made, "proposal-sent": render_receipt, "proposal-answered": answered}

@@ -5,8 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.stages import is_consensus_first
+from bot.services.decisions.vote_reminders import OPENED
 from bot.text import Words, own
 from bot.views.components.blocks import Message, actions, header, message
+from bot.views.components.cover import describe_not_covered
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when
@@ -56,7 +58,17 @@ def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
         return render_request(brief, words, words.say("request-everyone"))
     is_deputy = reader is not None and seat in reader.acting_for and seat not in reader.seats
     notes = [words.say("request-as-deputy", seat=sitting(brief, seat, words))] if is_deputy else []
+    notes += _warn_if_not_covered(brief, seat, words) if slot != OPENED else []
     return render_request(brief, words, *notes, words.say("card-extended") if slot == "extended" else "")
+
+
+def _warn_if_not_covered(brief: DecisionBrief, seat: str, words: Words) -> list[str]:
+    """Warn a member if the person whom they asked to cover this vote has not answered."""
+    if seat not in brief.mine:
+        return []
+    asked = [offer.person for offer in brief.nominations if offer.seat == seat and offer.state == "offered"]
+    asked += [proxy.holder_person for proxy in brief.proxies if proxy.grantor == seat and proxy.state == "offered"]
+    return [describe_not_covered(person, brief.names, words) for person in asked[:1]]
 
 
 def vote_asked(brief: DecisionBrief, _data: Data, words: Words) -> Message:

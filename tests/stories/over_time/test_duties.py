@@ -30,8 +30,8 @@ async def test_a_plan_is_owed_said_to_be_done_and_taken_back(workspace):
     await workspace.advance(YEAR)
     shown = await listed(workspace, "U0LEAD")
     assert "Produce the annual spending plan" in shown["text"]
-    assert "Rhydfelin Cluster" in read(shown["blocks"])
-    assert "Rhydfelin Cluster" not in read((await listed(workspace, "U0OPTOMETRY"))["blocks"])
+    assert "Other tasks: Rhydfelin Cluster" in read(shown["blocks"])
+    assert "Other tasks: Rhydfelin Cluster" not in read((await listed(workspace, "U0OPTOMETRY"))["blocks"])
     await slack.command("U0SECRETARY", CHANNEL, "/quorate done")
     options = slack.view("U0SECRETARY")["blocks"][0]["element"]["options"]
     plan = next(one["value"] for one in options if "spending-plan" in one["value"])

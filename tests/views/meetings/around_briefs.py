@@ -11,8 +11,9 @@ from bot.services.meetings.moving import MovingBrief
 from bot.services.minutes.copies import Copying, Recipient
 from bot.services.read_models.around_meeting import Around
 from bot.services.read_models.items import ItemBrief
-from storage.facts import Invitation, ItemKind
+from storage.facts import Invitation, ItemKind, OfferState
 from storage.facts.around_meetings import CopyWay, Moving, ViewShared
+from tests.views import acting_briefs
 from tests.views import briefs as b
 from tests.views.meetings.meeting_briefs import HELD, MEETING, TERMS, decision, item, quorum
 
@@ -25,6 +26,8 @@ def around(own="Winter pressures", **changes):
     given = Invitation(
         team="T0", id="N1", meeting="M0", item="I2", person="U0OPTOMETRY", invited_by="U0LEAD", at=b.OPENED
     )
+    asked = tuple(cover(state=OfferState.OFFERED) for cover in (acting_briefs.mandate, acting_briefs.proxy))
+    absent = Absent(seat="lead", alternates=("U0ALTERNATE1",), accepted=False, proxy=True, view=True, mandates=asked)
     made = Around(
         moved=(moved,),
         silent=("gp", "dental"),
@@ -33,7 +36,7 @@ def around(own="Winter pressures", **changes):
         mine=("lead",),
         views=(view, dataclasses.replace(view, id="W2", item="")),
         invitations=(given,),
-        absent={"lead": Absent(seat="lead", alternates=("U0ALTERNATE1",), accepted=False, proxy=True, view=True)},
+        absent={"lead": absent},
         chair_covered=False,
         copying=copies(own),
         may_move=True,

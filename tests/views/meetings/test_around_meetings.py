@@ -180,7 +180,8 @@ def test_an_absent_member_is_offered_a_deputy_views_and_a_proxy_and_reads_what_i
     asked = AT_MEETINGS["absent-asked"](with_around(called()), DATA, SAY)
     wanted = ["away.open", "meeting.share-view", "meeting.come"]
     assert [one["action_id"] for one in buttons(asked.blocks)] == wanted
-    assert all(said in asked.text for said in ("You’ve sent apologies.", "(not accepted yet)", "hold your proxy"))
+    assert all(said in asked.text for said in ("You’ve sent apologies.", "Your deputy:", "Your proxy:"))
+    assert asked.text.count("(not accepted yet)") == 2
 
 
 def test_who_took_apologies_back_is_expected_and_who_has_not_can_after_a_move():
