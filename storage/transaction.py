@@ -12,6 +12,7 @@ from storage.queries.bodies import BodyQueries
 from storage.queries.budgets import BudgetQueries
 from storage.queries.channels import ChannelQueries
 from storage.queries.digests import DigestQueries
+from storage.queries.disclosures import DisclosureQueries
 from storage.queries.duties import DutyQueries
 from storage.queries.feeds import FeedQueries
 from storage.queries.interests import InterestQueries
@@ -22,6 +23,7 @@ from storage.queries.stating import StatementQueries
 
 class Transaction(
     FeedQueries,
+    DisclosureQueries,
     MatterQuestionQueries,
     StatementQueries,
     BudgetQueries,

@@ -30,6 +30,7 @@ from storage.tables.decisions import (
     Translations,
 )
 from storage.tables.digests import Reminders, ToldLines
+from storage.tables.disclosures import Disclosures
 from storage.tables.duties import DutiesDone
 from storage.tables.earlier import EarlierDecisions
 from storage.tables.feeds import Feeds
@@ -79,6 +80,7 @@ __all__ = [
     "Counters",
     "Decisions",
     "Denials",
+    "Disclosures",
     "Drafts",
     "DutiesDone",
     "EarlierDecisions",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from sqlalchemy import Text
+from sqlalchemy import Index, Text
 from sqlmodel import Field
 
 from storage.columns import Instant
@@ -27,6 +27,7 @@ class Proposals(Row, table=True):
     __table_args__ = (
         owned("bodies", "body"),
         owned("decisions", "decision"),
+        Index(None, "team", "decision"),
         where("answered_at IS NULL", "ix_proposals_open", "team", "body"),
         holds("answered", "(answered_at IS NULL) = (answered_by IS NULL)"),
     )

@@ -1,0 +1,54 @@
+"""Whether an interest's details may be published: only after notice to its member, who can have them withheld."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from storage.facts.disclosures import Disclosure, DisclosureKind
+
+if TYPE_CHECKING:
+    from datetime import datetime
+
+    from storage.transaction import Transaction
+
+NOTICE_PERIOD = timedelta(days=7)
+"""The time that a member has to ask for an interest's details to be withheld before they are first published."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Publication:
+    is_withheld: bool = False
+    public_from: datetime | None = None
+    """The end of the notice period. None until the notice has reached the member."""
+
+    def is_public(self, now: datetime) -> bool:
+        return not self.is_withheld and self.public_from is not None and self.public_from <= now
+
+
+def find_publication(tx: Transaction, interest_id: str) -> Publication:
+    """Return where a registered interest, or an interest in a matter, stands."""
+    disclosures = tx.disclosures(interest_id)
+    notices = (entry for entry in disclosures if entry.kind is DisclosureKind.NOTIFIED)
+    choices = [entry.kind for entry in disclosures if entry.kind is not DisclosureKind.NOTIFIED]
+    return Publication(
+        is_withheld=choices[-1:] == [DisclosureKind.WITHHELD],
+        public_from=next((notice.at + NOTICE_PERIOD for notice in notices if tx.was_delivered(notice.message)), None),
+    )
+
+
+def is_publishable(tx: Transaction, interest_id: str) -> bool:
+    """Return whether readers outside the committee may be given what a member wrote about an interest.
+
+    For an interest in a matter, pass the ID from `get_interest_id`. Confidential business is the caller's to leave out.
+    """
+    return find_publication(tx, interest_id).is_public(tx.now())
+
+
+def record_disclosure(tx: Transaction, body: str, interest_id: str, kind: DisclosureKind, message: str = "") -> None:
+    disclosure = Disclosure(
+        team=tx.team, id=tx.new_id(), body=body, interest=interest_id, kind=kind, at=tx.now(), message=message
+    )
+    tx.add_disclosure(disclosure)
+    tx.log(body, f"slack:disclosure:{kind}", {"disclosure": disclosure.id, "interest": interest_id})

@@ -1,0 +1,40 @@
+"""Queries for notices and choices about the publication of interests."""
+
+from __future__ import annotations
+
+from sqlalchemy import bindparam, or_, select, text
+
+from storage import tables as t
+from storage.database.connection import Prepared
+from storage.facts.disclosures import Disclosure
+from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import TransactionScope
+
+DISCLOSURES = RowMapper(Disclosure, t.Disclosures)
+_columns, _outbox = DISCLOSURES.table.c, t.table_of(t.Outbox).c
+_IN_BODY = Prepared(DISCLOSURES.select().where(_columns.body == bindparam("body")).order_by(_columns.number))
+_ABOUT = Prepared(DISCLOSURES.select().where(_columns.interest == bindparam("interest")).order_by(_columns.number))
+_DELIVERED = Prepared(
+    select(_outbox.key).where(
+        _outbox.team == bindparam("team"),
+        _outbox.key == bindparam("key"),
+        or_(text("state = 'sent'"), text("sent_ts <> ''")),
+    )
+)
+
+
+class DisclosureQueries(TransactionScope):
+    def add_disclosure(self, disclosure: Disclosure) -> None:
+        self._add(DISCLOSURES, disclosure)
+
+    def disclosures_in(self, body: str) -> tuple[Disclosure, ...]:
+        """Return the disclosures of all of a body's interests, oldest first."""
+        return self._all(DISCLOSURES, _IN_BODY, body=body)
+
+    def disclosures(self, interest: str) -> tuple[Disclosure, ...]:
+        """Return the disclosures of one interest, oldest first."""
+        return self._all(DISCLOSURES, _ABOUT, interest=interest)
+
+    def was_delivered(self, key: str) -> bool:
+        """Return whether Slack has accepted the outbox message with this key."""
+        return self._link.row(_DELIVERED, team=self.team, key=key) is not None
