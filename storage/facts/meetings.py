@@ -102,6 +102,8 @@ class Sitting:
     """Why it was stood down."""
     lasts: int | None = None
     """For how many minutes it is called; None: nobody said."""
+    agenda_edited_at: datetime | None = None
+    """When the agenda was last edited, if that change has not been sent to the members yet."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -136,6 +138,14 @@ class AgendaItem:
     """By language, under which id the note stands in it; for storage alone."""
     matter: str = field(default="", compare=False)
     """The ID of the matter that it belongs to. If it is stored without one, it starts a matter under its own ID."""
+    presenter: str = ""
+    """The ID of the person who presents it."""
+    minutes_allowed: int | None = None
+    standing: str = ""
+    """Which standing item it is, such as "welcome" or "other-business". Empty for every other item."""
+    former_titles: str | None = None
+    """The titles that it had before it was renamed, one per line."""
+    renamed_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -18,7 +18,7 @@ from storage.tables.base import METADATA
 
 TYPED = {
     "actionpoints": ("words",),
-    "agendaitems": ("title", "words", "papers", "note", "confidential", "translated"),
+    "agendaitems": ("title", "words", "papers", "note", "confidential", "translated", "former_titles"),
     "appointments": ("agreed", "ended_why"),
     "ballots": ("reason",),
     "budgets": ("name", "source"),

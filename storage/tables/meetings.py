@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
-from sqlalchemy import ForeignKeyConstraint, Index, Text, UniqueConstraint
+from sqlalchemy import Column, ForeignKeyConstraint, Index, String, Text, UniqueConstraint, text
 from sqlmodel import Field
 
 from storage.columns import Document, Instant, Words
@@ -39,6 +39,7 @@ class Sittings(Row, table=True):
     released_at: datetime | None = column(Instant(), nullable=True)
     reason: str = column(Text())
     lasts: int | None
+    agenda_edited_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _of_meeting(),
         owned("bodies", "body"),
@@ -72,6 +73,11 @@ class AgendaItems(Row, table=True):
     confidential: str | None = column(Text(), nullable=True)
     translated: Mapping[str, str] | None = column(Document(), nullable=True)
     matter: str | None = None
+    presenter: str = Field(default="", sa_column=Column(String(), nullable=False, server_default=text("''")))
+    minutes_allowed: int | None = None
+    standing: str = Field(default="", sa_column=Column(String(), nullable=False, server_default=text("''")))
+    former_titles: str | None = column(Text(), nullable=True)
+    renamed_at: datetime | None = column(Instant(), nullable=True)
     __table_args__ = (
         _of_meeting(),
         owned("bodies", "body"),

@@ -154,6 +154,9 @@ def _add_item(tx: Transaction, meeting: MeetingFacts, move: Move) -> AgendaItem 
             decision=source.decision,
             confidential=source.confidential,
             matter=source.matter,
+            presenter=source.presenter,
+            minutes_allowed=source.minutes_allowed,
+            former_titles=source.former_titles,
             automatic=True,
         )
     if (about := move.about) is None:

@@ -109,6 +109,10 @@ def enter_item(
     confidential: str | None = None,
     matter: str = "",
     automatic: bool = False,
+    presenter: str = "",
+    minutes_allowed: int | None = None,
+    standing: str = "",
+    former_titles: str | None = None,
 ) -> AgendaItem:
     """Store an item at the end of the agenda; one that comes late is proposed only.
 
@@ -134,6 +138,10 @@ def enter_item(
         decision=decision,
         confidential=about.confidential if about and confidential is None else confidential,
         matter=about.matter if about else matter or item_id,
+        presenter=presenter,
+        minutes_allowed=minutes_allowed,
+        standing=standing,
+        former_titles=former_titles,
     )
     tx.add_item(item)
     if item.matter != item.id:
