@@ -45,7 +45,7 @@ def mended(paper: Paper, say: Callable[[str], str] = legible) -> Paper:
     return replace(
         paper, title=title, subtitle=line(paper.subtitle), body=line(paper.body), status=line(paper.status),
         foot=line(paper.foot), page_of=line(paper.page_of), contents=line(paper.contents),
-        parts=_parts(paper.parts, say, line),
+        marking=line(paper.marking), parts=_parts(paper.parts, say, line),
     )  # fmt: skip
 
 
@@ -57,7 +57,7 @@ def _parts(parts: tuple[Part, ...], say: Callable[[str], str], line: Callable[[s
             case Heading():
                 said = _runs(part.runs, line_of(say))
                 if "".join(run.words for run in said).strip():
-                    mended.append(replace(part, runs=said, level=min(part.level, deepest)))
+                    mended.append(replace(part, runs=said, level=min(part.level, deepest), marking=line(part.marking)))
                     deepest = 2
             case Para():
                 mended.append(replace(part, runs=_runs(part.runs, say)))

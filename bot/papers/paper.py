@@ -37,6 +37,8 @@ class Heading:
     level: int
     runs: Runs
     section: str = ""
+    marking: str = ""
+    """If set, the heading starts a new page, and this replaces the marking at the top of every page from there on."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -84,3 +86,5 @@ class Paper:
     at: datetime
     parts: tuple[Part, ...]
     contents: str = ""
+    marking: str = ""
+    """A warning, such as "Confidential", for the top of every page up to the first heading that has its own."""

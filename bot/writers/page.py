@@ -54,6 +54,8 @@ def inner(paper: Paper) -> str:
     parts = [_part(part, _place(part, marked)) for part in paper.parts]
     if marked:
         parts.insert(contents_at(paper.parts), _contents(paper.contents, marked))
+    if paper.marking:
+        parts.insert(0, f'<p class="marking"><strong>{escape(paper.marking)}</strong></p>')
     return "\n".join(parts)
 
 
@@ -84,7 +86,8 @@ def _contents(name: str, marked: tuple[Heading, ...]) -> str:
 def _part(part: Part, place: str) -> str:
     match part:
         case Heading():
-            return f"<h{part.level + 1}{place}>{_say(part.runs)}</h{part.level + 1}>"
+            marking = f'<p class="new-page"><strong>{escape(part.marking)}</strong></p>' if part.marking else ""
+            return f"{marking}<h{part.level + 1}{place}>{_say(part.runs)}</h{part.level + 1}>"
         case Para():
             look = f' class="{part.look}"' if part.look else ""
             return f"<p{look}>{_say(part.runs)}</p>"

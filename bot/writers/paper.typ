@@ -15,6 +15,12 @@
   grid(columns: (1fr, auto), column-gutter: 1cm, paper.foot,
     paper.page_of.map(one => at.at(one.at("place", default: ""), default: one.words)).join())
 })
+// A heading's marking applies from the page that the heading starts.
+#set page(header: context {
+  let begun = query(<marking>).filter(mark => mark.location().page() <= here().page())
+  let marking = if begun.len() > 0 { begun.last().value } else { paper.marking }
+  if marking != "" { align(center, text(size: 10pt, weight: "bold", marking)) }
+})
 #set par(leading: 0.62em, spacing: 0.95em)
 #set list(indent: 0.2em, body-indent: 0.7em, marker: text(fill: teal)[•], spacing: 0.7em)
 #set enum(indent: 0.2em, body-indent: 0.7em, spacing: 0.7em)
@@ -42,6 +48,10 @@
 
 #for part in paper.parts {
   if part.kind == "heading" {
+    if part.marking != "" {
+      pagebreak(weak: true)
+      [#metadata(part.marking) <marking>]
+    }
     heading(level: part.level, say(part.runs))
   } else if part.kind == "contents" {
     outline(title: part.title)

@@ -60,13 +60,15 @@ def _tree(paper: Paper) -> dict[str, Any]:
             for one in re.split("({pages?})", paper.page_of)
         ],
         **{one: in_pieces(getattr(paper, one), WIDTH / 2.3) for one in ("title", "subtitle", "body", "status", "foot")},
+        "marking": paper.marking,
     }  # fmt: skip
 
 
 def _part(part: Part, after: Part | None) -> dict[str, Any]:
     match part:
         case Heading():
-            return {"kind": "heading", "level": part.level, "runs": _runs(part.runs, WIDTH * 0.7)}
+            runs = _runs(part.runs, WIDTH * 0.7)
+            return {"kind": "heading", "level": part.level, "runs": runs, "marking": part.marking}
         case Para():
             return {
                 "kind": "para", "look": part.look, "runs": _runs(part.runs, WIDTH - 20),

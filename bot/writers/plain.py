@@ -9,7 +9,7 @@ from bot.writers.room import said
 
 def write(paper: Paper) -> str:
     paper = mended(paper)
-    head = "\n".join(one for one in (paper.body, paper.title, paper.subtitle, paper.status) if one)
+    head = "\n".join(one for one in (paper.marking, paper.body, paper.title, paper.subtitle, paper.status) if one)
     return "\n\n".join([head, *filter(None, map(_part, paper.parts))]) + "\n"
 
 
@@ -17,7 +17,8 @@ def _part(part: Part) -> str:
     match part:
         case Heading():
             words = said(part.runs).strip()
-            return f"{words.upper()}\n{'=' * min(len(words), 60)}" if part.level == 1 else words
+            heading = f"{words.upper()}\n{'=' * min(len(words), 60)}" if part.level == 1 else words
+            return f"{part.marking}\n\n{heading}" if part.marking else heading
         case Para():
             return _say(part.runs) + (" ________" if part.look == "signature" else "")
         case Bullets():

@@ -126,4 +126,4 @@ def titles(paper: Paper) -> tuple[Heading, ...]:
 def contents_at(parts: tuple[Part, ...]) -> int:
     """Before the second chapter: busy people read the first one, and no more."""
     chapters = [at for at, part in enumerate(parts) if isinstance(part, Heading) and part.level == 1]
-    return (chapters[1:] or chapters)[0]
+    return (chapters[1:] or chapters or [len(parts)])[0]

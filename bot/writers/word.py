@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import re
 import zipfile
+from dataclasses import replace
 from datetime import UTC
 from typing import TYPE_CHECKING, Any
 
@@ -18,6 +19,7 @@ from bot.papers.awkward import mended
 from bot.writers import letterhead
 from bot.writers.room import contents_at, titles
 from bot.writers.word_base import SPACES, Lists, empty, styles
+from bot.writers.word_marking import append_marked, is_marked, mark_pages
 from bot.writers.word_parts import POINT, Parts, words
 from bot.writers.zipped import packed
 
@@ -39,12 +41,16 @@ def write(paper: Paper, own: bytes | None = None) -> bytes:
         ids=styles(doc), width=_width(doc), begun=Lists(doc).begun, titles=titles(paper),
         link=lambda address: doc.part.relate_to(address, REL.HYPERLINK, is_external=True),
     )  # fmt: skip
+    start = next((at for at, part in enumerate(paper.parts) if is_marked(part)), len(paper.parts))
+    unmarked = replace(paper, parts=paper.parts[:start])
     if own:
-        _into(doc, paper, parts)
+        _into(doc, unmarked, parts)
     else:
         doc.element.body[-1].addprevious(mark := parse_xml(f"<w:p {SPACES}/>"))
-        _instead(mark, _head(paper, parts, set()) + _whole(paper, parts))
+        _instead(mark, _head(paper, parts, set()) + _whole(unmarked, parts))
         _foot(doc, paper, parts)
+    mark_pages(doc, paper.marking, parts)
+    append_marked(doc, paper.parts[start:], parts)
     out = io.BytesIO()
     doc.save(out)
     with zipfile.ZipFile(out) as made:

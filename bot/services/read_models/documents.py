@@ -84,6 +84,8 @@ class DocumentQuery:
     until: date | None = None
     readers: Readers = Readers.MEMBERS
     owed: bool = False
+    part_two: bool = False
+    """Of a meeting's document: include the confidential items that the reader may read."""
 
 
 About: TypeAlias = MeetingBrief | NoticeBrief | ReportBrief | FinancialLog | Registers | EvidenceBrief | Asked
@@ -100,6 +102,8 @@ class DocumentBrief:
     readers: Readers
     checked: Checkpoint | None = None
     """The newest checkpoint of the body's record: by its words the document can be held against it."""
+    part_two: bool = False
+    """Whether the document includes confidential items. It doesn't if the reader may read none of them."""
 
 
 def document(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
@@ -201,7 +205,10 @@ def _of_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusa
             return Refusal(finding=_no(code="file-not-for-you"))
         brief = told_outside(tx, _asked(tx, query, brief.body), brief)
     day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
-    return DocumentBrief(document=query.document, body=brief.body, day=day, about=brief, readers=query.readers)
+    part_two = query.part_two and brief.has_part_two
+    return DocumentBrief(
+        document=query.document, body=brief.body, day=day, about=brief, readers=query.readers, part_two=part_two
+    )
 
 
 def unready(document: Document, brief: MeetingBrief) -> Finding | None:

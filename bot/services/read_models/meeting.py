@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
-from bot.services.common.visibility import Shown, can_see
+from bot.services.common.visibility import WITHHELD, Shown, can_see
 from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.replacing import list_replaceable
 from bot.services.meetings.standing_down import agreed_to_stand_down
@@ -29,7 +29,7 @@ from bot.services.read_models.readers import MeetingReader, reader_of
 from bot.services.read_models.withheld import actions_shown, drop_revealing_budgets, items_shown, redact_around
 from bot.services.record.budgets import budgets_now, budgets_of
 from bot.services.record.roll import take_roll
-from storage.facts import ItemKind, PresenceState, SittingState
+from storage.facts import ItemKind, ItemState, PresenceState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -114,6 +114,12 @@ class MeetingBrief:
     def current(self) -> ItemBrief | None:
         """The item that is being taken."""
         return next((one for one in self.items if one.item.id == self.sitting.item), None)
+
+    @property
+    def has_part_two(self) -> bool:
+        """Whether the agenda has a confidential item that the reader may read."""
+        items = (entry.item for entry in self.items if entry.item.state is not ItemState.PROPOSED)
+        return any(item.confidential is not None and item.title != WITHHELD for item in items)
 
     @property
     def open_votes(self) -> tuple[PutBrief, ...]:
