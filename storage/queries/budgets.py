@@ -29,6 +29,12 @@ _RECLASSIFIED = Prepared(
         DECISIONS.table.c.money_class.is_not(None),
     )
 )
+_d = DECISIONS.table.c
+_CONFIDENTIAL = Prepared(
+    DECISIONS.select()
+    .where(_d.body == bindparam("body"), _d.confidential.is_not(None), _d.closed_at.is_not(None))
+    .order_by(_d.closed_at, _d.ref)
+)
 
 
 class BudgetQueries(TransactionScope):
@@ -54,6 +60,10 @@ class BudgetQueries(TransactionScope):
     def reclassified_decisions(self, body: str) -> tuple[str, ...]:
         """Return the IDs of a body's decisions of which a member has said that they involve spending."""
         return tuple(decision for (decision,) in self._link.rows(_RECLASSIFIED, team=self.team, body=body))
+
+    def confidential_decisions(self, body: str) -> tuple[Decision, ...]:
+        """Return a body's closed confidential decisions, oldest first."""
+        return self._all(DECISIONS, _CONFIDENTIAL, body=body)
 
     def fundings(self, budget: str) -> tuple[Funding, ...]:
         """Return the funding of every decision that names this budget."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -11,10 +11,10 @@ from bot.services.common.looking import can_see_in_body
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.visibility import Shown
-from bot.services.people.confidence import decision_told
 from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.places import roles_in
 from bot.services.record.budgets import BudgetBrief, budgets_of
+from bot.services.record.totals import Coverage
 from storage.facts import Act, Budget
 from storage.queries.inbox import service_result
 
@@ -51,6 +51,7 @@ class BudgetEntered:
     budget: str
     name: str
     left_pence: int
+    coverage: Coverage = Coverage.COMPLETE
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,10 +86,7 @@ def budgets_shown(tx: Transaction, query: BudgetsQuery) -> tuple[BudgetsBrief, .
 def _brief(tx: Transaction, body: Body, person: str) -> BudgetsBrief:
     terms = tx.terms(body.terms)
     may = check_role("budget", roles_in(tx, body.id, terms, person), terms) is None
-    budgets = tuple(
-        replace(budget, used=tuple(decision_told(tx, decision, person) for decision in budget.used))
-        for budget in budgets_of(tx, body)
-    )
+    budgets = budgets_of(tx, body, reader=person)
     return BudgetsBrief(body=body, terms=terms, budgets=budgets, may_enter=may)
 
 
@@ -100,7 +98,8 @@ def enter_budget(tx: Transaction, command: EnterBudget) -> BudgetEntered | Field
     terms = tx.terms(body.terms)
     if (bar := check_role("budget", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "budget", bar, body=body.id)
-    before = next((one for one in budgets_of(tx, body) if one.budget.id == command.adds_to), None)
+    known = budgets_of(tx, body, reader=command.act.person)
+    before = next((brief for brief in known if brief.budget.id == command.adds_to), None)
     budget = _read(tx, command, before)
     if isinstance(budget, FieldErrors):
         return budget
@@ -115,8 +114,10 @@ def enter_budget(tx: Transaction, command: EnterBudget) -> BudgetEntered | Field
         "text": tx.text(f"{budget.name}\n{budget.source}"),
     }
     tx.log(body.id, "slack:budget:changed" if before else "slack:budget:entered", data)
-    left = budget.amount_pence + (before.left if before else 0)
-    return BudgetEntered(budget=budget.id, name=before.budget.name if before else budget.name, left_pence=left)
+    if before is None:
+        return BudgetEntered(budget=budget.id, name=budget.name, left_pence=budget.amount_pence)
+    left = before.left + budget.amount_pence
+    return BudgetEntered(budget=budget.id, name=before.budget.name, left_pence=left, coverage=before.coverage)
 
 
 def _read(tx: Transaction, command: EnterBudget, before: BudgetBrief | None) -> Budget | FieldErrors:

@@ -36,6 +36,7 @@ from bot.services.record.rules_input import build_record, load_facts
 from bot.services.record.signatories import naming_of
 from bot.services.record.spending import find_spending_status, list_commitments, with_cost
 from bot.services.record.ties import find_casting_end, find_casting_voter, is_waiting_tie
+from bot.services.record.totals import EVERYONE
 from storage.facts import DecisionState, ItemState, OfferState
 
 if TYPE_CHECKING:
@@ -65,6 +66,9 @@ def brief_of(
     signing = _signing(tx, facts, terms, outcome)
     brief = DecisionBrief(
         **_as_opened(tx, decision, terms),
+        funding=funding_of(
+            tx, decision, reader=reader or (EVERYONE if decision.confidential is None else tx.act.person)
+        ),
         outlook=_outlook(facts, terms, reader, now) if reckon and decision.state is DecisionState.OPEN else None,
         outcome=outcome,
         announced=decision.outcome,
@@ -203,7 +207,6 @@ def _as_opened(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, A
         "spending": find_spending_status(tx, decision),
         "reason": decision.reason,
         "plan_line": decision.plan_line,
-        "funding": funding_of(tx, decision),
         "budgets": list_running_budgets(tx, get_body(tx, decision)) if may_become_spending else (),
         "confidential": decision.confidential,
         "consulted": decision.consulted,

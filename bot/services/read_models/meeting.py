@@ -26,7 +26,7 @@ from bot.services.read_models.items import ItemBrief, PutBrief, items_of
 from bot.services.read_models.meeting_as_seen import Parts, as_seen
 from bot.services.read_models.minuted import Minuted, minuted
 from bot.services.read_models.readers import MeetingReader, reader_of
-from bot.services.read_models.withheld import actions_shown, drop_revealing_budgets, items_shown, redact_around
+from bot.services.read_models.withheld import actions_shown, items_shown, redact_around
 from bot.services.record.budgets import budgets_now, budgets_of
 from bot.services.record.roll import take_roll
 from storage.facts import ItemKind, ItemState, PresenceState, SittingState
@@ -73,7 +73,9 @@ class MeetingBrief:
     shown: frozenset[Shown] = frozenset(Shown)
     """What of it the reader may see; the rest is left out."""
     budgets: tuple[BudgetBrief, ...] = ()
-    """As they stood at its close, or stand now; for the financial log."""
+    """As they stood at its close, or stand now. They count nothing confidential, so are the same for every reader."""
+    reader_budgets: tuple[BudgetBrief, ...] = ()
+    """The same with the confidential spending that the reader may read. Empty if `budgets` leaves nothing out."""
     names: Mapping[str, str] = field(default_factory=dict)
     """The names of those in the seats, of those who came and of those on the agenda, by person."""
     minuted: Minuted = field(default_factory=Minuted)
@@ -150,11 +152,12 @@ def brief_of_house(tx: Transaction, house: MeetingFacts, reader: str, channel: s
 
 def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
     """Redact the confidential matters that `person` may not read. An empty `person` may read none of them."""
+    is_partial = bool(person) and any(budget.left_out for budget in brief.budgets)
     return replace(
         brief,
         minuted=replace(brief.minuted, earlier=actions_shown(tx, brief.minuted.earlier, person)),
         around=redact_around(tx, brief.around, person),
-        budgets=drop_revealing_budgets(tx, brief.budgets, person),
+        reader_budgets=budgets_of(tx, brief.body, brief.sitting.closed_at, person) if is_partial else (),
         **items_shown(tx, brief.items, brief.sitting, brief.actions, person),
     )
 
@@ -233,7 +236,7 @@ def meeting_of_item(tx: Transaction, query: ItemQuery) -> tuple[MeetingBrief, It
     return brief, replace(
         one,
         out_of_reach=out_of_reach(tx, house, one.item),
-        budgets=budgets_now(tx, house.body),
+        budgets=budgets_now(tx, house.body, query.act.person),
         replaceable=replaceable,
     )
 

@@ -11,6 +11,7 @@ from bot.services.common.visibility import Readers, Shown
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.meeting import told_to
 from bot.services.read_models.withheld import decision_shown
+from bot.services.record.budgets import funding_of
 from bot.services.registers.people import names_told
 
 if TYPE_CHECKING:
@@ -39,6 +40,9 @@ def notice(tx: Transaction, asked: Asked, decision: Decision) -> NoticeBrief:
     brief = brief_of(tx, decision, asked.reader or None, asked.now, reckon=False, names=True)
     if not asked.reader:
         brief = decision_shown(tx, brief, decision, "")
+    if decision.confidential is None:
+        # The notice of an open decision is not marked confidential, so its balance is the one that anyone may see.
+        brief = replace(brief, funding=funding_of(tx, decision))
     if asked.within:
         return NoticeBrief(decision=brief, asked=asked, interests=not asked.reader or asked.sees(Shown.INTERESTS))
     return NoticeBrief(decision=_for_outsiders(tx, asked, brief), asked=asked, interests=False)
@@ -47,8 +51,7 @@ def notice(tx: Transaction, asked: Asked, decision: Decision) -> NoticeBrief:
 def _for_outsiders(tx: Transaction, asked: Asked, brief: DecisionBrief) -> DecisionBrief:
     """Keep the proposal and the totals, but not how anyone voted or what they said. Only a parent body sees rulings.
 
-    This starts from the redacted brief, so a new field stays inside the committee until it is added here. The budget's
-    balance is left out because it would reveal the cost of confidential decisions.
+    This starts from the redacted brief, so a new field stays inside the committee until it is added here.
     """
     redacted = redact(brief)
     return replace(

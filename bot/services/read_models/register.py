@@ -199,7 +199,7 @@ def _opening(tx: Transaction, body: Body, person: str, way: Channel) -> OpeningB
         earliest_of=soonest,
         usual=_usual(terms, max(soonest.values()), now),
         zone=zone_of(tx, terms, person),
-        budgets=budgets_now(tx, body),
+        budgets=budgets_now(tx, body, person),
         proposes=way is Channel.REMOTE and allowed.code == "may-not-open" and member,
     )
 

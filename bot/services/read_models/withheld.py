@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from bot.services.read_models.around_meeting import Around
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.items import ItemBrief, PutBrief
-    from bot.services.record.budgets import BudgetBrief
     from storage.facts import ActionPoint, Decision, Sitting
     from storage.facts.around_meetings import ViewShared
     from storage.transaction import Transaction
@@ -70,11 +69,6 @@ def redact_around(tx: Transaction, around: Around, person: str) -> Around:
         partners_away=tuple(replace(away, positions=redact_views(away.positions)) for away in around.partners_away),
         hanging=tuple(replace(wait, decision=decision_told(tx, wait.decision, person)) for wait in around.hanging),
     )
-
-
-def drop_revealing_budgets(tx: Transaction, budgets: Iterable[BudgetBrief], person: str) -> tuple[BudgetBrief, ...]:
-    """Drop each budget whose balance would reveal the cost of a decision that `person` may not read."""
-    return tuple(budget for budget in budgets if not any(_is_hidden(tx, used, person) for used in budget.used))
 
 
 def _is_hidden(tx: Transaction, decision: Decision, person: str) -> bool:

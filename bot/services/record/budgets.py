@@ -7,13 +7,14 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.record.outcomes import can_replace, get_closing_order, list_versions
-from bot.services.record.spending import find_budget, find_spending_word, list_commitments
+from bot.services.record.spending import find_budget, find_spending_word
+from bot.services.record.totals import EVERYONE, THE_RECORD, Coverage, could_draw_on, count_for
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
     from datetime import datetime
 
-    from bot.services.record.spending import Commitment
+    from bot.services.record.totals import Spending
     from storage.facts import Body, Budget, Decision
     from storage.transaction import Transaction
 
@@ -30,6 +31,15 @@ class BudgetBrief:
     """The IDs of those among them whose ratification was refused, or whose replacement's was."""
     replaced: frozenset[str] = frozenset()
     """The IDs of those among them that were replaced, and still count in part."""
+    left_out: tuple[Decision, ...] = ()
+    """The redacted confidential decisions that may or may not have used it, and are in none of its figures."""
+
+    @property
+    def coverage(self) -> Coverage:
+        if self.left_out:
+            return Coverage.PARTIAL
+        is_public = all(decision.confidential is None for decision in self.used)
+        return Coverage.COMPLETE if is_public else Coverage.CONFIDENTIAL
 
     @property
     def amount(self) -> int:
@@ -49,12 +59,13 @@ class BudgetBrief:
     def left(self) -> int:
         return self.amount - self.decided
 
-    def find_left_after(self, decision: Decision) -> int:
-        """Return the balance after a closed decision, without anything that was entered or decided later."""
+    def as_after(self, decision: Decision) -> BudgetBrief:
+        """Return the budget just after a closed decision, without anything that was entered or decided later."""
         order = get_closing_order(decision)
         changes = tuple(change for change in self.changes if change.entered_at <= order[0])
         used = tuple(earlier for earlier in self.used if get_closing_order(earlier) <= order)
-        return replace(self, changes=changes, used=used).left
+        left_out = tuple(earlier for earlier in self.left_out if get_closing_order(earlier) <= order)
+        return replace(self, changes=changes, used=used, left_out=left_out)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,12 +78,17 @@ class FundingBrief:
     project: str
     after: int | None = None
     """What was left once it had closed."""
+    coverage: Coverage = Coverage.COMPLETE
+    """What `left` has to say about confidential spending."""
+    coverage_after: Coverage = Coverage.COMPLETE
 
 
-def budgets_of(tx: Transaction, body: Body, until: datetime | None = None) -> tuple[BudgetBrief, ...]:
-    """A body's budgets as they stood at a moment, or as they are now, in the order in which they were entered."""
+def budgets_of(
+    tx: Transaction, body: Body, until: datetime | None = None, reader: str = EVERYONE
+) -> tuple[BudgetBrief, ...]:
+    """Return a body's budgets as `reader` may know them, now or at `until`, in the order they were entered."""
     entered = [one for one in tx.budgets(body.id) if until is None or one.entered_at <= until]
-    return _load_briefs(tx, body.id, [budget for budget in entered if budget.adds_to is None], until)
+    return load_briefs(tx, body.id, [budget for budget in entered if budget.adds_to is None], until, reader)
 
 
 def list_running_budgets(tx: Transaction, body: Body) -> tuple[Budget, ...]:
@@ -84,64 +100,73 @@ def list_running_budgets(tx: Transaction, body: Body) -> tuple[Budget, ...]:
     return tuple(entry for entry in entries if entry.adds_to is None and entry.begins <= today <= entry.ends)
 
 
-def budgets_now(tx: Transaction, body: Body) -> tuple[BudgetBrief, ...]:
-    """Return the budgets that can be spent from today, with their balances."""
-    return _load_briefs(tx, body.id, list_running_budgets(tx, body), None)
+def budgets_now(tx: Transaction, body: Body, reader: str = EVERYONE) -> tuple[BudgetBrief, ...]:
+    """Return the budgets that can be spent from today, with their balances as `reader` may know them."""
+    return load_briefs(tx, body.id, list_running_budgets(tx, body), None, reader)
 
 
-def funding_of(tx: Transaction, decision: Decision, *, reckon: bool = True) -> FundingBrief | None:
+def funding_of(
+    tx: Transaction, decision: Decision, *, reckon: bool = True, reader: str = EVERYONE
+) -> FundingBrief | None:
     """Return a decision's budget and project, or None if it has neither.
 
-    `reckon` adds the balances that are not stored, which means reading every decision on the same budget.
+    `reckon` adds the balances as `reader` may know them, which can mean reading every decision on the same budget.
     """
     funding, budget_id = tx.funding(decision), find_budget(tx, decision)
     budget = tx.budget(budget_id) if budget_id else None
     if budget is None:
         return FundingBrief(budget="", name="", left=None, project=funding.project) if funding else None
-    left, after = funding.left_pence if funding else None, None
-    if reckon and funding is None and (word := find_spending_word(tx, decision)) is not None:
-        left = find_available(tx, budget, decision, word.at)
-    if reckon and decision.closed_at is not None:
-        after = _load_briefs(tx, decision.body, [budget], decision.closed_at)[0].find_left_after(decision)
-    project = funding.project if funding else ""
-    return FundingBrief(budget=budget.id, name=budget.name, left=left, project=project, after=after)
+    brief = FundingBrief(budget=budget.id, name=budget.name, left=None, project=funding.project if funding else "")
+    if not reckon:
+        return brief
+    if funding is not None and not tx.confidential_decisions(decision.body):
+        brief = replace(brief, left=funding.left_pence)  # The stored balance counts everything.
+    else:
+        word = None if funding else find_spending_word(tx, decision)
+        before = _load_before(tx, budget, decision, word.at if word else decision.opened_at, reader)
+        brief = replace(brief, left=before.left, coverage=before.coverage)
+    if decision.closed_at is None:
+        return brief
+    after = load_briefs(tx, decision.body, [budget], decision.closed_at, reader)[0].as_after(decision)
+    return replace(brief, after=after.left, coverage_after=after.coverage)
 
 
 def find_available(tx: Transaction, budget: Budget, decision: Decision, at: datetime) -> int:
-    """Return what a budget had left for a decision at a moment, including what the versions that it replaces held."""
-    (brief,) = _load_briefs(tx, decision.body, [budget], at)
+    """Return the whole balance that a budget had for a decision at a moment. It is for storing, not for showing."""
+    return _load_before(tx, budget, decision, at, THE_RECORD).left
+
+
+def _load_before(tx: Transaction, budget: Budget, decision: Decision, at: datetime, reader: str) -> BudgetBrief:
+    """Return a budget at a moment, without a decision and the versions that it replaces."""
+    (brief,) = load_briefs(tx, decision.body, [budget], at, reader)
     replaceable = {version.id for version in list_versions(tx, decision) if can_replace(decision.channel, version)}
     versions = (replaceable - brief.refused) | {decision.id}
-    return replace(brief, used=tuple(used for used in brief.used if used.id not in versions)).left
+    if decision.closed_at is not None:
+        brief = brief.as_after(decision)
+    return replace(brief, used=tuple(used for used in brief.used if used.id not in versions))
 
 
-def load_commitments(
-    tx: Transaction, body: str, budgets: Iterable[Budget], until: datetime | None = None
-) -> tuple[Commitment, ...]:
-    """Return every commitment that may be paid from one of these budgets."""
+def load_briefs(
+    tx: Transaction, body: str, budgets: Sequence[Budget], until: datetime | None, reader: str
+) -> tuple[BudgetBrief, ...]:
+    """Add up these budgets as `reader` may know them. Every balance that is shown anywhere comes from here."""
+    if not budgets:
+        return ()
+    entries = [entry for entry in tx.budgets(body) if until is None or entry.entered_at <= until]
     ids = [funding.decision for budget in budgets for funding in tx.fundings(budget.id)]
     ids += tx.reclassified_decisions(body)
     tx.together("decisions", ids)
-    return list_commitments(tx, filter(None, map(tx.decision, ids)), until)
+    spending = count_for(tx, body, filter(None, map(tx.decision, ids)), reader, until)
+    return tuple(_build_brief(tx, budget, entries, spending) for budget in budgets)
 
 
-def build_budget_brief(budget: Budget, entries: Iterable[Budget], commitments: Iterable[Commitment]) -> BudgetBrief:
-    """Add up a budget from those of the entries and commitments that belong to it."""
-    own = [commitment for commitment in commitments if commitment.budget == budget.id and commitment.pence]
+def _build_brief(tx: Transaction, budget: Budget, entries: Iterable[Budget], spending: Spending) -> BudgetBrief:
+    own = [commitment for commitment in spending.commitments if commitment.budget == budget.id and commitment.pence]
     return BudgetBrief(
         budget=budget,
         changes=tuple(entry for entry in entries if entry.adds_to == budget.id),
         used=tuple(commitment.counted for commitment in own),
         refused=frozenset(commitment.decision.id for commitment in own if commitment.refused),
         replaced=frozenset(commitment.decision.id for commitment in own if commitment.replaced),
+        left_out=tuple(decision for decision in spending.left_out if could_draw_on(tx, decision, budget)),
     )
-
-
-def _load_briefs(
-    tx: Transaction, body: str, budgets: Sequence[Budget], until: datetime | None
-) -> tuple[BudgetBrief, ...]:
-    if not budgets:
-        return ()
-    entries = [entry for entry in tx.budgets(body) if until is None or entry.entered_at <= until]
-    commitments = load_commitments(tx, body, budgets, until)
-    return tuple(build_budget_brief(budget, entries, commitments) for budget in budgets)

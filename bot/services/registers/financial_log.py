@@ -8,9 +8,10 @@ from datetime import date, datetime, time
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.people.confidence import decision_told, item_told
-from bot.services.record.budgets import BudgetBrief, build_budget_brief, load_commitments
-from bot.services.record.spending import find_spending_status, is_spending, list_commitments
+from bot.services.people.confidence import item_told
+from bot.services.record.budgets import BudgetBrief, load_briefs
+from bot.services.record.spending import find_spending_status, is_spending
+from bot.services.record.totals import count_for
 from bot.services.registers.decisions import decision_lines
 from bot.services.registers.people import names_told
 from storage.facts import ItemKind, ItemState, SittingState
@@ -18,10 +19,10 @@ from storage.facts import ItemKind, ItemState, SittingState
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from bot.services.record.spending import SpendingStatus
+    from bot.services.record.spending import Commitment, SpendingStatus
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
-    from storage.facts import Sitting
+    from storage.facts import Decision, Sitting
     from storage.transaction import Transaction
 
 CLOSED = "slack:meeting:closed"
@@ -55,11 +56,13 @@ class MeetingLog:
     by: str = ""
     on: date | None = None
     added: str | None = None
+    withheld: int = 0
+    """How many confidential decisions, with or without a cost, are left out of its figures."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FinancialLog:
-    """`withheld`: how many confidential decisions there are whose sums are in no figure that this reader gets."""
+    """`withheld`: how many carried confidential decisions, with or without a cost, are left out for this reader."""
 
     asked: Asked
     lines: tuple[LogLine, ...] = ()
@@ -74,15 +77,23 @@ def financial_log(tx: Transaction, asked: Asked) -> FinancialLog:
     first, last = asked.year
     asked = replace(asked, since=first, until=last)
     budgets = _list_budgets(tx, asked, first, last)
-    lines = _list_lines(tx, asked, budgets)
-    meetings = _meetings(tx, asked, lines)
+    decided = {line.decision.id: line for line in decision_lines(tx, asked)}
+    costly = (decision for decision in map(tx.decision, decided) if decision and is_spending(tx, decision))
+    spending = count_for(tx, asked.body.id, costly, asked.reader)
+    lines = tuple(
+        _build_line(tx, decided[commitment.decision.id], commitment, budgets)
+        for commitment in spending.commitments
+        if commitment.decision.id in decided
+    )
+    withheld = [decided[decision.id] for decision in spending.left_out if decision.id in decided]
+    meetings = _meetings(tx, asked, lines, withheld)
     signed = (one.line.signature.person for one in lines if one.line.signature is not None)
     return FinancialLog(
         asked=asked,
         lines=lines,
         budgets=budgets,
         meetings=meetings,
-        withheld=sum(one.line.withheld for one in lines),
+        withheld=len(withheld),
         names=names_told(tx, asked, [*signed, *(one.by for one in meetings)]),
     )
 
@@ -100,47 +111,45 @@ def _list_budgets(
     """Return the budgets that run between two days, with all spending up to the last that the reader may see."""
     entries = [entry for entry in tx.budgets(asked.body.id) if asked.day(entry.entered_at) <= last]
     budgets = [entry for entry in entries if entry.adds_to is None and entry.begins <= last and entry.ends >= first]
-    commitments = [
-        commitment
-        for commitment in (load_commitments(tx, asked.body.id, budgets, until) if budgets else ())
-        if asked.day(commitment.decision.closed_at or asked.now) <= last
-        and decision_told(tx, commitment.decision, asked.reader) is commitment.decision
-    ]
-    return tuple(build_budget_brief(budget, entries, commitments) for budget in budgets)
 
+    def drop_later(decisions: Iterable[Decision]) -> tuple[Decision, ...]:
+        return tuple(decision for decision in decisions if asked.day(decision.closed_at or asked.now) <= last)
 
-def _list_lines(tx: Transaction, asked: Asked, budgets: tuple[BudgetBrief, ...]) -> tuple[LogLine, ...]:
-    """Return the year's commitments, oldest first, each with the balance that it left."""
-    lines = {line.decision.id: line for line in decision_lines(tx, asked)}
-    spending = (decision for decision in map(tx.decision, lines) if decision and is_spending(tx, decision))
-    by_id = {brief.budget.id: brief for brief in budgets}
-    entries = []
-    for commitment in list_commitments(tx, spending):
-        line, brief = lines.get(commitment.decision.id), by_id.get(commitment.budget)
-        if line is None:
-            continue
-        entry = LogLine(
-            line=line,
-            pence=0 if line.withheld else commitment.pence,
-            refused=commitment.refused and not commitment.replaced,
-            replaced=commitment.replaced,
-            spending=None
-            if line.withheld
-            else find_spending_status(tx, tx.decision(line.decision.id) or line.decision),
+    return tuple(
+        replace(
+            brief,
+            changes=tuple(change for change in brief.changes if change in entries),
+            used=drop_later(brief.used),
+            left_out=drop_later(brief.left_out),
         )
-        if brief is not None and not line.withheld:
-            entry = replace(entry, budget=brief.budget.name, left=brief.find_left_after(commitment.decision))
-        entries.append(entry)
-    return tuple(entries)
+        for brief in load_briefs(tx, asked.body.id, budgets, until, asked.reader)
+    )
 
 
-def _meetings(tx: Transaction, asked: Asked, lines: Iterable[LogLine]) -> tuple[MeetingLog, ...]:
+def _build_line(tx: Transaction, line: DecisionLine, commitment: Commitment, budgets: Iterable[BudgetBrief]) -> LogLine:
+    budget = tx.budget(commitment.budget) if commitment.budget else None
+    brief = next((brief for brief in budgets if brief.budget.id == commitment.budget), None)
+    return LogLine(
+        line=line,
+        budget=budget.name if budget else "",
+        left=brief.as_after(commitment.decision).left if brief else None,
+        pence=commitment.pence,
+        refused=commitment.refused and not commitment.replaced,
+        replaced=commitment.replaced,
+        spending=find_spending_status(tx, tx.decision(line.decision.id) or line.decision),
+    )
+
+
+def _meetings(
+    tx: Transaction, asked: Asked, lines: Iterable[LogLine], withheld: Iterable[DecisionLine]
+) -> tuple[MeetingLog, ...]:
     """Every meeting held in the year, with a nil return where there was nothing; then what came to none of them."""
     held = {one.id: one for one in tx.meetings(asked.body.id) if asked.holds(one.held_at)}
     closed = [one for one in tx.sittings(asked.body.id) if one.meeting in held and one.state is SittingState.CLOSED]
     closed.sort(key=lambda one: held[one.meeting].held_at)
-    tx.together("meetings", [one.meeting for one in closed])
-    told = _told(tx, [one.meeting for one in closed], lines)
+    ids = [one.meeting for one in closed]
+    tx.together("meetings", ids)
+    told, hidden = _told(tx, ids, lines), _told(tx, ids, (LogLine(line=line) for line in withheld))
     by = _confirmed_by(tx, asked) if closed else {}
     found = [
         MeetingLog(
@@ -150,11 +159,14 @@ def _meetings(tx: Transaction, asked: Asked, lines: Iterable[LogLine]) -> tuple[
             by=by.get(one.meeting, "") if one.financial_log is not None else "",
             on=asked.day(one.closed_at) if one.closed_at is not None and one.financial_log is not None else None,
             added=one.financial_log and _added(tx, asked, one),
+            withheld=len(hidden.get(one.meeting, ())),
         )
         for one in closed
     ]
-    if rest := told.get("", []):
-        found.append(MeetingLog(day=None, decisions=len(rest), pence=sum(line.pence for line in rest)))
+    if "" in told or "" in hidden:
+        rest = told.get("", [])
+        pence = sum(line.pence for line in rest)
+        found.append(MeetingLog(day=None, decisions=len(rest), pence=pence, withheld=len(hidden.get("", ()))))
     return tuple(found)
 
 

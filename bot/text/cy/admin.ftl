@@ -126,7 +126,6 @@ budget-before = Penderfyniadau cyn Quorate: { $amount }
 budget-used = { $title }: { $amount } ({ $ref })
 budget-used-refused = { $title }: { $amount }, heb ei gadarnhau ond yn cyfrif fel gwariant ({ $ref })
 budget-used-replaced = { $title }: { $amount }, wedi’i ddisodli ond yn cyfrif fel gwariant ({ $ref })
-budget-used-withheld = Penderfyniad cyfrinachol, heb ei gynnwys yn y ffigurau hyn ({ $ref })
 budget-used-more = { $count ->
     [one] 1 penderfyniad cynharach
    *[other] Penderfyniadau cynharach: { $count }

@@ -126,7 +126,6 @@ budget-before = Decided before Quorate: { $amount }
 budget-used = { $title }: { $amount } ({ $ref })
 budget-used-refused = { $title }: { $amount }, not ratified but counted as committed ({ $ref })
 budget-used-replaced = { $title }: { $amount }, replaced but counted as committed ({ $ref })
-budget-used-withheld = Confidential decision, not included in these figures ({ $ref })
 budget-used-more = { $count ->
     [one] 1 earlier decision
    *[other] { $count } earlier decisions

@@ -21,7 +21,7 @@ from bot.views.components.blocks import (
 from bot.views.components.earlier import marked
 from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
-from bot.views.decisions.funding import facts_of
+from bot.views.decisions.funding import describe_coverage, facts_of, qualify
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -45,7 +45,7 @@ def budgets(briefs: Sequence[BudgetsBrief], words: Words) -> Message:
             lines.append(words.say("budgets-none"))
             blocks.append(rich(paragraph(lines[-1])))
         for one in brief.budgets:
-            told = [_period(one, words), *_changes(one, words), *_used(one, words)]
+            told = [*describe_coverage([one], words), _period(one, words), *_changes(one, words), *_used(one, words)]
             summed = words.say("budget-sum", **facts_of(one, words))
             blocks.append(rich(paragraph(summed, bold=True), bullets(told)))
             is_public = all(decision.confidential is None for decision in one.used)
@@ -93,13 +93,11 @@ def _used(one: BudgetBrief, words: Words) -> list[str]:
     newest = one.used[::-1][:MAX_USED]
     keys = dict.fromkeys(one.refused, "budget-used-refused") | dict.fromkeys(one.replaced, "budget-used-replaced")
     said = [
-        words.say("budget-used-withheld", ref=used.ref)
-        if used.amount_pence is None
-        else words.say(
+        words.say(
             keys.get(used.id, "budget-used"),
             ref=used.ref,
             title=own(used.title, NAME),
-            amount=words.money(used.amount_pence),
+            amount=words.money(used.amount_pence or 0),
         )
         for used in newest
     ]
@@ -127,6 +125,7 @@ def changing(brief: BudgetsBrief, words: Words) -> Block:
     ways = [(way, words.say(f"budget-way-{way}"), "") for way in ("more", "less")]
     fields = [
         form.chosen(Field(name="adds_to", label=words.say("budget-which")), there, entered=only),
+        *map(context, describe_coverage(brief.budgets, words)),
         form.picked(Field(name="way", label=words.say("budget-way")), ways, entered="more"),
         form.typed(question("amount", "budget-amount", words), most=AMOUNT),
         form.typed(question("name", "budget-why", words), most=NAME),
@@ -139,4 +138,4 @@ def entered(answer: BudgetEntered, words: Words) -> str:
     """What was recorded, and what is left now."""
     left = words.money(abs(answer.left_pence))
     said = left if answer.left_pence >= 0 else words.say("budget-below", amount=left)
-    return words.say("budget-entered", budget=own(answer.name, NAME), left=said)
+    return qualify(words.say("budget-entered", budget=own(answer.name, NAME), left=said), answer.coverage, words)

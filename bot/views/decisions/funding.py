@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
+from bot.services.record.totals import Coverage
 from bot.text import own, own_lines
 from bot.views.components import form
 from bot.views.components.blocks import Block, context
@@ -33,7 +34,7 @@ def paid_from(funding: FundingBrief | None, pence: int | None, words: Words) -> 
         facts = {"budget": own(funding.name, NAME), "left": _sum(funding.left, words)}
         over = (pence or 0) - funding.left
         key = "card-budget-over" if over > 0 else "card-budget"
-        said.append(words.say(key, over=words.money(max(over, 0)), **facts))
+        said.append(qualify(words.say(key, over=words.money(max(over, 0)), **facts), funding.coverage, words))
     if funding.project:
         said.append(words.say("card-project", project=own_lines(funding.project, PROJECT)))
     return said
@@ -44,12 +45,26 @@ def left_after(brief: DecisionBrief, words: Words) -> str:
     funding, outcome = brief.funding, brief.outcome
     if funding is None or funding.after is None or outcome is None or outcome.result is not Result.CARRIED:
         return ""
-    return words.say("result-budget", budget=own(funding.name, NAME), left=_sum(funding.after, words))
+    balance = words.say("result-budget", budget=own(funding.name, NAME), left=_sum(funding.after, words))
+    return qualify(balance, funding.coverage_after, words)
 
 
 def left_of(budgets: Iterable[BudgetBrief], words: Words) -> list[str]:
-    """What is left of each."""
-    return [words.say("budget-left", **facts_of(one, words)) for one in budgets]
+    """Say what is left of each budget, and whether that counts confidential spending."""
+    return [qualify(words.say("budget-left", **facts_of(brief, words)), brief.coverage, words) for brief in budgets]
+
+
+def qualify(sentence: str, coverage: Coverage, words: Words) -> str:
+    """Follow a sentence that gives a balance with what that balance has to say about confidential spending."""
+    if coverage is Coverage.COMPLETE:
+        return sentence
+    return words.say("pair", first=sentence, second=words.say(f"balance-{coverage}"))
+
+
+def describe_coverage(budgets: Iterable[BudgetBrief], words: Words) -> list[str]:
+    """Return the notes that go with a table or list of balances."""
+    coverages = {brief.coverage for brief in budgets} - {Coverage.COMPLETE}
+    return [words.say(f"balances-{coverage}") for coverage in Coverage if coverage in coverages]
 
 
 def facts_of(one: BudgetBrief, words: Words) -> dict[str, str]:
@@ -73,7 +88,10 @@ def asked(budgets: Sequence[BudgetBrief], words: Words, typed: Mapping[str, str]
     choices = [(one.budget.id, words.say("budget-choice", **facts_of(one, words))) for one in budgets]
     field = Field(name="budget", label=words.say("budget-which"), optional=optional)
     choices.append((NO_BUDGET, words.say("open-budget-none")))
-    return [form.chosen(field, choices, entered=typed.get("budget", ""))]
+    return [
+        form.chosen(field, choices, entered=typed.get("budget", "")),
+        *map(context, describe_coverage(budgets, words)),
+    ]
 
 
 def ask_budget(budgets: Sequence[Budget], words: Words) -> list[Block]:

@@ -77,7 +77,8 @@ def _render_closing(
         said += [label, *before]
         blocks += [section(strong(label), *before)]
     if left := left_of(budgets, words):
-        said += [] if any(line.is_confidential for line in lines) else left  # A balance can reveal a cost.
+        # A notification never has a balance from which a confidential cost could be worked out.
+        said += left_of((brief for brief in budgets if all(used.confidential is None for used in brief.used)), words)
         read = button("budgets.show", words.say("title-page-budgets"), "all")
         blocks += [section(strong(words.say("column-budget")), *left, accessory=read)]
     bodies = {line.body.id for line in lines}

@@ -11,7 +11,7 @@ from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import text_of
-from bot.views.decisions.funding import facts_of
+from bot.views.decisions.funding import describe_coverage, facts_of
 from bot.views.decisions.register import entry
 from bot.views.duties.naming import duty_line, duty_name
 
@@ -59,6 +59,7 @@ def known(brief: SendingBrief, words: Words) -> str:
     """What the program adds to somebody's words: decisions since the last report, and what is left of each budget."""
     said = [entry(line, words) for line in brief.decided]
     said += [words.say("budget-sum", **facts_of(one, words)) for one in brief.budgets]
+    said += describe_coverage(brief.budgets, words)
     return "\n".join(_plain(line) for line in said)
 
 

@@ -76,7 +76,7 @@ def money_lines(brief: MeetingBrief, words: Words) -> list[str]:
             named = words.say("named", ref=about.ref, title=own(about.title, TITLE))
             lines.append(_about_money(words.say(key, decision=named), about, one.funding, words))
     lines = [f"{line} {describe_status(status, words)}".strip() for line, status in zip(lines, statuses, strict=True)]
-    return [*(lines or [words.say("money-none")]), *left_of(brief.budgets, words)]
+    return [*(lines or [words.say("money-none")]), *left_of(brief.reader_budgets or brief.budgets, words)]
 
 
 def _taken_before(one: ItemBrief) -> str:

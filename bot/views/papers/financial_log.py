@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Chart
 from bot.text import own, own_lines
 from bot.views.components.earlier import marked
-from bot.views.decisions.funding import add_status, facts_of
+from bot.views.decisions.funding import add_status, describe_coverage, facts_of
 from bot.views.papers.books import NAME, book, days, how, sheet, status, title_of_line
 
 if TYPE_CHECKING:
@@ -53,7 +53,7 @@ def _row(one: LogLine, total: int, log: FinancialLog, words: Words) -> tuple[Val
     signed = line.signature if line.signature is not None and line.signature.signed else None
     ratified = line.ratification if line.ratification is not None and line.ratification.ratified else None
     stands = _describe_status(one, words)
-    if not decision.amount_pence and not line.withheld and not one.refused:
+    if not decision.amount_pence and not one.refused:
         stands = words.say("log-unnamed", status=stands)
     return (
         decision.ref,
@@ -62,7 +62,7 @@ def _row(one: LogLine, total: int, log: FinancialLog, words: Words) -> tuple[Val
         one.pence if decision.amount_pence or one.pence else None,
         total,
         one.left,
-        own(one.budget, NAME) or None,
+        own(one.budget, NAME) or words.say("log-no-budget"),
         own(decision.plan_line, PLAN) or None,
         _carried_by(one, words),
         own(log.names.get(signed.person, ""), NAME) or words.say("log-signatory") if signed else None,
@@ -76,8 +76,6 @@ def _describe_status(entry: LogLine, words: Words) -> str:
     """Give a decision's status, and explain why its amount is not its full cost where that is so."""
     line, decision, spending = entry.line, entry.line.decision, entry.spending
     text = words.say("ended-not-ratified") if entry.refused else status(line, words)
-    if line.withheld:
-        return text
     if decision.amount_pence and entry.pence != decision.amount_pence:
         key = "log-replaced-cost" if entry.replaced else "log-refused-cost"
         text = words.say(key, status=text, amount=words.money(decision.amount_pence))
@@ -96,6 +94,9 @@ def _budgets(log: FinancialLog, words: Words) -> Sheet:
     budgets = log.budgets
     facts = (words.say("budgets-bar", **facts_of(one, words)) for one in budgets)
     about = " ".join((words.say("budgets-chart.about"), *facts))
+    notes = [words.say("budgets-said", day=words.plain_day(log.asked.last)), *describe_coverage(budgets, words)]
+    if budgets and (pence := sum(entry.pence for entry in log.lines if not entry.budget)):
+        notes.append(words.say("balances-no-budget", amount=words.money(pence)))
     return sheet(
         "budgets",
         (
@@ -112,7 +113,7 @@ def _budgets(log: FinancialLog, words: Words) -> Sheet:
         ),
         log.asked,
         words,
-        said=words.say("budgets-said", day=words.plain_day(log.asked.last)),
+        said=" ".join(notes),
         chart=Chart(title=words.say("budgets-chart"), about=about, label="budget", values=("decided", "left")),
     )  # fmt: skip
 
@@ -141,10 +142,12 @@ def _meetings(log: FinancialLog, words: Words) -> Sheet:
 def _note(one: MeetingLog, words: Words) -> str | None:
     """That there was nothing is an answer, and stands as one: an auditor looks for it."""
     if one.day is None:
-        return words.say("log-no-meeting")
-    if one.added is None:
-        return words.say("log-unconfirmed")
-    said = [words.say("log-nil")] if not one.decisions and not one.added else []
-    if one.added:
-        said.append(words.say("log-added", said=own_lines(one.added, ADDED)))
-    return " ".join(said) or None
+        note = words.say("log-no-meeting")
+    elif one.added is None:
+        note = words.say("log-unconfirmed")
+    elif one.added:
+        note = words.say("log-added", said=own_lines(one.added, ADDED))
+    else:
+        note = "" if one.decisions or one.withheld else words.say("log-nil")
+    withheld = words.say("log-withheld", count=one.withheld) if one.withheld else ""
+    return " ".join(filter(None, (withheld, note))) or None

@@ -77,6 +77,7 @@ def paths_to_matters(cls, path=""):
 
 def test_every_part_of_a_meeting_that_can_hold_a_confidential_matter_is_redacted():
     redacted = {"items", "sitting", "actions", "minuted.earlier", "budgets.used"}
+    redacted |= {"budgets.left_out", "reader_budgets.used", "reader_budgets.left_out"}
     redacted |= {"around.views", "around.partners_away.positions", "around.hanging", "around.marks"}
     without_text = {"around.invitations"}
     assert set(paths_to_matters(MeetingBrief)) == redacted | without_text, "Redact the new part in `told_to`"
@@ -132,7 +133,9 @@ async def test_the_reason_for_a_vote_against_is_hidden_from_an_attendee(world):
     assert SECRET not in repr(brief)
 
 
-@pytest.mark.parametrize(("language", "note"), [("en", "not included"), ("cy", "heb ei gynnwys yn y ffigurau")])
+@pytest.mark.parametrize(
+    ("language", "note"), [("en", "leave out any confidential"), ("cy", "unrhyw wariant cyfrinachol")]
+)
 async def test_the_list_of_budgets_shows_neither_title_nor_cost_to_an_attendee(world, language, note):
     await enters(world)
     await carry_confidential_decision(world)

@@ -83,8 +83,8 @@ async def test_whoever_a_ruling_keeps_from_a_matter_has_neither_its_title_nor_it
     made = await autumn(world)
     assert SECRET in await everything(world, "log")
     assert SECRET not in await everything(world, "log", ATTENDING["finance"])
-    (clinic, posts) = rows(await tree(world, "log", ATTENDING["finance"]), "log")
-    assert (clinic["total"], posts["total"], posts.get("amount")) == (12_500_00, 12_500_00, None)
+    (clinic,) = rows(await tree(world, "log", ATTENDING["finance"]), "log")
+    assert clinic["total"] == 12_500_00
     (budget,) = rows(await tree(world, "log", ATTENDING["finance"]), "budgets")
     assert (budget["decided"], budget["left"]) == (12_500_00, 7_500_00)
     assert "exclude 1 confidential decision" in (await tree(world, "log", ATTENDING["finance"])).sheets[0].said

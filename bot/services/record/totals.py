@@ -1,0 +1,94 @@
+"""The one rule for totals and balances: a figure counts only the decisions that its reader may read.
+
+A figure that goes to a channel, to another committee or into Part I has no single reader, so it counts nothing
+confidential. Whether a figure says that it leaves something out depends only on what everyone knows: that a
+confidential decision was carried, and when. It never depends on that decision's cost or budget.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.rules.facts.findings import Result
+from bot.services.common.batch_reads import read_decisions
+from bot.services.people.confidence import decision_told
+from bot.services.record.outcomes import list_versions, outcome_now
+from bot.services.record.rules_input import load_facts
+from bot.services.record.spending import list_commitments
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+    from datetime import datetime
+
+    from bot.services.record.spending import Commitment
+    from storage.facts import Budget, Decision
+    from storage.transaction import Transaction
+
+EVERYONE = ""
+"""The reader of a figure that anyone may see."""
+THE_RECORD = "*"
+"""The reader of a figure that is only stored. It counts everything, and must never be shown."""
+
+
+class Coverage(StrEnum):
+    """What a figure has to say about confidential spending."""
+
+    COMPLETE = "complete"
+    PARTIAL = "partial"
+    """It leaves out any spending of the confidential decisions that its reader may not read."""
+    CONFIDENTIAL = "confidential"
+    """It counts confidential spending, so it is not for passing on."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Spending:
+    """The commitments that one reader's figures are made of, and the decisions that are left out of them."""
+
+    commitments: tuple[Commitment, ...] = ()
+    left_out: tuple[Decision, ...] = ()
+    """Redacted copies of the carried decisions that the reader may not read, with or without a cost."""
+
+
+def count_for(
+    tx: Transaction, body: str, decisions: Iterable[Decision], reader: str, until: datetime | None = None
+) -> Spending:
+    """Return what these decisions commit as far as `reader` may know, now or as it stood at `until`."""
+    commitments, hidden = list_commitments(tx, decisions, until), list_hidden(tx, body, reader)
+    if not hidden:
+        return Spending(commitments=commitments)
+    read_decisions(tx, hidden)
+    hidden_ids = {decision.id for decision in hidden}
+    # How much of a replaced decision still counts depends on the cost of its other versions.
+    related = {version.id for decision in hidden for version in list_versions(tx, decision)}
+    visible = (
+        replace(commitment, pence=commitment.decision.amount_pence or 0)
+        if commitment.decision.id in related
+        else commitment
+        for commitment in commitments
+        if commitment.decision.id not in hidden_ids and not (commitment.replaced and commitment.decision.id in related)
+    )
+    left_out = (decision_told(tx, decision, EVERYONE) for decision in hidden if _was_carried(tx, decision, until))
+    return Spending(commitments=tuple(visible), left_out=tuple(left_out))
+
+
+def list_hidden(tx: Transaction, body: str, reader: str) -> tuple[Decision, ...]:
+    """Return a body's closed decisions that `reader` may not read."""
+    closed = () if reader == THE_RECORD else tx.confidential_decisions(body)
+    return tuple(decision for decision in closed if decision_told(tx, decision, reader) is not decision)
+
+
+def could_draw_on(tx: Transaction, decision: Decision, budget: Budget) -> bool:
+    """Return whether a budget was running at any time while a closed decision was open."""
+    zone, closed_at = ZoneInfo(tx.terms(decision.terms).time_zone), decision.closed_at or tx.now()
+    first, last = decision.opened_at.astimezone(zone).date(), closed_at.astimezone(zone).date()
+    return budget.entered_at <= closed_at and budget.begins <= last and first <= budget.ends
+
+
+def _was_carried(tx: Transaction, decision: Decision, until: datetime | None) -> bool:
+    if decision.closed_at is None or (until is not None and decision.closed_at > until):
+        return False
+    outcome = outcome_now(tx, load_facts(tx, decision))
+    return outcome is not None and outcome.result in (Result.CARRIED, Result.NOT_RATIFIED)
