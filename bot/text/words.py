@@ -34,6 +34,7 @@ _OUTCOME_BY_ACT = {
     **dict.fromkeys(("nomination", "proxy", "alternate-naming", "proxy-for-a-time"), "refused-request"),
     "ballot-change": "refused-vote-change",
     "recording": "refused-vote-for-member",
+    "show-of-hands": "refused-hands",
     "reminding": "refused-reminder",
 }
 """The sentence that starts a refusal, by the name of the refused action. Any other action gets a general one."""

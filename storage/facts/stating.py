@@ -37,11 +37,12 @@ class StepKind(StrEnum):
 
 
 class ReceivedBy(StrEnum):
-    """How a vote reached the secretariat."""
+    """How a vote reached the person who recorded it."""
 
     PHONE = "phone"
     EMAIL = "e-mail"
     LETTER = "letter"
+    SHOW_OF_HANDS = "show-of-hands"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,7 +101,7 @@ class MoneyWord:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordedVote:
-    """A ballot that the secretariat took down for a member, how it came, and whether the member objected."""
+    """A vote that the secretary or Chair recorded for someone, how it was received, and any objection to it."""
 
     team: str
     decision: str
@@ -115,6 +116,16 @@ class RecordedVote:
     objection: str = ""
     withdrawn_at: datetime | None = None
     """When the member took the objection back, which was a mistake."""
+    proxy: str | None = None
+    """The free proxy that `person` holds for `seat`. If it is set, `ballot` is the reference of a `ProxyVote`."""
+
+    @property
+    def by_show_of_hands(self) -> bool:
+        return self.received is ReceivedBy.SHOW_OF_HANDS
+
+    def can_be_disputed_by(self, person: str) -> bool:
+        """Return whether this is the person's vote, and someone else recorded it."""
+        return self.person == person != self.recorded_by
 
     @property
     def disowned(self) -> bool:

@@ -95,9 +95,11 @@ class RecordedVotes(Row, table=True):
     objected_at: datetime | None = column(Instant(), nullable=True)
     objection: str = column(Text())
     withdrawn_at: datetime | None = column(Instant(), nullable=True)
+    proxy: str | None = None
     __table_args__ = (
-        ForeignKeyConstraint(("team", "decision", "ballot"), ("ballots.team", "ballots.decision", "ballots.id")),
-        holds("received", "received IN ('phone', 'e-mail', 'letter')"),
+        owned("decisions", "decision"),
+        owned("proxies", "proxy"),
+        holds("received", "received IN ('phone', 'e-mail', 'letter', 'show-of-hands')"),
         holds("objection", "objection = '' OR objected_at IS NOT NULL"),
-        holds("another", "recorded_by <> person"),
+        holds("another", "recorded_by <> person OR received = 'show-of-hands'"),
     )

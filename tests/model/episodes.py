@@ -8,6 +8,7 @@ from random import Random
 from tests.model.comparing import compare
 from tests.model.counting import ABSTAIN, AGAINST, CLUSTER, FOR, PCPG, PCPG_ORGANISATIONS, PMG
 from tests.model.life import Life
+from tests.model.product import SECRETARY
 from tests.model.reference import DEPUTY_INSTEAD, FINANCIAL, MAY_VOTE, NO_PART, ORDINARY, PLANNED
 
 TITLES = (
@@ -103,6 +104,31 @@ class Author:
             if people:
                 self.life.vote(choice, people)
 
+    def show_hands(self) -> None:
+        """Take a show of hands that is nearly always close, after some have voted in Slack."""
+        decision, meeting = self.life.open_vote, self.life.meeting
+        voters = self.model.list_voters(decision)
+        for person in self.dice.sample(voters, min(len(voters), self.pick((0, 0, 1, 2)))):
+            self.life.vote(self.pick((FOR, FOR, AGAINST)), [person])
+        if self.chance(0.7):
+            self.find_chair(decision.matter)
+        chair = meeting.item_chairs.get(decision.matter, meeting.presiding)
+        for recorder in (self.pick(meeting.attendance.values()), self.pick((chair, SECRETARY)), chair):
+            if decision.closed:
+                return
+            seats = [hand[0] for hand in self.model.list_hands(decision)]
+            self.dice.shuffle(seats)
+            in_favour = {CLUSTER: 7 if decision.kind == ORDINARY else 9, PCPG: len(seats) // 2, PMG: 1}[self.committee]
+            in_favour += self.pick((-1, 0, 0, 0, 1))
+            others = (AGAINST, AGAINST, AGAINST, AGAINST, ABSTAIN, "none")
+            answers = {seat: FOR if place < in_favour else self.pick(others) for place, seat in enumerate(seats)}
+            most = self.pick((FOR, AGAINST))
+            self.life.show_hands(recorder, most, {seat: answer for seat, answer in answers.items() if answer != most})
+            if not decision.closed and self.chance(0.3):
+                self.life.dispute_hand(self.pick((*self.committee.voters[:3], *decision.proxy_votes)))
+            if not decision.closed and self.chance(0.15):
+                self.interrupt(decision, 1)
+
     def hold_vote(self) -> None:
         """Take the open vote through to its close, with things happening before and after the votes are cast."""
         decision = self.life.open_vote
@@ -115,8 +141,14 @@ class Author:
             self.life.call_vote(self.pick(self.model.list_voters(decision)))
         if self.model.is_unopposed_plan(decision) and self.chance(0.7):
             self.life.vote(FOR, self.model.list_voters(decision)[: self.pick((0, 1, 7))])
+        elif self.life.meeting and self.chance(0.5):
+            self.show_hands()
         else:
             self.cast_votes()
+        if not decision.closed:
+            self.finish_vote(decision)
+
+    def finish_vote(self, decision) -> None:
         for proxy in self.model.list_proxies(decision):
             if self.chance(0.6):
                 self.life.vote_as_proxy(proxy.seat, self.pick((FOR, FOR, AGAINST)))

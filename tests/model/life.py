@@ -29,6 +29,7 @@ from bot.services.decisions.casting_vote import (
 from bot.services.decisions.closing import CloseDecision, close_decision
 from bot.services.decisions.committed import RecordCommitted, record_committed
 from bot.services.decisions.money import SayMoney, say_money
+from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.decisions.opening import WithdrawDecision, open_decision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Sign, sign
@@ -37,11 +38,13 @@ from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
+from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.calling import CallVote, call_vote
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.show_of_hands import RecordHands
 from bot.services.votes.statements import LackAuthority, lack_authority
 from storage.facts import ItemKind, ItemState, PresenceState
 from tests.model import product
@@ -389,6 +392,41 @@ class Life:
         check("the proxy is held", True, bool(proxies))
         self.model.cast_free_proxy(decision, seat, choice)
         self.run(cast_for_proxy, CastForProxy, proxies[-1].holder_person, proxy=proxies[-1].id, choice=Choice(choice))
+
+    @step
+    def show_hands(self, by: str, most: str, exceptions: dict[str, str]) -> None:
+        """Record a show of hands. `exceptions` gives the answer, or "none", for each seat that differs from `most`."""
+        decision = self.open_vote
+        require(decision and self.meeting)
+        hands, motion = self.model.list_hands(decision), self.ids[decision]
+        listed = product.read_hands(self.database, motion, SECRETARY)
+        check("hands listed", sorted(hands), sorted(tuple(each.seat for each in hand.voters) for hand in listed))
+        answers = {seats: exceptions.get(seats[0], most) for seats in hands}
+        entered = product.enter_hands(self.database, motion, most, exceptions)
+        response = self.database.run(record_show_of_hands, RecordHands, by, decision=motion, entered=entered)
+        choices = {seats: None if answer == "none" else answer for seats, answer in answers.items()}
+        is_in_order = self.model.show_hands(decision, choices, by, SECRETARY)
+        self.expect("show of hands", is_in_order, response)
+        if not is_in_order:
+            return
+        self.seen["outcome: show of hands with a free proxy"] += bool(decision.recorded_proxies)
+        # The vote stays open for anyone who could still vote but was not listed, until the Chair has asked them.
+        is_complete = not decision.disputed_hands and all(
+            proxy.choice or proxy.holder in self.meeting.attendance for proxy in self.meeting.proxies
+        )
+        if by == SECRETARY or is_complete:
+            check("a show of hands closes the vote", by != SECRETARY, bool(response.result))
+        if response.result:
+            self.model.close(decision)
+
+    @step
+    def dispute_hand(self, seat: str) -> None:
+        """The voter in a seat says, before the close, that their hand was recorded incorrectly."""
+        decision = self.open_vote
+        require(decision and (person := self.model.find_disputer(decision, seat)))
+        ballot = [vote.ballot for vote in self.database.read().recorded_votes(self.ids[decision]) if vote.seat == seat]
+        self.model.dispute_hand(decision, seat)
+        self.run(object_to_vote, ObjectToVote, person, decision=self.ids[decision], ballot=ballot[-1])
 
     @step
     def call_vote(self, person: str) -> None:

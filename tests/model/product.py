@@ -18,6 +18,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import with_cost
 from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
+from bot.services.votes.show_of_hands import ANSWERS, Hand, HandsEntered, HandsQuery, ShowOfHands, find_show_of_hands
 from storage.facts import AgendaItem, ItemKind, ItemState, Person, PersonKind
 from tests.model.counting import CLUSTER, COMMITTEES, PCPG_QUORUM
 from tests.model.database import TEAM, Database
@@ -78,6 +79,30 @@ def prepare(name: str) -> Prepared:
 
 def read_outcome(tx, decision: str):
     return outcome_now(tx, load_facts(tx, tx.decision(decision)))
+
+
+def find_hands(database: Database, decision: str, person: str = SECRETARY):
+    tx = database.read(person)
+    return find_show_of_hands(tx, HandsQuery(act=tx.act, decision=decision))
+
+
+def read_hands(database: Database, decision: str, person: str) -> tuple[Hand, ...]:
+    listed = find_hands(database, decision, person)
+    return listed.hands if isinstance(listed, ShowOfHands) else ()
+
+
+def enter_hands(database: Database, decision: str, most: str, exceptions: dict[str, str]) -> HandsEntered:
+    """Fill in a show of hands as it is listed now. A free proxy that is not an exception votes with most."""
+    listed = find_hands(database, decision)
+    if not isinstance(listed, ShowOfHands):
+        return HandsEntered()
+    return HandsEntered(
+        fingerprint=listed.fingerprint,
+        most=most,
+        exceptions={answer: tuple(seat for seat in exceptions if exceptions[seat] == answer) for answer in ANSWERS},
+        proxies={hand.key: exceptions.get(hand.key, most) for hand in listed.hands if hand.is_proxy},
+        names_shown=True,
+    )
 
 
 def read_agenda(tx, meeting: str) -> list[AgendaItem]:

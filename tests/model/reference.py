@@ -9,7 +9,19 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from itertools import count, product
 
-from tests.model.counting import AGAINST, CLUSTER, FOR, PMG, Committee, Count, Roll, count_consensus, count_vote
+from tests.model.counting import (
+    AGAINST,
+    CLUSTER,
+    FOR,
+    PCPG,
+    PCPG_ORGANISATIONS,
+    PMG,
+    Committee,
+    Count,
+    Roll,
+    count_consensus,
+    count_vote,
+)
 
 MAY_VOTE, NO_PART, DEPUTY_INSTEAD = "may-vote", "no-part", "deputy-instead"
 REMOTE, MEETING, URGENT = "remote", "meeting", "urgent"
@@ -22,6 +34,8 @@ class Ballot:
     seat: str
     choice: str
     is_void: bool = False
+    recorded_by: str | None = None
+    """Who recorded it, if it was part of a show of hands."""
 
 
 @dataclass
@@ -56,6 +70,10 @@ class Decision:
     ballots: list[Ballot] = field(default_factory=list)
     proxies: list[Proxy] = field(default_factory=list)
     proxy_votes: dict[str, str] = field(default_factory=dict)
+    recorded_proxies: dict[str, str] = field(default_factory=dict)
+    """Who recorded each free proxy's latest vote, if it was part of a show of hands."""
+    disputed_hands: set[str] = field(default_factory=set)
+    """The seats whose voter says that their hand was recorded incorrectly. They must now vote for themselves."""
     objectors: set[str] | None = None
     """The seats that object, if the meeting was asked for consensus and not for a vote."""
     without_authority: set[str] = field(default_factory=set)
@@ -327,7 +345,56 @@ class Model:
 
     def cast_free_proxy(self, decision: Decision, seat: str, choice: str) -> None:
         decision.proxy_votes[seat] = choice
+        decision.recorded_proxies.pop(seat, None)
         decision.is_called |= choice == AGAINST
+
+    def list_hands(self, decision: Decision) -> list[tuple[str, ...]]:
+        """List each vote that a show of hands must ask for, as the seats that give it."""
+        voted = {ballot.seat for ballot in decision.ballots if not ballot.is_void} | decision.proxy_votes.keys()
+        able = {self.get_seat(person) for person in self.list_voters(decision)}
+        able |= {seat for seat in self.committee.voters if self.can_cast_free_proxy(decision, seat)}
+        able -= voted | decision.disputed_hands
+        if self.committee is not PCPG:
+            return [(seat,) for seat in self.committee.voters if seat in able]
+        hands = []
+        for lead, *colleagues in PCPG_ORGANISATIONS:  # Clause 6: one vote each, which is the lead's if they give it.
+            if lead in able:
+                hands.append((lead,))
+            elif voted.isdisjoint((lead, *colleagues)) and not able.isdisjoint(colleagues):
+                hands.append(tuple(seat for seat in colleagues if seat in able))
+        return hands
+
+    def show_hands(
+        self, decision: Decision, answers: dict[tuple[str, ...], str | None], by: str, secretary: str
+    ) -> bool:
+        """Record these answers as votes like any other. None means that the hand was not raised."""
+        if not answers or by not in (secretary, self.get_item_chair(decision.meeting, decision.matter)):
+            return False
+        for seats, choice in answers.items():
+            for seat in seats if choice else ():
+                if person := decision.meeting.attendance.get(seat):
+                    decision.ballots.append(Ballot(person, seat, choice, recorded_by=by))
+                else:
+                    decision.proxy_votes[seat], decision.recorded_proxies[seat] = choice, by
+        return True
+
+    def find_disputer(self, decision: Decision, seat: str) -> str | None:
+        """Return who can dispute the vote that counts in a seat: its voter, if someone else recorded it."""
+        ballots = [ballot for ballot in decision.ballots if ballot.seat == seat and not ballot.is_void]
+        if ballots:
+            person, recorder = ballots[-1].person, ballots[-1].recorded_by
+        elif seat in decision.proxy_votes:
+            holder = next(proxy.holder for proxy in self.list_proxies(decision) if proxy.seat == seat)
+            person, recorder = self.get_holder(holder), decision.recorded_proxies.get(seat)
+        else:
+            return None
+        return None if recorder in (None, person) else person
+
+    def dispute_hand(self, decision: Decision, seat: str) -> None:
+        decision.disputed_hands.add(seat)
+        decision.proxy_votes.pop(seat, None)
+        for ballot in decision.ballots:
+            ballot.is_void |= ballot.seat == seat
 
     def need_authority(self, decision: Decision, person: str) -> None:
         decision.without_authority.add(self.get_seat(person))

@@ -12,6 +12,7 @@ def test_quorate_agrees_with_the_model():
     report = run_sequences(80, 1)
     assert not report.failures, f"\n{shrink(report.failures[0])}"
     assert report.seen["ratification: carried"]
+    assert report.seen["step: show_hands"] > report.seen["refused: show of hands"]
     assert report.seen["outcome: repeat with someone ruled out"]
 
 

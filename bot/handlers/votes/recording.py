@@ -34,12 +34,13 @@ async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
     if said := tap.entered("said"):
         denial = Deny(act=tap.act, decision=tap.value, said=Denies(said), words=tap.entered("words"))
         return await respond_to_form(desk, tap, await desk.run(deny, denial), "not-so-done")
-    command = ObjectToVote(act=tap.act, decision=tap.value, words=tap.entered("words"))
+    command = ObjectToVote(act=tap.act, decision=tap.value, words=tap.entered("words"), ballot=tap.entered("ballot"))
     return await respond_to_form(desk, tap, await desk.run(object_to_vote, command), "objected-done")
 
 
 async def withdraws(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(withdraw_objection, WithdrawObjection(act=tap.act, decision=tap.value))
+    decision, _, ballot = tap.value.partition(" ")
+    await desk.run(withdraw_objection, WithdrawObjection(act=tap.act, decision=decision, ballot=ballot))
     return None
 
 

@@ -165,6 +165,9 @@ PERMISSIONS: Mapping[str, Authority] = {
     "attendance": _permit_at_meeting(Phase.DURING, "not-running-it", *_MEETING_RUNNERS),
     "item": _permit_at_meeting(Phase.DURING, "not-running-it", *_MEETING_RUNNERS),
     "tabling": _permit_at_meeting(Phase.DURING, "not-running-it", *_MEETING_RUNNERS),
+    "show-of-hands": _permit_at_meeting(
+        Phase.DURING, "hands-recorder", Role.PRESIDING, Role.SECRETARIAT, matter=Matter.DECISION
+    ),
     "vote-closing": _permit_at_meeting(Phase.DURING, "not-the-presider", Role.PRESIDING, matter=Matter.DECISION),
     "confidence": _permit_at_meeting(Phase.WHENEVER, "not-your-item", *_MEETING_RUNNERS, Role.OPENER),
     "minutes-noting": _permit_at_meeting(Phase.AFTER, "not-running-it", *_MEETING_RUNNERS),

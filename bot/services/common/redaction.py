@@ -43,7 +43,7 @@ _PUBLIC_FIELDS = {
         team id body decision seat person nominated_by nominated_at state answered_at mandate authority standing
     """,
     "Ratification": "team decision meeting ratified recorded_by at vote waits",
-    "RecordedVote": "team decision ballot seat person recorded_by received at objected_at withdrawn_at",
+    "RecordedVote": "team decision ballot seat person recorded_by received at objected_at withdrawn_at proxy",
     "Signature": "team decision person signed at",
     "Statement": "team id decision seat person capacity kind at choice organisation ended",
     "Step": "team decision kind seat person at choice",

@@ -24,8 +24,9 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.rules.facts.findings import Refusal
+    from bot.rules.facts.record import Choice
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import CastBallotFact, Decision, RecordedVote
+    from storage.facts import Decision, RecordedVote
     from storage.transaction import Transaction
 
 
@@ -36,6 +37,8 @@ class ObjectToVote:
     act: Act
     decision: str
     words: str = ""
+    ballot: str = ""
+    """Which vote, for someone who also holds a proxy. By default it is the latest one in their own seat."""
 
 
 @service_result
@@ -51,10 +54,11 @@ class Objected:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WithdrawObjection:
-    """By the member who objected."""
+    """By the member who objected. `ballot` picks the vote, if they objected to more than one."""
 
     act: Act
     decision: str
+    ballot: str = ""
 
 
 @service_result
@@ -76,7 +80,7 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
         return refuse_unknown("no-such-decision")
     now = tx.now()
     terms = tx.terms_on(decision)
-    mine = [vote for vote in tx.recorded_votes(decision.id) if vote.person == command.act.person]
+    mine = _list_disputable(tx, decision, command.ballot)
     roles = frozenset({Role.RECORDED_FOR} if mine else ())
     finding = check_permission("objection", roles, decision=decision, terms=terms, now=now)
     if finding is None and mine[-1].objected_at is not None:
@@ -89,12 +93,8 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
 
     vote = mine[-1]
     tx.object_to_recorded(decision.id, vote.ballot, now, words)
-    standing = tx.live_ballot(decision.id, vote.seat)
     in_time = decision.state is DecisionState.OPEN and (decision.closes_at is None or now < decision.closes_at)
-    voided = in_time and standing is not None and standing.id == vote.ballot
-    if voided:
-        tx.void_ballots(decision.id, vote.seat, "objected")
-        reseat_interests(tx, decision)
+    voided = in_time and _void(tx, decision, vote)
     dispute = dispute_of(tx, load_facts(tx, decision))
     disputed = dispute is not None and not dispute.stands
     data = {"ballot": vote.ballot, "of_seat": vote.seat, "voided": voided, "disputed": disputed}
@@ -103,6 +103,28 @@ def object_to_vote(tx: Transaction, command: ObjectToVote) -> Objected | Refusal
 
     _tell(tx, decision, vote, voided=voided)
     return Objected(decision=decision.id, ref=decision.ref, ballot=vote.ballot, voided=voided)
+
+
+def _list_disputable(tx: Transaction, decision: Decision, ballot: str) -> list[RecordedVote]:
+    """Return the votes that others recorded for the actor, or only `ballot` if it is given. Proxy votes come first."""
+    votes = (vote for vote in tx.recorded_votes(decision.id) if vote.can_be_disputed_by(tx.act.person))
+    return sorted((vote for vote in votes if ballot in ("", vote.ballot)), key=lambda vote: vote.proxy is None)
+
+
+def _void(tx: Transaction, decision: Decision, vote: RecordedVote) -> bool:
+    """Stop a recorded vote from counting. Return False if it had already been replaced or had ended."""
+    if vote.proxy is not None:
+        if all(live.id != vote.ballot for live in tx.proxy_votes(decision.id)):
+            return False
+        tx.end_proxy_votes(vote.proxy, "objected")
+        refresh_notification(tx, "proxy-ballot", decision, vote.person, vote.proxy, data={"proxy": vote.proxy})
+        return True
+    standing = tx.live_ballot(decision.id, vote.seat)
+    if standing is None or standing.id != vote.ballot:
+        return False
+    tx.void_ballots(decision.id, vote.seat, "objected")
+    reseat_interests(tx, decision)
+    return True
 
 
 def _tell(tx: Transaction, decision: Decision, vote: RecordedVote, *, voided: bool) -> None:
@@ -126,10 +148,10 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     if decision is None:
         return refuse_unknown("no-such-decision")
     terms, facts = tx.terms_on(decision), load_facts(tx, decision)
-    mine = [vote for vote in tx.recorded_votes(decision.id) if vote.person == command.act.person]
+    mine = _list_disputable(tx, decision, command.ballot)
     roles = frozenset({Role.RECORDED_FOR} if mine else ())
     finding = check_permission("objection-end", roles, decision=decision, terms=terms, now=tx.now())
-    counted = {ballot.id: ballot for ballot in facts.ballots}
+    counted = facts.live_votes
     vote = next((vote for vote in mine if vote.disowned and vote.ballot in counted), None)
     again = list_successors(tx, decision)
     if finding is None and vote is None:
@@ -144,7 +166,7 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     return ObjectionWithdrawn(decision=decision.id, ref=decision.ref, ballot=vote.ballot)
 
 
-def _goes_on(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, ballot: CastBallotFact) -> None:
+def _goes_on(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, choice: Choice) -> None:
     """Tell those concerned, and ask for what is waited for again."""
     decision, dispute = facts.decision, dispute_of(tx, facts)
     data = {"ballot": vote.ballot, "of_seat": vote.seat}
@@ -152,7 +174,7 @@ def _goes_on(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, ballot: 
     tx.log(decision.body, "slack:objection:withdrawn", {**data, "disputed": disputed}, decision=decision.id)
     about = f"{decision.id}:{vote.ballot}"
     _tell_concerned(tx, decision, vote, f"{about}:withdrawn", {**data, "withdrawn": True})
-    receipt = {**data, "received": vote.received.value, "choice": ballot.choice.value}
+    receipt = {**data, "received": vote.received.value, "choice": choice.value}
     refresh_notification(tx, "recorded-receipt", decision, vote.person, about, data=receipt)
     refresh_card(tx, decision)
     refresh_result(tx, decision)

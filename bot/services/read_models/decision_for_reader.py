@@ -89,7 +89,7 @@ def brief_of(
         **_describe_stage(facts),
         money=money_brief(tx, decision, presiding.person if presiding else None),
         recorded=recorded,
-        taken_down=frozenset(vote.ballot for vote in recorded) & {ballot.id for ballot in facts.ballots},
+        taken_down=frozenset(vote.ballot for vote in recorded).intersection(facts.live_votes if recorded else ()),
         presiding=presiding.person if presiding else None,
         dispute=dispute_of(tx, facts),
         **signing,

@@ -71,7 +71,7 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     """The objections to the votes behind a closed decision, and what overtook it; None where there is neither."""
     if facts.decision.state is not DecisionState.CLOSED:
         return None
-    standing = {ballot.id for ballot in facts.ballots}
+    standing = facts.live_votes
     recorded = tx.recorded_votes(facts.decision.id)
     objected = {vote.ballot: vote.seat for vote in recorded if vote.disowned and vote.ballot in standing}
     meetings = {one.meeting for one in (facts.room, facts.ratification) if one is not None}
@@ -82,7 +82,8 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     if outcome is None or not (objected or denied or gone):
         return None
     rest = tuple(ballot for ballot in facts.ballots if ballot.id not in objected)
-    left = outcome_now(tx, without(replace(facts, ballots=rest), denied))
+    proxy_votes = tuple(vote for vote in facts.proxy_votes if vote.id not in objected)
+    left = outcome_now(tx, without(replace(facts, ballots=rest, proxy_votes=proxy_votes), denied))
     stands = not gone and _carried(outcome) == _carried(left)
     if not stands and not again:  # a disputed decision is not in force, so any new vote takes its place
         again = list_later_votes(tx, facts.decision)

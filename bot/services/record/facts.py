@@ -215,6 +215,13 @@ class DecisionFacts:
         return {ballot.seat: ballot for ballot in self.ballots}
 
     @property
+    def live_votes(self) -> dict[str, Choice]:
+        """The choice of each live ballot and each live vote by a free proxy, by its reference."""
+        return {ballot.id: ballot.choice for ballot in self.ballots} | {
+            vote.id: vote.choice for vote in self.proxy_votes
+        }
+
+    @property
     def proxies_in_force(self) -> tuple[LodgedProxy, ...]:
         """Accepted proxies in the order they were lodged. A free proxy has its holder's choice as its instruction."""
         chosen = {vote.proxy: vote.choice for vote in self.proxy_votes}

@@ -73,19 +73,10 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
     if decision is None:
         return refuse_unknown("no-such-decision")
     now, terms, person = tx.now(), tx.terms_on(decision), command.act.person
-    right = right_to_vote(tx, decision, terms, person, command.seat)
-    if isinstance(right, Finding):
-        return refuse(tx, "ballot", right, decision)
-    previous, in_other_seat = tx.live_ballots_for(decision.id, right.seat, person)
-    has_voted = previous is not None and previous.cast_by == person
-    obstacle = check_timing("ballot", decision, now) or still_discussed(tx, terms, decision)
-    obstacle = obstacle or _check_eligibility(tx, decision, terms, right, person, voted=has_voted)
-    # Voters may replace their own ballot, but not another person's, and may not vote in a second seat.
-    conflicting = in_other_seat if previous is None or has_voted else previous
-    if obstacle is None and conflicting is not None:
-        obstacle = _explain_conflicting_ballot(terms, right, conflicting)
-    if obstacle is not None:
-        return refuse(tx, "ballot", obstacle, decision)
+    checked = check_ballot(tx, decision, terms, person, command.seat)
+    if isinstance(checked, Finding):
+        return refuse(tx, "ballot", checked, decision)
+    right, previous = checked
     reason = validate_reason(terms, command.choice, command.reason)
     if isinstance(reason, FieldErrors):
         return reason
@@ -108,6 +99,24 @@ def cast_ballot(tx: Transaction, command: CastBallot) -> BallotCast | Refusal | 
     if previous is None and not is_crowd(terms.voters):
         refresh_cover_messages(tx, decision, right.seat)
     return _log_and_notify(tx, decision, ballot, previous)
+
+
+def check_ballot(
+    tx: Transaction, decision: Decision, terms: Terms, person: str, seat: str | None
+) -> tuple[Right, CastBallotFact | None] | Finding:
+    """Return the person's right to vote now and the ballot that their vote would replace, or why they cannot vote."""
+    right = right_to_vote(tx, decision, terms, person, seat)
+    if isinstance(right, Finding):
+        return right
+    previous, in_other_seat = tx.live_ballots_for(decision.id, right.seat, person)
+    has_voted = previous is not None and previous.cast_by == person
+    obstacle = check_timing("ballot", decision, tx.now()) or still_discussed(tx, terms, decision)
+    obstacle = obstacle or _check_eligibility(tx, decision, terms, right, person, voted=has_voted)
+    # Voters may replace their own ballot, but not another person's, and may not vote in a second seat.
+    conflicting = in_other_seat if previous is None or has_voted else previous
+    if obstacle is None and conflicting is not None:
+        obstacle = _explain_conflicting_ballot(terms, right, conflicting)
+    return (right, previous) if obstacle is None else obstacle
 
 
 def validate_reason(terms: Terms, choice: Choice, typed: str) -> str | FieldErrors | None:

@@ -21,8 +21,6 @@ from storage.facts import Act, OfferState, ProxyVote
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from datetime import datetime
-
     from storage.facts import Decision, LodgedProxy
     from storage.transaction import Transaction
 
@@ -58,7 +56,7 @@ def cast_for_proxy(tx: Transaction, command: CastForProxy) -> ProxyVoteCast | Re
         return refuse_unknown("no-such-offer")
     proxy, decision = both
     now = tx.now()
-    finding = _objection(tx, proxy, decision, now)
+    finding = check_proxy_vote(tx, proxy, decision, command.act.person)
     if finding is not None:
         return refuse(tx, "proxy-vote", finding, decision)
 
@@ -101,11 +99,11 @@ def _recorded(tx: Transaction, decision: Decision, vote: ProxyVote, replaced: Ch
     )
 
 
-def _objection(tx: Transaction, proxy: LodgedProxy, decision: Decision, now: datetime) -> Finding | None:
-    """What bars this choice, if anything does."""
+def check_proxy_vote(tx: Transaction, proxy: LodgedProxy, decision: Decision, person: str) -> Finding | None:
+    """Return the reason why this person cannot cast the proxy now, or None if they can."""
     terms = tx.terms_on(decision)
-    roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == tx.act.person else ())
-    finding = check_permission("proxy-vote", roles, decision=decision, terms=terms, now=now)
+    roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == person else ())
+    finding = check_permission("proxy-vote", roles, decision=decision, terms=terms, now=tx.now())
     finding = finding or still_discussed(tx, terms, decision) or check_period(tx, decision, terms, proxy)
     if finding is not None:
         return finding
@@ -117,9 +115,9 @@ def _objection(tx: Transaction, proxy: LodgedProxy, decision: Decision, now: dat
         return not_met(terms, "proxy-is-instructed", "proxies", seat=proxy.grantor)
     if tx.live_ballot(decision.id, proxy.grantor) is not None:
         return not_met(terms, "already-voted", "proxies", seat=proxy.grantor)
-    if isinstance(seat_held(tx, decision, terms, tx.act.person), Finding):
+    if isinstance(seat_held(tx, decision, terms, person), Finding):
         return not_met(terms, "carrier-left", "proxies", seat=proxy.grantor)
     voted = any(vote.proxy == proxy.id for vote in tx.proxy_votes(decision.id))
-    barred = recusals_on(tx, decision.id).barred({proxy.grantor: tx.act.person})
+    barred = recusals_on(tx, decision.id).barred({proxy.grantor: person})
     in_order = may_cast(terms, by=proxy.grantor, channel=decision.channel, recused=barred, voted=voted)
     return None if in_order.met else in_order

@@ -22,6 +22,8 @@ from storage.facts import Act, CastBallotFact, ReceivedBy, RecordedVote
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from bot.rules.terms.parts import Terms
     from storage.facts import Decision
     from storage.transaction import Transaction
@@ -113,25 +115,44 @@ def _bar(tx: Transaction, decision: Decision, terms: Terms, command: RecordVote,
     if not finding.met:
         return finding
     taken_down = tx.recorded_votes(decision.id)
-    if any(vote.disowned and (vote.seat, vote.person) == (command.seat, holder) for vote in taken_down):
+    if has_objected(taken_down, command.seat, holder):
         return not_met(terms, "votes-themselves", "membership", seat=command.seat)
     prior, elsewhere = tx.live_ballots_for(decision.id, command.seat, holder)
-    if prior is not None and prior.id not in {vote.ballot for vote in taken_down}:
+    if prior is not None and prior.id not in {vote.ballot for vote in taken_down if not vote.by_show_of_hands}:
         return not_met(terms, "already-voted", "membership", seat=command.seat)
     if elsewhere is not None:
         return not_met(terms, "one-person-one-vote", "membership", seat=elsewhere.seat)
     return None
 
 
-def _recorded(tx: Transaction, decision: Decision, vote: RecordedVote, choice: Choice) -> VoteRecorded:
+def has_objected(recorded: Iterable[RecordedVote], seat: str, person: str) -> bool:
+    """Return whether the person disputes a vote recorded for them in this seat. If so, they must vote themselves."""
+    return any(vote.disowned and (vote.seat, vote.person) == (seat, person) for vote in recorded)
+
+
+def store_recorded_vote(
+    tx: Transaction, decision: Decision, vote: RecordedVote, choice: Choice, capacity: Capacity = Capacity.SELF
+) -> None:
+    """Store and log who recorded a ballot or proxy vote that has just been added, and queue the voter's receipt."""
     tx.add_recorded_vote(vote)
     facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}
-    data = {**facts, "of": vote.person, "choice": tx.text(choice.value), "evidence": tx.text(vote.evidence)}
-    tx.log(decision.body, "slack:ballot:recorded", data, decision=decision.id)
+    data: dict[str, object] = {"of": vote.person, "choice": tx.text(choice.value)}
+    if vote.proxy is not None:
+        data |= {"proxy": vote.proxy, "vote": vote.ballot, "seat": vote.seat, "stands": True}
+        tx.log(decision.body, "slack:proxy:voted", {**data, "received": vote.received.value}, decision=decision.id)
+    else:
+        data |= {"capacity": capacity.value} if vote.by_show_of_hands else {"evidence": tx.text(vote.evidence)}
+        tx.log(decision.body, "slack:ballot:recorded", {**facts, **data}, decision=decision.id)
+    about = f"{decision.id}:{vote.ballot}"
+    notify(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
+
+
+def _recorded(tx: Transaction, decision: Decision, vote: RecordedVote, choice: Choice) -> VoteRecorded:
+    store_recorded_vote(tx, decision, vote, choice)
     refresh_card(tx, decision)
+    facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}
     about = f"{decision.id}:{vote.ballot}"
     announce(tx, "vote-recorded", decision, {"seat": vote.seat, "by": vote.recorded_by, **facts}, about=about)
-    notify(tx, "recorded-receipt", decision, vote.person, about, data={**facts, "choice": choice.value})
     call_vote_if_opposed(tx, decision)
     return VoteRecorded(
         decision=decision.id,

@@ -100,7 +100,7 @@ def rows(brief: DecisionBrief, words: Words) -> list[Row]:
     recorded = "\n".join(
         f"{words.called(holder_of(brief.terms, vote.seat, words))} ({words.say(f'received-{vote.received}')})"
         for vote in brief.recorded
-        if vote.ballot in brief.taken_down
+        if vote.ballot in brief.taken_down and not vote.by_show_of_hands
     )
     labelled += [(words.say("card-views-label"), views), (words.say("card-recorded-label"), recorded)]
     return [(label.rstrip(":"), text) for label, text in labelled if text]

@@ -35,5 +35,11 @@ def _render_vote(vote: MyVote, words: Words) -> Block:
         strong(words.called(own(vote.title, 150))),
         join_facts(choice, words.past(vote.cast_at, vote.zone), receipt, vote.ref),
         words.say(ended if words.has(ended) else "votes-ended-other") if vote.ended else "",
-        words.say("votes-recorded", received=words.say(f"received-{vote.received}")) if vote.received else "",
+        _describe_recording(vote.received, words),
     )
+
+
+def _describe_recording(received: str, words: Words) -> str:
+    if received == "show-of-hands":
+        return words.say("hands-my-vote")
+    return words.say("votes-recorded", received=words.say(f"received-{received}")) if received else ""

@@ -74,7 +74,11 @@ def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
 def objection(brief: DecisionBrief, words: Words) -> Block:
     """To a vote taken down; or, for somebody who was counted at a meeting, what was not so."""
     reader = brief.reader
-    if reader is None or reader.counted is None or any(vote.person == reader.person.id for vote in brief.recorded):
+    if (
+        reader is None
+        or reader.counted is None
+        or any(vote.can_be_disputed_by(reader.person.id) for vote in brief.recorded)
+    ):
         return statement_forms.objection(brief, words)
     how = reader.counted.how.value
     keys = {name: f"not-so-{name}-{how}" for name in SAID.get(how, ("absent", "agreeing", "nothing"))}

@@ -44,31 +44,46 @@ def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing
         return None
     if vote.objected_at is not None:
         return _render_objected(brief, vote, words)
-    recorder = by_name(brief, vote.recorded_by)
-    choice = words.say(f"choice-{text_of(data, 'choice') or 'abstain'}")
-    recorded = words.say(
-        "recorded-receipt", who=recorder, choice=choice, received=words.say(f"received-{vote.received}")
-    )
-    ended = since_cast(brief, vote.ballot, words) if vote.ballot not in brief.taken_down else ""
-    can_change = running(brief) and not ended
-    incorrect = buttons.about(brief, "vote.object", words.say("title-object"), words)
+    recorder, is_own = by_name(brief, vote.recorded_by), vote.person == vote.recorded_by
+    recorded = _describe_recorded(brief, vote, text_of(data, "choice") or "abstain", words)
+    ended = ""
+    if vote.ballot not in brief.taken_down:
+        ended = words.say("receipt-ended") if vote.proxy else since_cast(brief, vote.ballot, words)
+    can_change = running(brief) and not ended and not vote.proxy
+    incorrect = None if is_own else buttons.about(brief, "vote.object", words.say("title-object"), words)
     blocks = [rich(quote(own(vote.evidence, MAX_EVIDENCE_LENGTH)))] if vote.evidence else []
     if can_change and changing:
         blocks.append(buttons.voting(brief, words))
-    else:
+    elif incorrect or can_change:
         blocks.append(actions("object", incorrect, buttons.change(brief, words) if can_change else None))
-    summary = [words.say("recorded-receipt-notified", who=recorder)]
+    summary = [words.say("receipt-notified") if is_own else words.say("recorded-receipt-notified", who=recorder)]
     return render_notice(brief, words, [recorded, ended], *blocks, summary=summary)
+
+
+def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, words: Words) -> str:
+    """Say who recorded which vote and, for a deputy or a proxy holder, on whose behalf it is."""
+    recorder, chosen = by_name(brief, vote.recorded_by), words.say(f"choice-{choice}")
+    is_own = vote.person == vote.recorded_by
+    if vote.by_show_of_hands and all((seat.seat, seat.person) != (vote.seat, vote.person) for seat in brief.seats):
+        key = "hands-receipt-own-for" if is_own else "hands-receipt-for"
+        return words.say(key, who=recorder, choice=chosen, member=member(brief, vote.seat, words))
+    if is_own:
+        return words.say("hands-receipt-own", choice=chosen)
+    return words.say("recorded-receipt", who=recorder, choice=chosen, received=words.say(f"received-{vote.received}"))
 
 
 def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> Message:
     objected = words.say("recorded-objected")
     if running(brief):
         lines = [objected, words.say("recorded-objected-void"), by_when(brief, words)]
-        return render_notice(brief, words, lines, buttons.voting(brief, words))
+        return render_notice(brief, words, lines, *([] if vote.proxy else [buttons.voting(brief, words)]))
     if vote.withdrawn_at is not None:
         return render_notice(brief, words, [words.say("recorded-stands-again")], buttons.explain(brief, words))
-    rows = [actions("object", stand_by(brief, words))] if withdrawable(brief, vote) else []
+    rows = (
+        [actions("object", stand_by(brief, words, vote.ballot if vote.by_show_of_hands else ""))]
+        if withdrawable(brief, vote)
+        else []
+    )
     return render_notice(brief, words, [objected, words.say("recorded-objected-late")], *rows)
 
 
@@ -78,11 +93,11 @@ def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
     return brief.state == "closed" and vote.disowned and vote.ballot in brief.taken_down and not again
 
 
-def stand_by(brief: DecisionBrief, words: Words) -> Block:
+def stand_by(brief: DecisionBrief, words: Words, ballot: str = "") -> Block:
     """Withdraws an objection made after the close; asked about first, for it is done once."""
     label = words.say("button-withdraw-objection")
     asked = words.say("withdraw-objection-sure")
-    made = buttons.about(brief, "objection.withdraw", label, words)
+    made = buttons.about(brief, "objection.withdraw", label, words) | {"value": f"{brief.id} {ballot}".strip()}
     return asking_first(made, words.say("withdraw-objection-title"), asked, label, words.say("close-form"))
 
 

@@ -20,9 +20,13 @@ from bot.views.decisions.titles import by_names
 from bot.views.decisions.vote_blocks import format_title
 from bot.views.decisions.wording import clause_of, running, seat_title
 from bot.views.votes.decision_forms import no_seat
+from bot.views.votes.naming import member
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from bot.services.read_models.decision import DecisionBrief
+    from storage.facts import RecordedVote
 
 SHORT, LONG, AMOUNT = 500, 1000, 40
 RECEIVED = ("phone", "e-mail", "letter")
@@ -104,7 +108,9 @@ def money_back(brief: DecisionBrief, words: Words) -> Block:
 
 def record(brief: DecisionBrief, words: Words) -> Block:
     """Whose vote, how it was cast, how it came, and what shows it."""
-    replaceable = {vote.seat for vote in brief.recorded if vote.ballot in brief.taken_down}
+    replaceable = {
+        vote.seat for vote in brief.recorded if vote.ballot in brief.taken_down and not vote.by_show_of_hands
+    }
     seats = [
         (seat.seat, carrier(brief.names.get(seat.person, ""), seat_title(brief, seat.seat), words))
         for seat in brief.seats
@@ -133,11 +139,29 @@ def record(brief: DecisionBrief, words: Words) -> Block:
 def objection(brief: DecisionBrief, words: Words) -> Block:
     """Why the member objects, if they wish to say; a refusal for somebody in whose name no vote was taken down."""
     reader = brief.reader
-    if reader is None or all(vote.person != reader.person.id for vote in brief.recorded):
+    votes = [vote for vote in brief.recorded if reader is not None and vote.can_be_disputed_by(reader.person.id)]
+    if not votes:
         return pages.refusal(Finding(code="no-recorded-vote", met=False, reading="register"), brief.terms, words)
     asked = form.typed(question("words", "object-words", words, optional=True), lines=True, most=SHORT)
     intro = words.say("object-intro" if running(brief) else "object-intro-late")
-    return _render_form(brief, words, ("vote.object", "object"), intro, [asked])
+    return _render_form(brief, words, ("vote.object", "object"), intro, [*_ask_which(brief, votes, words), asked])
+
+
+def _ask_which(brief: DecisionBrief, votes: Sequence[RecordedVote], words: Words) -> list[Block]:
+    """Ask a proxy holder which of the votes recorded for them is incorrect."""
+    latest = {vote.seat: vote for vote in votes}.values()
+    if len(latest) == 1:
+        return []
+    choices = [
+        (
+            vote.ballot,
+            words.say("hands-object-proxy", member=member(brief, vote.seat, words))
+            if vote.proxy
+            else words.say("hands-object-own"),
+        )
+        for vote in latest
+    ]
+    return [form.chosen(Field(name="ballot", label=words.say("hands-object-which")), choices)]
 
 
 def confirm_result(brief: DecisionBrief, words: Words) -> Block:

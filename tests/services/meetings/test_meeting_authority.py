@@ -22,6 +22,7 @@ from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, 
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.ending_votes import CloseVote, close_vote
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.actions import AddAction, add_action
@@ -29,6 +30,7 @@ from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minute
 from bot.services.minutes.corrections import AmendNotes, Correct, amend_notes, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.minutes.witnessing import WitnessRecord, witness_record
+from bot.services.votes.show_of_hands import HandsEntered, RecordHands
 from storage.facts import ItemState, Person, PresenceState
 from tests.services.bodies.test_authority import EVERYBODY, probe
 from tests.services.meeting_world import HELD, LEAD, called, gathered, look, matters, put
@@ -45,6 +47,7 @@ WHO = {
     **dict.fromkeys(("invitation", "invitation-end"), frozenset({LEAD, PEOPLE["development-manager"]})),
     **dict.fromkeys(("nothing-declared", "view-shared"), frozenset(PEOPLE.values())),
     **dict.fromkeys(("minutes-copying", "minutes-release"), RUNNING),
+    "show-of-hands": RUNNING,
     "tabling": frozenset({LEAD, SECRETARY}),
     **dict.fromkeys(("vote-closing", "item-ruling"), frozenset({LEAD})),
     "item-conflict": frozenset(PEOPLE.values()),
@@ -52,6 +55,7 @@ WHO = {
 }
 INTEREST = {"kind": "personal", "nature": "Kin"}
 IN_THE_WAY = {
+    "show-of-hands": "hands-changed",
     "nothing-declared": "declared-something",
     "minutes-noting": "minutes-sent-already",
     "minutes-sending": "minutes-sent-already",
@@ -135,6 +139,13 @@ async def acts(world, meeting):
     }
 
 
+def acts_on_motion(decision):
+    return {
+        "vote-closing": (close_vote, CloseVote, {"decision": decision, "asked": True}),
+        "show-of-hands": (record_show_of_hands, RecordHands, {"decision": decision, "entered": HandsEntered()}),
+    }
+
+
 @pytest.mark.e2e
 @pytest.mark.parametrize("state", TIMES)
 async def test_each_act_is_for_those_whom_the_table_names_at_its_time_and_for_nobody_else(world, state):
@@ -142,7 +153,7 @@ async def test_each_act_is_for_those_whom_the_table_names_at_its_time_and_for_no
     tried = await acts(world, meeting)
     if state == "sitting":
         decision = (await put(world, meeting, item=(await matters(world, meeting))[0].id)).decision
-        tried["vote-closing"] = (close_vote, CloseVote, {"decision": decision, "asked": True})
+        tried |= acts_on_motion(decision)
     wrong = []
     for act, (service, command, facts) in tried.items():
         for person in EVERYBODY:
@@ -171,7 +182,7 @@ async def test_between_votes_those_who_run_it_take_items_and_put_decisions(world
 
 async def test_the_table_is_tried_whole(world):
     meeting = await meeting_in(world, "sitting")
-    assert {*await acts(world, meeting), "vote-closing"} == AT_MEETINGS == WHO.keys()
+    assert {*await acts(world, meeting), *acts_on_motion("")} == AT_MEETINGS == WHO.keys()
 
 
 @pytest.mark.parametrize("state", TIMES)
@@ -179,11 +190,7 @@ async def test_the_same_person_of_another_workspace_does_nothing_here(world, sta
     meeting = await meeting_in(world, state)
     tried = await acts(world, meeting)
     if state == "sitting":
-        tried["vote-closing"] = (
-            close_vote,
-            CloseVote,
-            {"decision": (await put(world, meeting)).decision, "asked": True},
-        )
+        tried |= acts_on_motion((await put(world, meeting)).decision)
     before = await look(world, meeting)
     for act, (service, command, facts) in tried.items():
         for person in EVERYBODY:
@@ -205,11 +212,7 @@ async def test_members_of_another_body_do_nothing_at_this_meeting(world, state):
     )
     tried = await acts(world, meeting)
     if state == "sitting":
-        tried["vote-closing"] = (
-            close_vote,
-            CloseVote,
-            {"decision": (await put(world, meeting)).decision, "asked": True},
-        )
+        tried |= acts_on_motion((await put(world, meeting)).decision)
     for service, command, facts in tried.values():
         for person in ("U81", "U82"):
             assert isinstance(await probe(world, service, command(act=world.act(person), **facts)), Refusal)

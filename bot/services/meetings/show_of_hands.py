@@ -1,0 +1,48 @@
+"""Record a show of hands and, if the person in the chair records it, close the vote in the same transaction."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.decisions.closing import Closed
+from bot.services.meetings.closing_checks import just_taken_back, money_taken_back
+from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.people.at_meeting import load_meeting
+from bot.services.record.owing_votes import list_outstanding_votes
+from bot.services.record.rules_input import load_facts
+from bot.services.votes.show_of_hands import HandsRecorded, RecordHands, store_hands
+
+if TYPE_CHECKING:
+    from bot.rules.facts.findings import Refusal
+    from bot.services.common.fields import FieldErrors
+    from storage.transaction import Transaction
+
+
+def record_show_of_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusal | FieldErrors:
+    """Record every vote on the list, or none. Field errors are keyed by block ID.
+
+    After a refusal, show the list again from `find_show_of_hands`, because it may have changed. The vote stays open if
+    the secretary records it, or if the person in the chair must first ask about a vote that was not listed or a cost.
+    """
+    recorded = store_hands(tx, command)
+    if not isinstance(recorded, HandsRecorded) or not _can_close(tx, recorded):
+        return recorded
+    closed = close_vote(tx, CloseVote(act=command.act, decision=recorded.decision, asked=True))
+    return replace(recorded, result=closed.result.value) if isinstance(closed, Closed) else recorded
+
+
+def _can_close(tx: Transaction, recorded: HandsRecorded) -> bool:
+    tabled, decision = tx.tabled(recorded.decision), tx.decision(recorded.decision)
+    meeting = load_meeting(tx, tabled.meeting) if tabled else None
+    if meeting is None or decision is None or meeting.presider != tx.act.person:
+        return False
+    if just_taken_back(tx, decision) or money_taken_back(tx, decision):
+        return False
+    terms, facts = tx.terms_on(decision), load_facts(tx, decision)
+    unasked = set(list_outstanding_votes(terms, facts)).difference(recorded.not_voting)
+    if terms.ballots.unit == "organisation":  # An organisation was asked as a whole, or had already voted.
+        asked = {terms.seat(seat).organisation for seat in (*recorded.not_voting, *facts.answered)}
+        leads = set(terms.leads.values())
+        unasked = {seat for seat in unasked if seat in leads or terms.seat(seat).organisation not in asked}
+    return not unasked

@@ -1,0 +1,364 @@
+"""A show of hands: who is listed for it, and storing their votes as recorded votes.
+
+`find_show_of_hands` gives the list to show. Handlers record it with
+`bot.services.meetings.show_of_hands.record_show_of_hands`, which also closes the vote for the person in the chair.
+Nothing is counted here: the votes are ordinary ballots and proxy votes, and the rules count them at the close.
+"""
+
+from __future__ import annotations
+
+from dataclasses import astuple, dataclass, field, replace
+from hashlib import sha256
+from typing import TYPE_CHECKING
+
+from bot.rules.decision.franchise import build_roll
+from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT, needs_reason
+from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.record import Capacity, Choice
+from bot.services.alternates.offers import refresh_cover_messages
+from bot.services.common.fields import FieldErrors
+from bot.services.common.messages import refresh_card, refresh_notification
+from bot.services.common.permissions import check_timing, not_met
+from bot.services.common.refusals import refuse, refuse_unknown
+from bot.services.matters.interests import list_ruled_out
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.record.owing_votes import list_outstanding_votes, unused_proxies
+from bot.services.record.roll import take_roll
+from bot.services.record.rules_input import build_record, load_facts
+from bot.services.votes.ballots import check_ballot
+from bot.services.votes.calling import call_vote_if_opposed
+from bot.services.votes.proxy_votes import check_proxy_vote
+from bot.services.votes.recorded_votes import has_objected, store_recorded_vote
+from storage.facts import Act, CastBallotFact, ProxyVote, ReceivedBy, RecordedVote
+from storage.queries.inbox import service_result
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+    from datetime import datetime
+
+    from bot.rules.terms.parts import Terms
+    from bot.services.people.meeting_facts import MeetingFacts
+    from bot.services.record.facts import DecisionFacts
+    from storage.facts import Decision
+    from storage.transaction import Transaction
+
+NO_VOTE = "none"
+"""The answer for someone who did not vote. The other answers are the values of `Choice`."""
+SIDES = (Choice.FOR.value, Choice.AGAINST.value)
+ANSWERS = (*SIDES, Choice.ABSTAIN.value, NO_VOTE)
+MAX_HANDS = 100
+"""The most options that a Slack select can hold."""
+MAX_PROXIES = 50
+"""Each free proxy has a field of its own, and a modal holds 100 blocks."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Voter:
+    """A person who can vote in one seat. `proxy` is the ID of the free proxy by which they do so, if any."""
+
+    seat: str
+    person: str
+    capacity: Capacity = Capacity.SELF
+    proxy: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Hand:
+    """One entry on the list: a member, a deputy, a free proxy or an organisation.
+
+    An organisation's voter is its lead or, if the lead cannot vote, each of its members who can.
+    """
+
+    voters: tuple[Voter, ...]
+    organisation: str = ""
+
+    @property
+    def key(self) -> str:
+        return self.voters[0].seat
+
+    @property
+    def is_proxy(self) -> bool:
+        return bool(self.voters[0].proxy)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HandsQuery:
+    act: Act
+    decision: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ShowOfHands:
+    """The list for one motion. `fingerprint` changes whenever `hands` does."""
+
+    decision: str
+    terms: Terms
+    hands: tuple[Hand, ...]
+    fingerprint: str
+    names: Mapping[str, str]
+    """Each listed person's name, by their ID."""
+    members: Mapping[str, str]
+    """The name of the member who holds each listed seat."""
+    votes_in: int = 0
+    """How many votes are already in, from Slack, instructed proxies or an earlier show of hands."""
+    was_recorded: bool = False
+    """True if a show of hands has already been recorded on this motion, so that the next step is to close the vote."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HandsEntered:
+    """What the recorder entered against the list with this `fingerprint`. The default is an untouched form."""
+
+    fingerprint: str = ""
+    most: str = ""
+    """How most voted: `for`, `against`, or empty until it is chosen."""
+    exceptions: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """The keys of the hands that were picked for each answer."""
+    proxies: Mapping[str, str] = field(default_factory=dict)
+    """The answer for each free proxy, by its hand's key."""
+    names_shown: bool = False
+    """True if the screen showed the names on each side for this value of `most`."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordHands:
+    act: Act
+    decision: str
+    entered: HandsEntered
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HandsRecorded:
+    """`not_voting` lists the seats recorded as not voting. `result` is empty while the vote is still open."""
+
+    decision: str
+    ref: str
+    votes: int
+    not_voting: tuple[str, ...]
+    result: str = ""
+
+
+def find_show_of_hands(tx: Transaction, query: HandsQuery) -> ShowOfHands | Refusal:
+    """Return the list for an open motion, or why the actor cannot take a show of hands on it. Writes nothing.
+
+    Offer a show of hands only if this returns a `ShowOfHands`.
+    """
+    tabled, decision = tx.tabled(query.decision), tx.decision(query.decision)
+    meeting = load_meeting(tx, tabled.meeting, lock=False) if tabled else None
+    if meeting is None or decision is None:
+        return refuse_unknown("no-such-decision")
+    listed = _build_list(tx, meeting, decision)
+    return Refusal(finding=listed) if isinstance(listed, Finding) else listed
+
+
+def allows_show_of_hands(terms: Terms) -> bool:
+    """Return whether the terms for a class of decision allow it: no secret ballot, and no reasons for votes against."""
+    return _check_terms(terms) is None
+
+
+def name_field(name: str, fingerprint: str) -> str:
+    """Return a field's block ID. It includes the fingerprint, so that an answer always belongs to the list shown."""
+    return f"hands.{fingerprint}.{name}"
+
+
+def resolve_answers(hands: Sequence[Hand], entered: HandsEntered) -> dict[str, tuple[str, ...]]:
+    """Return the answers given for each hand, by its key. A hand is settled if it has exactly one."""
+    answers = {}
+    for hand in hands:
+        if hand.is_proxy:
+            given = tuple(answer for answer in ANSWERS if entered.proxies.get(hand.key) == answer)
+        else:
+            others = (answer for answer in ANSWERS if answer != entered.most)
+            given = tuple(answer for answer in others if hand.key in entered.exceptions.get(answer, ()))
+            given = given or ((entered.most,) if entered.most in SIDES else ())
+        answers[hand.key] = given
+    return answers
+
+
+def store_hands(tx: Transaction, command: RecordHands) -> HandsRecorded | Refusal | FieldErrors:
+    """Store a vote for everyone on the list and queue their receipts, or store none. The vote stays open."""
+    tabled = tx.tabled(command.decision)
+    meeting = load_meeting(tx, tabled.meeting) if tabled else None
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    if meeting is None or decision is None:
+        return refuse_unknown("no-such-decision")
+    listed = _build_list(tx, meeting, decision)
+    if isinstance(listed, Finding):
+        return refuse(tx, "show-of-hands", listed, decision)
+    if command.entered.fingerprint != listed.fingerprint:
+        return refuse(tx, "show-of-hands", Finding(code="hands-changed", met=False, reading="state"), decision)
+    answers = resolve_answers(listed.hands, command.entered)
+    if errors := _check_answers(listed, command.entered, answers):
+        return FieldErrors(errors=errors)
+
+    voters = [(voter, answers[hand.key][0]) for hand in listed.hands for voter in hand.voters]
+    votes = [_store_vote(tx, decision, voter, Choice(answer)) for voter, answer in voters if answer != NO_VOTE]
+    not_voting = tuple(voter.seat for voter, answer in voters if answer == NO_VOTE)
+    data = {"ballots": votes, "not_voting": list(not_voting)}
+    tx.log(decision.body, "slack:hands:recorded", data, decision=decision.id)
+    refresh_card(tx, decision)
+    call_vote_if_opposed(tx, decision)
+    return HandsRecorded(decision=decision.id, ref=decision.ref, votes=len(votes), not_voting=not_voting)
+
+
+def _build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> ShowOfHands | Finding:
+    terms = tx.terms_on(decision)
+    finding = unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_timing("ballot", decision, tx.now())
+    if (finding := finding or _check_terms(terms) or _check_recorder(tx, meeting, decision)) is not None:
+        return finding
+    facts = load_facts(tx, decision)
+    hands = _group_voters(terms, facts, _keep_countable(terms, facts, tuple(_list_voters(tx, terms, facts))))
+    if not hands:
+        return Finding(code="hands-none", met=False, reading="state")
+    if len(hands) > MAX_HANDS or sum(hand.is_proxy for hand in hands) > MAX_PROXIES:
+        return Finding(code="hands-too-many", met=False, reading="state")
+    voters = [voter for hand in hands for voter in hand.voters]
+    holders = {voter.seat: facts.holders.get(voter.seat) or "" for voter in voters}
+    people = tx.people([*(voter.person for voter in voters), *holders.values()])
+    identity = repr((decision.id, [astuple(hand) for hand in hands]))
+    return ShowOfHands(
+        decision=decision.id,
+        terms=terms,
+        hands=hands,
+        fingerprint=sha256(identity.encode()).hexdigest()[:16],
+        names={ident: person.name for ident, person in people.items()},
+        members={seat: people[holder].name for seat, holder in holders.items() if holder in people},
+        votes_in=len(build_roll(terms, build_record(facts)).votes),
+        was_recorded=any(vote.by_show_of_hands for vote in tx.recorded_votes(decision.id)),
+    )
+
+
+def _check_terms(terms: Terms) -> Finding | None:
+    rule = terms.ballots
+    if rule.shown == "never":
+        return Finding(code="hands-secret", clause=rule.clause, met=False, reading=rule.reading)
+    if needs_reason(terms, "against"):
+        return Finding(code="hands-reasons", clause=rule.clause, met=False, reading=rule.reading)
+    return None
+
+
+def _check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Finding | None:
+    tabled = tx.tabled(decision.id)
+    roll = take_roll(tx, meeting, tx.item(tabled.item) if tabled else None)
+    if tx.act.person in list_ruled_out(tx, decision.matter) | roll.ruled_out_people:
+        return not_met(meeting.terms, "hands-ruled-out", "conflicts")
+    return None
+
+
+def _list_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> Iterator[Voter]:
+    """Yield everyone present whose own tap would be accepted now, unless they dispute a vote recorded for them."""
+    decision, present = facts.decision, facts.room.there if facts.room else {}
+    proxies = {proxy.grantor: proxy for proxy in unused_proxies(facts) if proxy.holder_person in present.values()}
+    recorded = tx.recorded_votes(decision.id)
+    for seat in list_outstanding_votes(terms, facts):
+        if seat in present and not has_objected(recorded, seat, present[seat]):
+            checked = check_ballot(tx, decision, terms, present[seat], seat)
+            if not isinstance(checked, Finding) and checked[1] is None:
+                yield Voter(seat=seat, person=present[seat], capacity=checked[0].capacity)
+        elif seat not in present and (proxy := proxies.get(seat)) is not None:
+            holder = proxy.holder_person
+            if not has_objected(recorded, seat, holder) and check_proxy_vote(tx, proxy, decision, holder) is None:
+                yield Voter(seat=seat, person=holder, proxy=proxy.id)
+
+
+def _keep_countable(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> list[Voter]:
+    """Ask the rules whose vote would count, so that a deputy or proxy over the terms' limit is not listed."""
+    decision = facts.decision
+    trial = [_build_vote(decision, voter, Choice.FOR, voter.seat) for voter in voters]
+    ballots = (*facts.ballots, *(vote for vote in trial if isinstance(vote, CastBallotFact)))
+    proxy_votes = (*facts.proxy_votes, *(vote for vote in trial if isinstance(vote, ProxyVote)))
+    refused = build_roll(terms, build_record(replace(facts, ballots=ballots, proxy_votes=proxy_votes))).refused
+    return [voter for voter in voters if refused.get(voter.seat) in (None, NOT_THE_LEAD, ORGANISATION_SPLIT)]
+
+
+def _group_voters(terms: Terms, facts: DecisionFacts, voters: Sequence[Voter]) -> tuple[Hand, ...]:
+    if terms.ballots.unit != "organisation":
+        return tuple(Hand(voters=(voter,)) for voter in voters)
+    roll = build_roll(terms, build_record(facts))
+    split = {terms.seat(seat).organisation for seat, reason in roll.refused.items() if reason == ORGANISATION_SPLIT}
+    hands = []
+    for organisation in terms.units:
+        members = [voter for voter in voters if terms.seat(voter.seat).organisation == organisation]
+        lead = [voter for voter in members if voter.seat == terms.leads.get(organisation)]
+        # The lead's vote is the organisation's, so the lead is asked even if a colleague has voted in Slack.
+        speaking = lead or ([] if organisation in {*roll.votes, *split} else members)
+        if in_person := tuple(voter for voter in speaking if not voter.proxy):
+            hands.append(Hand(voters=in_person, organisation=organisation))
+        hands += [Hand(voters=(voter,), organisation=organisation) for voter in speaking if voter.proxy]
+    return tuple(hands)
+
+
+def _check_answers(
+    listed: ShowOfHands, entered: HandsEntered, answers: Mapping[str, tuple[str, ...]]
+) -> dict[str, Finding]:
+    """Return the form's errors by block ID."""
+    codes = {}
+    if not all(hand.is_proxy for hand in listed.hands):
+        if entered.most not in SIDES:
+            codes["most"] = "hands-most"
+        elif not entered.names_shown:
+            codes["most"] = "hands-unseen"
+    for hand in listed.hands:
+        given = answers[hand.key]
+        if hand.is_proxy and not given:
+            codes[f"proxy.{hand.key}"] = "hands-proxy"
+        elif len(given) > 1:
+            codes[given[-1]] = "hands-twice"
+    return {
+        name_field(name, listed.fingerprint): Finding(code=code, met=False, reading="entry")
+        for name, code in codes.items()
+    }
+
+
+def _build_vote(
+    decision: Decision, voter: Voter, choice: Choice, ref: str, at: datetime | None = None
+) -> CastBallotFact | ProxyVote:
+    team, seat, person, at = decision.team, voter.seat, voter.person, at or decision.opened_at
+    if voter.proxy:
+        return ProxyVote(
+            team=team,
+            id=ref,
+            decision=decision.id,
+            proxy=voter.proxy,
+            seat=seat,
+            cast_by=person,
+            choice=choice,
+            cast_at=at,
+        )
+    return CastBallotFact(
+        team=team,
+        id=ref,
+        decision=decision.id,
+        seat=seat,
+        cast_by=person,
+        capacity=voter.capacity,
+        choice=choice,
+        cast_at=at,
+    )
+
+
+def _store_vote(tx: Transaction, decision: Decision, voter: Voter, choice: Choice) -> str:
+    """Store one vote, retire the request for it, and return its reference."""
+    vote = _build_vote(decision, voter, choice, tx.new_ballot_ref(), tx.now())
+    if isinstance(vote, ProxyVote):
+        tx.add_proxy_vote(vote)
+        refresh_notification(tx, "proxy-ballot", decision, voter.person, voter.proxy, data={"proxy": voter.proxy})
+    else:
+        tx.add_ballot(vote)
+        refresh_cover_messages(tx, decision, voter.seat)
+    recorded = RecordedVote(
+        team=decision.team,
+        decision=decision.id,
+        ballot=vote.id,
+        seat=voter.seat,
+        person=voter.person,
+        recorded_by=tx.act.person,
+        received=ReceivedBy.SHOW_OF_HANDS,
+        evidence="",
+        at=vote.cast_at,
+        proxy=voter.proxy or None,
+    )
+    store_recorded_vote(tx, decision, recorded, choice, voter.capacity)
+    tx.redraw(decision=decision.id, to=voter.person)
+    return vote.id

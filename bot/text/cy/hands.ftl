@@ -1,0 +1,50 @@
+### A show of hands at a meeting.
+
+## The step on Run meeting
+
+hands-heading = Codi dwylo
+hands-list-changed = Mae’r rhestr o bleidleiswyr wedi newid. Gwiriwch yr enwau eto.
+hands-most = Pleidleisiodd y rhan fwyaf
+hands-abstained = Wedi ymatal
+hands-no-vote = Heb bleidleisio
+hands-no-one = Neb
+hands-twice = Wedi’u dewis fwy nag unwaith
+hands-unanswered = I’w cofnodi
+hands-count = { $ayes } o blaid, { $noes } yn erbyn
+hands-votes-in = Heb gyfrif y pleidleisiau a fwriwyd eisoes ({ $count }).
+hands-deputy = { $who } ({ $alternate } ar ran { $member })
+hands-proxy = { $who } (procsi ar ran { $member })
+hands-organisation = { $organisation } – { $people }
+
+## Receipts and records
+
+received-show-of-hands = drwy godi dwylo
+hands-receipt-own = Rydych wedi cofnodi eich pleidlais: { $choice } (drwy godi dwylo).
+hands-receipt-for = Mae { $who } wedi cofnodi eich pleidlais ar ran { $member }: { $choice } (drwy godi dwylo).
+hands-receipt-own-for = Rydych wedi cofnodi eich pleidlais ar ran { $member }: { $choice } (drwy godi dwylo).
+hands-object-which = Pa bleidlais sy’n anghywir?
+hands-object-own = Eich pleidlais eich hun
+hands-object-proxy = Eich pleidlais ar ran { $member }
+hands-my-vote = Cofnodwyd drwy godi dwylo.
+hands-all = Pleidleisiwyd drwy godi dwylo. Cofnodwyd gan { $who }.
+hands-some = Pleidleisiwyd yn rhannol drwy godi dwylo. Cofnodwyd gan { $who }.
+
+## Refusals and errors
+
+refused-hands = Ni chofnodwyd y pleidleisiau.
+finding-hands-recorder = Dim ond cadeirydd y cyfarfod neu’r ysgrifennydd all gofnodi pleidlais drwy godi dwylo
+finding-hands-ruled-out = Rydych wedi’ch eithrio o’r eitem hon, felly ni allwch gofnodi’r bleidlais arni
+    .next = Gofynnwch i’r ysgrifennydd neu gadeirydd yr eitem.
+finding-hands-secret = Mae hon yn bleidlais gudd, felly ni ellir pleidleisio drwy godi dwylo
+    .next = Gofynnwch i’r aelodau bleidleisio yn Slack.
+finding-hands-reasons = Mae angen rheswm dros bob pleidlais yn erbyn, felly ni ellir pleidleisio drwy godi dwylo
+    .next = Gofynnwch i’r aelodau bleidleisio yn Slack.
+finding-hands-too-many = Mae gormod o bleidleiswyr i’w rhestru ar gyfer codi dwylo
+    .next = Gofynnwch i’r aelodau bleidleisio yn Slack.
+finding-hands-none = Nid oes gan neb sy’n bresennol bleidlais ar ôl i’w chofnodi
+finding-hands-changed = Mae rhywun wedi cyrraedd, gadael, pleidleisio neu gael ei eithrio ers dangos y rhestr
+    .next = Gwiriwch yr enwau a chofnodwch y pleidleisiau eto.
+finding-hands-most = Dewiswch sut pleidleisiodd y rhan fwyaf
+finding-hands-unseen = Gwiriwch yr enwau ar bob ochr, yna cofnodwch y pleidleisiau eto
+finding-hands-proxy = Dewiswch sut pleidleisiodd y procsi hwn
+finding-hands-twice = Dewiswch bob enw unwaith yn unig

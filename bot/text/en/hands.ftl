@@ -1,0 +1,53 @@
+### A show of hands at a meeting.
+
+## The step on Run meeting
+
+hands-heading = Show of hands
+hands-list-changed = The list of voters has changed. Check the names again.
+hands-most = Most voted
+hands-abstained = Abstained
+hands-no-vote = Did not vote
+hands-no-one = No one
+hands-twice = Picked more than once
+hands-unanswered = To be recorded
+hands-count = { $ayes } for, { $noes } against
+hands-votes-in = { $count ->
+    [one] Not counting 1 vote already cast.
+   *[other] Not counting { $count } votes already cast.
+ }
+hands-deputy = { $who } ({ $alternate } for { $member })
+hands-proxy = { $who } (proxy for { $member })
+hands-organisation = { $organisation } – { $people }
+
+## Receipts and records
+
+received-show-of-hands = show of hands
+hands-receipt-own = You recorded your vote as { $choice } (show of hands).
+hands-receipt-for = { $who } recorded your vote on behalf of { $member } as { $choice } (show of hands).
+hands-receipt-own-for = You recorded your vote on behalf of { $member } as { $choice } (show of hands).
+hands-object-which = Which vote is incorrect?
+hands-object-own = Your own vote
+hands-object-proxy = Your vote on behalf of { $member }
+hands-my-vote = Recorded by show of hands.
+hands-all = Voted by show of hands, recorded by { $who }.
+hands-some = Voted partly by show of hands, recorded by { $who }.
+
+## Refusals and errors
+
+refused-hands = The votes were not recorded.
+finding-hands-recorder = Only the person in the chair or the secretary can record a show of hands
+finding-hands-ruled-out = You’re ruled out of this item, so you can’t record its show of hands
+    .next = Ask the secretary or the person in the chair for this item.
+finding-hands-secret = This is a secret ballot, so it can’t be taken by show of hands
+    .next = Ask members to vote in Slack.
+finding-hands-reasons = Each vote against needs a reason, so this can’t be taken by show of hands
+    .next = Ask members to vote in Slack.
+finding-hands-too-many = There are too many voters to list for a show of hands
+    .next = Ask members to vote in Slack.
+finding-hands-none = No one present has a vote left to record
+finding-hands-changed = Someone has arrived, left, voted or been ruled out since the list was shown
+    .next = Check the names and record the votes again.
+finding-hands-most = Choose how most voted
+finding-hands-unseen = Check the names on each side, then record the votes again
+finding-hands-proxy = Choose how this proxy voted
+finding-hands-twice = Pick each name only once
